@@ -181,5 +181,8 @@ fn summary(report: &Report) -> String {
         all => format!("; {} of {all} hosts cut off with the predicted result", ledger.pairs_agree),
     };
     lines.push(format!("ledger: {} of {} rows match{cut}", ledger.rows_agree, ledger.rows));
+    lines.extend(report.healed_not_checked.iter().map(|name| format!("not run: the check `healed` of {name}")));
+    let programs: Vec<_> = report.programs.iter().map(|(name, version)| format!("{name} {version}")).collect();
+    lines.push(format!("played on: {}", programs.join(", ")));
     lines.join("\n")
 }

@@ -8,18 +8,19 @@ use std::time::{Duration, Instant};
 
 use schemars::JsonSchema;
 use serde::Serialize;
-use serde_json::json;
 
 use crate::render::document::FrameDocument;
 
 use super::compare::{self, balancers, holders};
-use super::finding::{Result, Stop};
+use super::finding::Result;
+use super::probe::{Question, first_answer};
 use super::stage::Stage;
+use super::together;
 use super::world::Link;
 
 /// How long a cluster may take to get over the loss of a host: an election (2 s), the virtual IP (4 s), and an API server that asks
 /// members in turn, 2 s each. What takes longer counts as fatal, whatever the ledger says.
-const PATIENCE_SECONDS: u32 = 20;
+const PATIENCE: Duration = Duration::from_secs(20);
 
 /// An API server that was away for longer than this may have failed its health check, and so may the next one.
 const DISTURBING_SECONDS: f64 = 0.5;
@@ -59,15 +60,12 @@ impl Cut {
 /// Cuts a host off and puts it back. The second value says what was not as before afterwards, beyond what was `known` to differ.
 pub fn cut(stage: &Stage<'_>, row: &FrameDocument, host: &str, known: &[String]) -> Result<(Cut, Vec<String>)> {
     let promised_fatal = row.fatal_hosts.iter().any(|fatal| fatal == host);
-    let question = json!({
-        "etcd": stage.client_urls(&row.etcd.voters)?, "tls": Stage::observer_files(), "authority": stage.api_authority(),
-        "endpoints": published(stage, row, host)?, "limitSeconds": PATIENCE_SECONDS,
-    });
+    let mut questions = vec![("etcd".to_owned(), Question::TakesAWrite, stage.client_urls(&row.etcd.voters)?)];
+    questions.extend(published(stage, row, host)?.into_iter().map(|(name, urls)| (name, Question::IsReady, urls)));
     stage.world.set_link(host, Link::Down)?;
-    let answers = stage.world.ask("probe.py", &[], &question);
+    let answers = together::each(questions, |(name, question, urls)| Ok((name.clone(), first_answer(stage, *question, urls, PATIENCE)?)));
     stage.world.set_link(host, Link::Up)?;
-    let answered: BTreeMap<String, Option<f64>> =
-        serde_json::from_value(answers?).map_err(|error| Stop::Machine(format!("probe: {error}")))?;
+    let answered: BTreeMap<String, Option<f64>> = answers?.into_iter().collect();
     let seen_fatal = answered.values().any(Option::is_none);
     bring_the_address_home(stage, row)?;
     let was_disturbed = answered.values().any(|answer| answer.is_none_or(|seconds| seconds > DISTURBING_SECONDS));
@@ -80,20 +78,20 @@ pub fn cut(stage: &Stage<'_>, row: &FrameDocument, host: &str, known: &[String])
     Ok((Cut { host: host.to_owned(), promised_fatal, seen_fatal, answered }, after))
 }
 
-/// Where clients reach the API at this moment, by name: places of which one must answer.
-fn published(stage: &Stage<'_>, row: &FrameDocument, host: &str) -> Result<BTreeMap<String, Vec<(String, u16)>>> {
+/// Where clients reach the API at this moment, by name: URLs of which one must answer.
+fn published(stage: &Stage<'_>, row: &FrameDocument, host: &str) -> Result<BTreeMap<String, Vec<String>>> {
     let mut found = BTreeMap::new();
     let mut servers = Vec::new();
     for server in &row.api_servers {
-        servers.push((stage.address(server)?.to_string(), stage.api_port()));
+        servers.push(stage.api_url(&stage.address(server)?, stage.api_port()));
     }
     found.insert("API servers".to_owned(), servers);
     let is_held = row.virtual_ip.as_ref().is_some_and(|virtual_ip| !virtual_ip.possible_holders.is_empty());
     if let (Some(address), true) = (stage.virtual_ip(), is_held) {
-        found.insert("virtual IP".to_owned(), vec![(address.to_owned(), stage.endpoint_port())]);
+        found.insert("virtual IP".to_owned(), vec![stage.api_url(&address, stage.endpoint_port())]);
     }
     for balancer in balancers(stage)?.into_iter().filter(|balancer| balancer.machine != host && balancer.is_published()) {
-        found.insert(balancer.name(), vec![(balancer.address.to_string(), balancer.port)]);
+        found.insert(balancer.name(), vec![stage.api_url(&balancer.address, balancer.port)]);
     }
     Ok(found)
 }
@@ -104,16 +102,22 @@ pub fn bring_the_address_home(stage: &Stage<'_>, row: &FrameDocument) -> Result<
     let Some(virtual_ip) = row.virtual_ip.as_ref().filter(|virtual_ip| !virtual_ip.possible_holders.is_empty()) else { return Ok(()) };
     let is_home = |holder: &String| virtual_ip.possible_holders.contains(holder);
     let deadline = Instant::now() + Duration::from_secs(15);
+    // A pod is started again by its kubelet.
+    let (stop, start) = if stage.ocboot().is_some() {
+        ("pkill -o -x keepalived", "true")
+    } else {
+        ("systemctl stop keepalived", "systemctl start keepalived")
+    };
     let mut stopped = Vec::new();
     while !matches!(&holders(stage)?[..], [one] if is_home(one)) && Instant::now() < deadline {
         for holder in holders(stage)?.into_iter().filter(|holder| !is_home(holder)) {
             // A keepalived that does not obey is a difference, and the comparison that follows finds it.
-            stage.world.run(&holder, "systemctl stop keepalived", A_WHILE)?;
+            stage.world.run(&holder, stop, A_WHILE)?;
             stopped.push(holder);
         }
         std::thread::sleep(Duration::from_millis(200));
     }
-    stopped.iter().try_for_each(|holder| stage.world.run(holder, "systemctl start keepalived", A_WHILE).map(|_| ()))
+    stopped.iter().try_for_each(|holder| stage.world.run(holder, start, A_WHILE).map(|_| ()))
 }
 
 /// Which hosts are cut after a step: one that must not fail, and one that matters and may, another one at each row.

@@ -130,7 +130,9 @@ fn restarts(stage: &Stage<'_>, row: &FrameDocument, known: &[String]) -> Result<
 /// From its unit, or with the server that it is a part of; a static pod ends, and its kubelet, which is enabled, starts it again.
 fn restart(stage: &Stage<'_>) -> &'static str {
     let unit = "systemctl daemon-reload && systemctl is-enabled etcd && systemctl restart etcd";
+    let pod = "systemctl daemon-reload && systemctl is-enabled kubelet && pid=$(pgrep -x etcd) && kill $pid && tail --pid=$pid -s 0.2 -f /dev/null";
     match &stage.cluster().distribution {
+        DistributionDocument::Kubeadm(_) if stage.cluster().etcd.static_pod.is_some() => pod,
         DistributionDocument::K3s(k3s) => match k3s.datastore {
             DatastoreDocument::External => unit,
             DatastoreDocument::Embedded => "systemctl daemon-reload && systemctl is-enabled k3s && systemctl restart k3s",
@@ -138,7 +140,7 @@ fn restart(stage: &Stage<'_>) -> &'static str {
         DistributionDocument::Kubeadm(_) | DistributionDocument::Systemd(_) => unit,
         DistributionDocument::Kubean(kubean) => match kubean.etcd_deployment {
             EtcdDeploymentDocument::Host => unit,
-            EtcdDeploymentDocument::Kubeadm => "systemctl daemon-reload && systemctl is-enabled kubelet && pkill -x etcd && sleep 1",
+            EtcdDeploymentDocument::Kubeadm => pod,
         },
     }
 }

@@ -4,7 +4,7 @@ use std::process::Command;
 
 use crate::render::document::{DistributionDocument, PlanDocument, StepDocument};
 
-use super::kubectl;
+use super::{healed, kubectl};
 
 /// Program, and the package of Debian and Ubuntu that brings it.
 type Tool = (&'static str, &'static str);
@@ -18,6 +18,7 @@ const ALWAYS: &[Tool] = &[
     ("ping", "iputils-ping"),
     ("openssl", "openssl"),
     ("curl", "curl"),
+    ("/usr/bin/scp", "openssh-client"),
     ("pgrep", "procps"),
     ("hostname", "hostname"),
     ("etcd", "etcd-server"),
@@ -35,6 +36,9 @@ const STREAM_PACKAGE: &str = "libnginx-mod-stream";
 pub fn unmet(plan: &PlanDocument) -> Option<String> {
     if !cfg!(target_os = "linux") {
         return Some("a rehearsal needs Linux: its hosts are network namespaces".to_owned());
+    }
+    if let Some(reason) = healed::unknown(plan) {
+        return Some(reason);
     }
     let mut tools = ALWAYS.to_vec();
     if plan.cluster.virtual_ip.is_some() {
@@ -131,12 +135,12 @@ fn has_proxies(plan: &PlanDocument) -> bool {
     }
 }
 
-/// Whether the API has a load balancer in front that the plan does not manage: the rehearsal has an nginx for it.
+/// Whether the API has a load balancer in front, which is nginx in a rehearsal whoever manages it.
 fn is_behind_a_balancer(plan: &PlanDocument) -> bool {
     match &plan.cluster.distribution {
         DistributionDocument::K3s(k3s) => k3s.load_balancer.is_some(),
         DistributionDocument::Kubean(kubean) => kubean.load_balancer.is_some(),
-        DistributionDocument::Kubeadm(_) | DistributionDocument::Systemd(_) => false,
+        DistributionDocument::Kubeadm(_) | DistributionDocument::Systemd(_) => plan.cluster.load_balancer.is_some(),
     }
 }
 

@@ -10,14 +10,14 @@ use super::cut::Cut;
 use super::finding::Finding;
 use super::gaps::{Activity, Gap, rounded};
 use super::login::Login;
-use super::needs;
 use super::stage::Stage;
 use super::walk::{Extent, Options};
 use super::watch::{VIRTUAL_IP, Watched};
 use super::witness::Seen;
+use super::{healed, needs};
 
 /// The format's version: `major.minor`. A minor version adds fields.
-pub const FORMAT_VERSION: &str = "1.3";
+pub const FORMAT_VERSION: &str = "1.4";
 
 #[derive(Debug, Serialize, JsonSchema)]
 #[serde(rename_all = "camelCase")]
@@ -39,6 +39,8 @@ pub struct Report {
     pub seconds: f64,
     /// The real programs that took part: name and version.
     pub programs: Vec<(String, String)>,
+    /// Applications of `storage` whose check `healed` was not run: pods of a rehearsal hold no data. Since 1.4.
+    pub healed_not_checked: Vec<String>,
     pub writes: Writes,
     pub endpoints: Vec<Endpoint>,
     /// Long-lived streams through published endpoints that end when the endpoint moves. Since 1.1.
@@ -211,6 +213,7 @@ impl Report {
             },
             seconds: rounded(seconds),
             programs: needs::versions(stage.plan),
+            healed_not_checked: healed::applications(stage.plan),
             writes: Writes {
                 acknowledged: watched.writer.moments.len(),
                 lost: watched.writer.lost.len(),

@@ -72,8 +72,8 @@ fn objects(stage: &Stage<'_>) -> Result<BTreeMap<String, String>> {
 fn covers(leaf: &str, host: &str, fact: &str, was: &str) -> bool {
     let leaf = match leaf.strip_prefix("~/") {
         Some(rest) if host == WORKSTATION => format!("/root/{rest}"),
-        None if host != WORKSTATION => leaf.to_owned(),
-        Some(_) | None => return false,
+        Some(_) => return false,
+        None => leaf.to_owned(),
     };
     let is_below = |inner: &str, outer: &str| inner == outer || inner.strip_prefix(outer).is_some_and(|rest| rest.starts_with('/'));
     is_below(fact, &leaf) || (was == "nothing" && is_below(&leaf, fact))

@@ -2,6 +2,7 @@
 //!
 //! Answers questions that source, comparison and end share: URLs, etcd's own client, logs. Does not know steps.
 
+use std::borrow::Cow;
 use std::collections::BTreeSet;
 use std::net::{IpAddr, SocketAddr};
 use std::path::Path;
@@ -9,11 +10,12 @@ use std::sync::{Mutex, PoisonError};
 use std::time::{Duration, Instant};
 
 use crate::render::document::{
-    ClusterDocument, DistributionDocument, EtcdApiDocument, FrameDocument, LeftoversDocument, PlanDocument, StateDocument, TlsDocument,
-    TopologyDocument,
+    ClusterDocument, DistributionDocument, EtcdApiDocument, FrameDocument, LeftoversDocument, OcbootDocument, PlanDocument, StateDocument,
+    TlsDocument, TopologyDocument,
 };
 
 use super::finding::{Result, Stop};
+use super::healed;
 use super::login::Login;
 use super::runnable;
 use super::runner::Through;
@@ -22,6 +24,7 @@ use super::world::{DESK, Host, Network, Outcome, World};
 /// The cluster's secrets during a rehearsal. Letters and digits, as keepalived and k3s want them.
 pub const TOKEN: &str = "S3cretJoinTokenOfTheCluster";
 pub const VRRP_PASSWORD: &str = "Wanw0o9x";
+pub const DATABASE_PASSWORD: &str = "S3cretOfTheDatabase";
 
 /// kubespray's `kube_apiserver_port`, which the compiler never sets.
 const KUBEAN_API_PORT: u16 = 6443;
@@ -63,8 +66,9 @@ impl<'a> Stage<'a> {
         absent.dedup();
         let world = World::open(directory, &hosts, &network, &absent)?;
         // Where the format of the plan is older than run.sh, the workstation's copy gets what carries a plan out.
-        if plan.scripts.is_empty() {
-            world.add_to_plan(&runnable::files(directory, plan)?)?;
+        let carried_out = healed::taken_for_granted(plan);
+        if plan.scripts.is_empty() || matches!(carried_out, Cow::Owned(_)) {
+            world.add_to_plan(&runnable::files(directory, &carried_out)?)?;
         }
         let addresses = hosts.into_iter().map(|host| (host.name, host.address)).collect();
         Ok(Self { world, plan, addresses, through: Through::RunSh, login: None, repaired: Mutex::default() })
@@ -92,6 +96,20 @@ impl<'a> Stage<'a> {
             DistributionDocument::Kubean(_) => KUBEAN_API_PORT,
             DistributionDocument::Kubeadm(kubeadm) => kubeadm.api_server_port,
             DistributionDocument::Systemd(systemd) => systemd.api_server_port,
+        }
+    }
+
+    /// Of the API at an address or a name.
+    pub fn api_url(&self, host: &dyn std::fmt::Display, port: u16) -> String {
+        let scheme = if self.api_authority().is_some() { "https" } else { "http" };
+        if host.to_string().contains(':') { format!("{scheme}://[{host}]:{port}") } else { format!("{scheme}://{host}:{port}") }
+    }
+
+    /// Where ocboot installs the servers.
+    pub fn ocboot(&self) -> Option<&'a OcbootDocument> {
+        match &self.plan.cluster.distribution {
+            DistributionDocument::K3s(k3s) => k3s.ocboot.as_deref(),
+            DistributionDocument::Kubean(_) | DistributionDocument::Kubeadm(_) | DistributionDocument::Systemd(_) => None,
         }
     }
 
@@ -232,7 +250,7 @@ impl<'a> Stage<'a> {
 
     /// Runs a script that belongs to the rehearsal and not to the plan.
     pub fn shell(&self, host: &str, script: &str) -> Result<String> {
-        let outcome = self.world.run(host, &format!("set -eu\n{script}"), Duration::from_secs(60))?;
+        let outcome = self.world.run(host, &format!("set -eu\n{script}"), Duration::from_secs(120))?;
         if outcome.succeeded() {
             return Ok(outcome.stdout);
         }
@@ -253,7 +271,7 @@ impl<'a> Stage<'a> {
 
     /// Which secret a text shows, if any.
     pub fn printed_secret(text: &str) -> Option<&'static str> {
-        [(TOKEN, "the cluster's token"), (VRRP_PASSWORD, "the VRRP password")]
+        [(TOKEN, "the cluster's token"), (VRRP_PASSWORD, "the VRRP password"), (DATABASE_PASSWORD, "the password of the database")]
             .into_iter()
             .find(|(secret, _)| text.contains(secret))
             .map(|(_, name)| name)

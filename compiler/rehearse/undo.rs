@@ -39,7 +39,9 @@ pub fn undo(stage: &Stage<'_>, step: &StepDocument, before: &FrameDocument, prog
     if !step.action.starts_with("virtual-ip.") {
         bring_the_address_home(stage, before)?;
     }
-    let different = differences(stage, step, before, &state, &known)?;
+    // A volume that was deleted does not come back, and its step says so.
+    let storage = if step.no_way_back.is_some() { Vec::new() } else { before.storage.clone() };
+    let different = differences(stage, step, &FrameDocument { storage, ..before.clone() }, &state, &known)?;
     let Some(first) = different.first() else { return Ok(None) };
     let done = match progress {
         Progress::Half => "half done",

@@ -54,14 +54,14 @@ impl Watch {
         let topology = &stage.plan.topology;
         let mut servers = Vec::new();
         for machine in topology.source.control_plane.iter().chain(&topology.target.control_plane) {
-            servers.push((stage.address(machine)?.to_string(), stage.api_port()));
+            servers.push(stage.api_url(&stage.address(machine)?, stage.api_port()));
         }
         servers.sort();
         servers.dedup();
         let mut clients = vec![Witness::client(stage, API_SERVERS, &servers)?];
         let (mut holders, mut stream) = (None, None);
         if let Some(address) = stage.virtual_ip() {
-            clients.push(Witness::client(stage, VIRTUAL_IP, &[(address.to_owned(), stage.endpoint_port())])?);
+            clients.push(Witness::client(stage, VIRTUAL_IP, &[stage.api_url(&address, stage.endpoint_port())])?);
             holders = Some(Witness::holders(stage, address)?);
             if stage.cluster().load_balancer.is_some() {
                 stream = Some(Witness::stream(stage, VIRTUAL_IP, address, stage.endpoint_port())?);
@@ -94,7 +94,7 @@ impl Watch {
         }
         for balancer in running {
             if !self.behind_balancers.iter().any(|(each, _)| is_at(each, &balancer)) {
-                let place = (balancer.address.to_string(), balancer.port);
+                let place = stage.api_url(&balancer.address, balancer.port);
                 let witness = Witness::client(stage, &balancer.name(), &[place])?;
                 self.behind_balancers.push((balancer, witness));
             }

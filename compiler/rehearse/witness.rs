@@ -62,22 +62,21 @@ impl Witness {
 
     /// Writes to etcd through whichever members vote at the moment.
     pub fn writer(stage: &Stage<'_>) -> Result<Self> {
-        let mut arguments = vec![stage.etcd_api().to_owned()];
+        let mut arguments = vec!["writer".to_owned(), stage.etcd_api().to_owned()];
         arguments.extend(Stage::observer_files());
         arguments.extend(stage.client_urls(&stage.plan.topology.source.etcd)?);
-        Self::start(stage, "etcd", "writer.py", &arguments)
+        Self::start(stage, "etcd", "clients.py", &arguments)
     }
 
     /// Asks the API at an endpoint; with several addresses it is content with any.
-    pub fn client(stage: &Stage<'_>, name: &str, addresses: &[(String, u16)]) -> Result<Self> {
-        let mut arguments = vec![stage.api_authority().unwrap_or_else(|| "-".to_owned())];
-        arguments.extend(addresses.iter().flat_map(|(address, port)| [address.clone(), port.to_string()]));
-        Self::start(stage, name, "client.py", &arguments)
+    pub fn client(stage: &Stage<'_>, name: &str, urls: &[String]) -> Result<Self> {
+        Self::start(stage, name, "clients.py", &[&["api".to_owned(), stage.api_authority().unwrap_or_default()], urls].concat())
     }
 
     /// Listens to a long-lived stream through an endpoint.
     pub fn stream(stage: &Stage<'_>, name: &str, address: &str, port: u16) -> Result<Self> {
-        Self::start(stage, name, "stream.py", &[stage.api_authority().unwrap_or_default(), address.to_owned(), port.to_string()])
+        let arguments = ["stream".to_owned(), stage.api_authority().unwrap_or_default(), stage.api_url(&address, port)];
+        Self::start(stage, name, "clients.py", &arguments)
     }
 
     /// Watches who holds the address.

@@ -21,6 +21,10 @@ pub const WORKSTATION: &str = "workstation";
 const STAND_INS: &str = "/run/rehearsal/stand-ins";
 pub const DESK: &str = "/run/rehearsal/desk";
 
+/// Linux shares processors among sessions (sched(7), "The autogroup feature"), and every service has one. In that of the caller, commands and
+/// witnesses would starve on a busy machine, which looks like an outage.
+const APART: &str = "setsid";
+
 /// A machine of the plan, as its network sees it.
 #[derive(Debug, Clone)]
 pub struct Host {
@@ -99,13 +103,10 @@ impl World {
             return Err(Stop::Machine(format!("the hosts of the rehearsal did not start ({status}); the reason is above")));
         };
         let children = format!("/proc/{pid}/task/{pid}/children", pid = keeper.id());
-        let keeper_pid = std::fs::read_to_string(children)?.trim().parse().map_err(|_| {
-            Stop::Machine(
-                "the process that manages the \
-                                                                                                      hosts has ended"
-                    .to_owned(),
-            )
-        })?;
+        let keeper_pid = std::fs::read_to_string(children)?
+            .trim()
+            .parse()
+            .map_err(|_| Stop::Machine("the process that manages the hosts has ended".to_owned()))?;
         let links = hosts.iter().map(|host| host.name.clone()).collect();
         let world = Self { exported: BTreeMap::new(), keeper, keeper_pid, inits, links };
         Ok(world)
@@ -175,7 +176,7 @@ impl World {
     pub fn begin(&self, host: &str, shell: &str, limit: Duration) -> Result<Running> {
         let mut command = self.beside(None);
         // Whoever does not end by being told to is killed.
-        command.args(["timeout", "--kill-after=5", &format!("{:.1}", limit.as_secs_f64().max(0.1))]);
+        command.args([APART, "timeout", "--kill-after=5", &format!("{:.1}", limit.as_secs_f64().max(0.1))]);
         self.enter(&mut command, host)?.args(["bash", "-c", shell]);
         Running::of(command, limit, None)
     }
@@ -211,14 +212,14 @@ impl World {
 
     pub fn observe_with(&self, program: &str, arguments: &[&str], input: Option<&str>) -> Result<Outcome> {
         let mut command = self.beside(Some(DESK));
-        command.args(["timeout", "--kill-after=5", "90", program]).args(arguments);
+        command.args([APART, "timeout", "--kill-after=5", "90", program]).args(arguments);
         Running::of(command, Duration::from_secs(90), input)?.end()
     }
 
     /// Starts a witness that watches from beside the hosts until its input closes.
     pub fn witness(&self, program: &str, arguments: &[String]) -> Result<Child> {
         let mut command = self.beside(None);
-        command.args(["/usr/bin/python3", "-B", &witness_path(program)]).args(arguments);
+        command.args([APART, "/usr/bin/python3", "-B", &witness_path(program)]).args(arguments);
         Ok(command.stdin(Stdio::piped()).stdout(Stdio::piped()).spawn()?)
     }
 
@@ -290,7 +291,8 @@ impl World {
         self.must("ip", &["link", "set", &format!("h{}", index + 1), state], None)
     }
 
-    fn must(&self, program: &str, arguments: &[&str], input: Option<&str>) -> Result<()> {
+    /// The same as `observe_with`, for what must succeed.
+    pub fn must(&self, program: &str, arguments: &[&str], input: Option<&str>) -> Result<()> {
         let outcome = self.observe_with(program, arguments, input)?;
         if outcome.succeeded() {
             return Ok(());

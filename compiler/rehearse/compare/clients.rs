@@ -64,7 +64,7 @@ pub fn named(stage: &Stage<'_>, row: &FrameDocument) -> Result<Vec<String>> {
 fn of_failed_machines(stage: &Stage<'_>) -> Result<BTreeSet<String>> {
     let mut urls = BTreeSet::new();
     for (machine, address) in stage.addresses.iter().filter(|(machine, _)| stage.has_failed(machine)) {
-        urls.extend([stage.client_url(machine)?, url(&address.to_string(), stage.api_port())]);
+        urls.extend([stage.client_url(machine)?, stage.api_url(address, stage.api_port())]);
     }
     Ok(urls)
 }
@@ -75,9 +75,9 @@ fn gone(stage: &Stage<'_>, row: &FrameDocument, is_asked_for: impl Fn(&String) -
     let members: BTreeSet<String> = stage.client_urls(&row.etcd.voters)?.into_iter().collect();
     let mut servers: BTreeSet<String> = BTreeSet::new();
     for machine in &row.api_servers {
-        servers.insert(url(&stage.address(machine)?.to_string(), stage.api_port()));
+        servers.insert(stage.api_url(&stage.address(machine)?, stage.api_port()));
     }
-    servers.extend(stage.virtual_ip().map(|address| url(address, stage.endpoint_port())));
+    servers.extend(stage.virtual_ip().map(|address| stage.api_url(&address, stage.endpoint_port())));
     let mut found = Vec::new();
     for key in ["/registry/minions/", "/registry/pods/"] {
         for record in records(stage, row, key)? {
@@ -92,11 +92,6 @@ fn gone(stage: &Stage<'_>, row: &FrameDocument, is_asked_for: impl Fn(&String) -
     }
     found.sort();
     Ok(found)
-}
-
-/// As kubeconfigs have it.
-fn url(address: &str, port: u16) -> String {
-    if address.contains(':') { format!("https://[{address}]:{port}") } else { format!("https://{address}:{port}") }
 }
 
 fn records(stage: &Stage<'_>, row: &FrameDocument, prefix: &str) -> Result<Vec<Record>> {

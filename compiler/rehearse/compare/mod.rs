@@ -8,6 +8,7 @@ mod binaries;
 mod clients;
 mod etcd;
 mod nodes;
+mod storage;
 mod virtual_ip;
 mod writers;
 
@@ -17,6 +18,7 @@ use crate::render::document::FrameDocument;
 
 use super::finding::Result;
 use super::stage::Stage;
+use super::together;
 
 pub use balancers::{Balancer, balancers};
 pub use etcd::lost_data;
@@ -41,16 +43,20 @@ pub fn differences(stage: &Stage<'_>, row: &FrameDocument, known: &[String]) -> 
 
 /// Everything in which the row and the hosts differ at this moment.
 pub fn look(stage: &Stage<'_>, row: &FrameDocument) -> Result<Vec<String>> {
-    let mut found = contradictions(row);
-    found.extend(etcd::differences(stage, &row.etcd)?);
-    found.extend(api::differences(stage, &row.api_servers)?);
-    found.extend(virtual_ip::differences(stage, row.virtual_ip.as_ref())?);
-    found.extend(nodes::differences(stage, row)?);
-    found.extend(balancers::differences(stage, row)?);
-    found.extend(clients::differences(stage, row)?);
-    found.extend(writers::differences(stage, &row.api_servers)?);
-    found.extend(binaries::differences(stage, row)?);
-    Ok(found)
+    type Part = fn(&Stage<'_>, &FrameDocument) -> Result<Vec<String>>;
+    let parts: [Part; 10] = [
+        |_, row| Ok(contradictions(row)),
+        |stage, row| etcd::differences(stage, &row.etcd),
+        |stage, row| api::differences(stage, &row.api_servers),
+        |stage, row| virtual_ip::differences(stage, row.virtual_ip.as_ref()),
+        nodes::differences,
+        storage::differences,
+        balancers::differences,
+        clients::differences,
+        |stage, row| writers::differences(stage, &row.api_servers),
+        binaries::differences,
+    ];
+    Ok(together::each(parts, |part| part(stage, row))?.concat())
 }
 
 /// Who still goes by machines that have left, at the end of a plan.

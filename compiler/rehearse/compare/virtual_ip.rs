@@ -1,6 +1,8 @@
 //! Who holds the virtual IP, who may take it, and with which priority.
 
-use crate::rehearse::finding::Result;
+use std::net::IpAddr;
+
+use crate::rehearse::finding::{Result, Stop};
 use crate::rehearse::stage::Stage;
 use crate::render::document::VirtualIpFrameDocument;
 
@@ -9,11 +11,20 @@ use super::listed;
 /// The machines that hold the address, as their kernels say.
 pub fn holders(stage: &Stage<'_>) -> Result<Vec<String>> {
     let Some(address) = stage.virtual_ip() else { return Ok(Vec::new()) };
-    let script =
-        "address=$1; shift; for name; do ip -n \"$name\" -o address show to \"$address\" | grep -q . && echo \"$name\"; done; true";
-    let mut arguments = vec!["-c", script, "sh", address];
-    arguments.extend(stage.world.machines());
-    Ok(stage.world.observe("sh", &arguments)?.stdout.lines().map(str::to_owned).collect())
+    let Ok(address) = address.parse() else { return Err(Stop::Machine(format!("plan.json: `{address}` is not an address"))) };
+    let mut found = Vec::new();
+    for machine in stage.world.machines() {
+        // `fib_trie` has a line with the address, then one for each route to it; `if_inet6` has 32 digits for each address.
+        let holds = match address {
+            IpAddr::V4(address) => {
+                let routes = stage.world.read(machine, "/proc/1/net/fib_trie")?;
+                routes.split("|-- ").any(|leaf| leaf.starts_with(&format!("{address}\n")) && leaf.contains("/32 host LOCAL"))
+            }
+            IpAddr::V6(address) => stage.world.read(machine, "/proc/1/net/if_inet6")?.contains(&format!("{:032x}", address.to_bits())),
+        };
+        found.extend(holds.then(|| machine.to_owned()));
+    }
+    Ok(found)
 }
 
 /// A machine on which keepalived runs, with the priority that its configuration gives; 100 is keepalived's own default.
@@ -26,7 +37,9 @@ struct Candidate {
 
 /// A configuration that was written and not read is no configuration yet; the stand-in for systemd notes when it had it read.
 const CANDIDATE: &str = r#"
-awk '$1 == "priority" { own = $2 } END { print own ? own : 100 }' /etc/keepalived/keepalived.conf
+file=/etc/keepalived/keepalived.conf
+if [ ! -e "$file" ]; then file=/run/keepalived-pod/keepalived.conf; fi
+awk '$1 == "priority" { own = $2 } END { print own ? own : 100 }' "$file"
 if [ /etc/keepalived/keepalived.conf -nt /run/stand-in/keepalived.service.read ]; then echo unread; fi
 "#;
 
@@ -75,7 +88,8 @@ pub fn differences(stage: &Stage<'_>, row: Option<&VirtualIpFrameDocument>) -> R
     found.extend(
         unread.map(|each| format!("virtual IP: keepalived on {} was not reloaded since its configuration was written", each.machine)),
     );
-    found.extend(equal_priorities(&seen));
+    // ocboot gives all but one the same, and no plan can change that.
+    found.extend(equal_priorities(&seen).filter(|_| stage.ocboot().is_none()));
     Ok(found)
 }
 

@@ -3,12 +3,8 @@
 
 use crate::rehearse::finding::{Result, Stop};
 use crate::rehearse::stage::Stage;
-use crate::rehearse::world::{DESK, WORKSTATION};
+use crate::rehearse::world::DESK;
 use crate::render::document::DistributionDocument;
-
-/// Where it is found if the plan has a name for it, and no address: these are reserved for documentation.
-const ADDRESS: &str = "192.0.2.252";
-const ADDRESS_OF_IPV6: &str = "2001:db8:ffff::252";
 
 const LOADS_OR_STARTS: &str = "PATH=$PATH:/usr/sbin:/sbin
 if nginx -c \"$1\" -s reload 2>/dev/null; then exit 0; fi
@@ -28,22 +24,7 @@ pub fn place<'a>(stage: &Stage<'a>) -> Option<(&'a str, u16)> {
 /// It is there before the cluster, whose first server is told its address, and it routes to every server of the source.
 pub fn start(stage: &Stage<'_>) -> Result<()> {
     let Some((host, _)) = place(stage) else { return Ok(()) };
-    let is_ipv6 = stage.addresses.first().is_some_and(|(_, address)| address.is_ipv6());
-    let address = match host.parse::<std::net::IpAddr>() {
-        Ok(_) => host,
-        Err(_) if is_ipv6 => ADDRESS_OF_IPV6,
-        Err(_) => ADDRESS,
-    };
-    let width = if address.contains(':') { 128 } else { 32 };
-    let added = stage.world.observe("ip", &["address", "replace", &format!("{address}/{width}"), "dev", "br0", "nodad"])?;
-    if !added.succeeded() {
-        return Err(Stop::Machine(format!("{address}: {}", added.stderr)));
-    }
-    if address != host {
-        for machine in stage.world.machines().chain([WORKSTATION]) {
-            stage.shell(machine, &format!("echo '{address} {host}' >>/etc/hosts"))?;
-        }
-    }
+    super::neighbour::appear(stage, host)?;
     route_to(stage, &stage.plan.before.api_servers)
 }
 

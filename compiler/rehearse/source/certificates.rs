@@ -24,7 +24,8 @@ const OBSERVER: &str = "observer=192.0.2.254";
 /// Makes them all, and puts a machine's files where the spec says that they lie. Where that is by machine, a control plane has its files under the
 /// names of the others as well: kubeadm gives all API servers the path of one.
 pub fn make(stage: &Stage<'_>) -> Result<()> {
-    let machines: Vec<_> = stage.addresses.iter().map(|(name, address)| format!("{name}={address}")).collect();
+    let with_tls = stage.addresses.iter().filter(|_| stage.cluster().etcd.tls.is_some());
+    let machines: Vec<_> = with_tls.map(|(name, address)| format!("{name}={address}")).collect();
     sign(stage, &machines)?;
     let servers = &stage.plan.topology.source.control_plane;
     for (machine, _) in &stage.addresses {

@@ -5,10 +5,15 @@ use serde_json::{Value, json};
 
 use crate::rehearse::finding::{Result, Stop};
 use crate::rehearse::stage::{Stage, TOKEN};
-use crate::rehearse::stand_ins;
-use crate::render::document::{DistributionDocument, K3sDocument, RuntimeDocument};
+use crate::rehearse::{stand_ins, together};
+use crate::render::document::{DatastoreDocument, DistributionDocument, K3sDocument, RuntimeDocument};
 
-pub fn k3s<'a>(stage: &Stage<'a>) -> Result<&'a K3sDocument> {
+use super::{certificates, embedded, etcd, join_url, keepalived, ocboot, seed, set_up_workstation, trust};
+
+/// Keys of config.yaml.
+type Settings = IndexMap<String, Value>;
+
+fn k3s<'a>(stage: &Stage<'a>) -> Result<&'a K3sDocument> {
     match &stage.plan.cluster.distribution {
         DistributionDocument::K3s(k3s) => Ok(k3s),
         DistributionDocument::Kubean(_) | DistributionDocument::Kubeadm(_) | DistributionDocument::Systemd(_) => {
@@ -17,29 +22,58 @@ pub fn k3s<'a>(stage: &Stage<'a>) -> Result<&'a K3sDocument> {
     }
 }
 
-/// The release, its install script and its images on every machine; installed on those that run it already.
-pub fn bring_media(stage: &Stage<'_>) -> Result<()> {
-    let (k3s, source) = (k3s(stage)?, &stage.plan.topology.source);
-    for machine in stage.world.machines() {
-        bring_media_to(stage, k3s, machine)?;
-        if source.control_plane.iter().chain(&source.workers).any(|node| node == machine) {
-            stage.shell(machine, &format!("install -m 0755 {} /usr/local/bin/k3s", k3s.binary))?;
-        } else {
-            stage.shell(machine, "hostname fresh-from-the-vendor")?;
-        }
+pub fn build(stage: &Stage<'_>, given: &K3sDocument) -> Result<()> {
+    let first = stage.plan.topology.source.control_plane.first().map_or("", String::as_str);
+    if given.ocboot.is_none() {
+        keepalived::start(stage)?;
     }
-    Ok(())
+    if given.datastore == DatastoreDocument::External {
+        certificates::make(stage)?;
+        etcd::start(stage)?;
+    }
+    together::each(stage.world.machines(), |machine| prepare(stage, given, machine))?;
+    match (&given.ocboot, given.datastore) {
+        (Some(ocboot), _) => ocboot::start_servers(stage, given, ocboot)?,
+        (None, DatastoreDocument::External) => start_servers(stage)?,
+        (None, DatastoreDocument::Embedded) => embedded::bring(stage, first).and_then(|()| embedded::start_servers(stage, given))?,
+    }
+    set_up_workstation(stage, &stage.shell(first, "cat /etc/rancher/k3s/k3s.yaml")?, &join_url(stage)?)?;
+    trust(stage, &stage.shell(first, "cat /var/lib/rancher/k3s/server/tls/server-ca.crt")?)?;
+    let token = stage.shell(first, "cat /var/lib/rancher/k3s/server/token")?;
+    start_agents(stage, token.trim().rsplit(':').next().unwrap_or_default())?;
+    seed(stage)
 }
 
+/// The release is on every machine, and installed on those that run it already.
+fn prepare(stage: &Stage<'_>, k3s: &K3sDocument, machine: &str) -> Result<()> {
+    bring_media_to(stage, k3s, machine)?;
+    if stage.nodes(&stage.plan.topology.source).any(|node| node == machine) {
+        stage.world.write(machine, "/usr/local/bin/k3s", "0755", &program(k3s))?;
+    } else if k3s.ocboot.is_none() {
+        stage.shell(machine, "hostname fresh-from-the-vendor")?;
+    }
+    if stage.has_remains(machine) { leave_remains(stage, machine) } else { Ok(()) }
+}
+
+/// The stand-in for this release, which knows the keys of the spec.
+pub fn program(k3s: &K3sDocument) -> String {
+    let keys = |role: &Settings| k3s.machine_config.values().chain([role]).flat_map(IndexMap::keys).cloned().collect::<Vec<_>>().join(" ");
+    let text = stand_ins::text("media/k3s").replace("@VERSION@", &k3s.version);
+    text.replace("@SERVER_KEYS@", &keys(&k3s.server_config)).replace("@AGENT_KEYS@", &keys(&k3s.agent_config))
+}
+
+/// The release, its install script and its images.
 pub fn bring_media_to(stage: &Stage<'_>, k3s: &K3sDocument, machine: &str) -> Result<()> {
-    let program = stand_ins::text("media/k3s").replace("@VERSION@", &k3s.version);
-    stage.world.write(machine, &k3s.binary, "0755", &program)?;
+    if k3s.ocboot.is_some() {
+        ocboot::make_fit(stage, machine)?;
+    }
+    stage.world.write(machine, &k3s.binary, "0755", &program(k3s))?;
     stage.world.write(machine, &k3s.install_script, "0755", stand_ins::text("media/install-k3s.sh"))?;
     k3s.images.iter().try_for_each(|image| stage.world.write(machine, image, "0644", "an image archive of the rehearsal\n"))
 }
 
 /// An older k3s that was never taken away, an etcd that still runs, and a container of somebody else.
-pub fn leave_remains(stage: &Stage<'_>, machine: &str) -> Result<()> {
+fn leave_remains(stage: &Stage<'_>, machine: &str) -> Result<()> {
     let containers = json!({"containers": {"aaa111": "k8s_POD_coredns", "bbb222": "somebodys_database"}, "images": []});
     let script = format!(
         "cp {binary} /usr/local/bin/k3s\n\
@@ -57,37 +91,27 @@ pub fn leave_remains(stage: &Stage<'_>, machine: &str) -> Result<()> {
     stage.shell(machine, &script).map(|_| ())
 }
 
-/// The first server alone, since it makes the cluster's authority; then the others at once.
-pub fn start_servers(stage: &Stage<'_>) -> Result<()> {
+fn start_servers(stage: &Stage<'_>) -> Result<()> {
     let servers = &stage.plan.topology.source.control_plane;
-    let Some((first, others)) = servers.split_first() else { return Ok(()) };
-    start_server(stage, first)?;
-    wait_for_api(stage, first)?;
-    others.iter().try_for_each(|machine| start_server(stage, machine))?;
-    others.iter().try_for_each(|machine| wait_for_api(stage, machine))
+    together::each(servers, |machine| start_server(stage, machine).and_then(|()| wait_for_server(stage, machine))).map(|_| ())
 }
 
-pub fn wait_for_api(stage: &Stage<'_>, machine: &str) -> Result<()> {
-    let question = "/usr/local/bin/k3s kubectl get --raw=/readyz";
+pub fn wait_for_server(stage: &Stage<'_>, machine: &str) -> Result<()> {
     stage.wait_until(&format!("the API of {machine} serves"), || {
-        Ok(stage.world.run(machine, question, std::time::Duration::from_secs(30))?.succeeded())
+        Ok(stage.world.run(machine, "systemctl start k3s", std::time::Duration::from_secs(30))?.succeeded())
     })
 }
 
 /// The flags of every server, wherever its data lie.
 pub fn server_flags(stage: &Stage<'_>, k3s: &K3sDocument, machine: &str) -> Result<String> {
-    let mut command = format!(" --node-name {machine} --node-ip {} --https-listen-port {}", stage.address(machine)?, k3s.https_listen_port);
+    let mut command = format!(" --https-listen-port {}", k3s.https_listen_port);
     if let Some(address) = stage.virtual_ip() {
         command.push_str(&format!(" --tls-san {address}"));
     }
     if let Some((host, _)) = super::balancer::place(stage) {
         command.push_str(&format!(" --tls-san {host}"));
     }
-    if k3s.runtime == RuntimeDocument::Docker {
-        command.push_str(" --docker");
-    }
-    command.push_str(&flags(&k3s.server_config, k3s.machine_config.get(machine)));
-    Ok(command)
+    Ok(command + &configure(stage, k3s, &k3s.server_config, machine)?)
 }
 
 /// As the old documents have it: flags in the unit, the datastore and the token in the environment.
@@ -105,27 +129,38 @@ fn start_server(stage: &Stage<'_>, machine: &str) -> Result<()> {
     install(stage, machine, &exports, &command, "k3s")
 }
 
-pub fn start_agents(stage: &Stage<'_>) -> Result<()> {
-    let exports = format!("export K3S_TOKEN={TOKEN} K3S_URL={}", super::join_url(stage)?);
-    for machine in &stage.plan.topology.source.workers {
-        let mut command = format!("agent --node-name {machine} --node-ip {}", stage.address(machine)?);
-        let k3s = k3s(stage)?;
-        command.push_str(&flags(&k3s.agent_config, k3s.machine_config.get(machine)));
-        install(stage, machine, &exports, &command, "k3s-agent")?;
-    }
-    Ok(())
+fn start_agents(stage: &Stage<'_>, token: &str) -> Result<()> {
+    let (k3s, exports) = (k3s(stage)?, format!("export K3S_TOKEN={token} K3S_URL={}", join_url(stage)?));
+    let started = together::each(&stage.plan.topology.source.workers, |machine| {
+        install(stage, machine, &exports, &format!("agent{}", configure(stage, k3s, &k3s.agent_config, machine)?), "k3s-agent")
+    });
+    started.map(|_| ())
 }
 
-/// Keys of config.yaml as flags of the command line: a list with commas, `true` alone. Those of the machine stand in place of those of its role.
-fn flags(role: &IndexMap<String, Value>, machine: Option<&IndexMap<String, Value>>) -> String {
-    let text = |value: &Value| value.as_str().map_or_else(|| value.to_string(), str::to_owned);
-    let flag = |(key, value): (&String, &Value)| match value {
-        Value::Array(items) => format!(" --{key}={}", items.iter().map(text).collect::<Vec<_>>().join(",")),
-        Value::Bool(true) => format!(" --{key}"),
-        Value::Null | Value::Bool(false) | Value::Number(_) | Value::String(_) | Value::Object(_) => format!(" --{key}={}", text(value)),
-    };
-    let is_own = |key: &String| machine.is_some_and(|own| own.contains_key(key));
-    role.iter().filter(|(key, _)| !is_own(key)).chain(machine.into_iter().flatten()).map(flag).collect()
+/// Answers the settings of a node as flags, and writes those that are no plain words to its config.yaml. Those of the machine stand in place of those of
+/// its role.
+fn configure(stage: &Stage<'_>, k3s: &K3sDocument, role: &Settings, machine: &str) -> Result<String> {
+    let mut settings = Settings::from([("node-name".to_owned(), json!(machine)), ("node-ip".to_owned(), json!(stage.address(machine)?))]);
+    settings.extend((k3s.runtime == RuntimeDocument::Docker).then(|| ("docker".to_owned(), json!(true))));
+    settings.extend(role.clone().into_iter().chain(k3s.machine_config.get(machine).cloned().unwrap_or_default()));
+    let (mut flags, mut file) = (String::new(), String::new());
+    for (key, value) in &settings {
+        let items = value.as_array().map_or(std::slice::from_ref(value), Vec::as_slice);
+        let words: Vec<String> = items.iter().map(|item| item.as_str().map_or_else(|| item.to_string(), str::to_owned)).collect();
+        if *value == json!(true) {
+            flags.push_str(&format!(" --{key}"));
+        } else if words.concat().chars().all(|letter| letter.is_ascii_alphanumeric() || "-_./:=".contains(letter)) {
+            flags.push_str(&format!(" --{key}={}", words.join(",")));
+        } else if value.is_array() {
+            file.push_str(&format!("{key}:\n{}", items.iter().map(|item| format!("  - {item}\n")).collect::<String>()));
+        } else {
+            file.push_str(&format!("{key}: {value}\n"));
+        }
+    }
+    if !file.is_empty() {
+        stage.world.write(machine, "/etc/rancher/k3s/config.yaml", "0600", &file)?;
+    }
+    Ok(flags)
 }
 
 pub fn install(stage: &Stage<'_>, machine: &str, exports: &str, command: &str, unit: &str) -> Result<()> {
@@ -135,16 +170,4 @@ pub fn install(stage: &Stage<'_>, machine: &str, exports: &str, command: &str, u
         k3s(stage)?.install_script
     );
     stage.shell(machine, &script).map(|_| ())
-}
-
-/// Of an administrator, for the first server itself.
-pub fn kubeconfig(stage: &Stage<'_>) -> Result<String> {
-    let first = stage.plan.topology.source.control_plane.first().map_or("", String::as_str);
-    stage.shell(first, "cat /etc/rancher/k3s/k3s.yaml")
-}
-
-/// The certificate of the cluster's authority.
-pub fn authority(stage: &Stage<'_>) -> Result<String> {
-    let first = stage.plan.topology.source.control_plane.first().map_or("", String::as_str);
-    stage.shell(first, "cat /var/lib/rancher/k3s/server/tls/server-ca.crt")
 }

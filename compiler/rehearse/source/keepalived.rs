@@ -14,10 +14,13 @@ pub fn start(stage: &Stage<'_>) -> Result<()> {
         stage.world.write(machine, "/etc/keepalived/keepalived.conf", "0644", &configuration(stage, virtual_ip, priority))?;
         stage.shell(machine, "systemctl enable --now keepalived")?;
     }
-    if candidates.is_empty() {
-        return Ok(());
-    }
-    stage.wait_until("one machine holds the virtual IP", || Ok(holders(stage)?.len() == 1))
+    Ok(())
+}
+
+/// Candidates take some seconds to agree, in which the rest is built.
+pub fn wait(stage: &Stage<'_>) -> Result<()> {
+    let has_none = stage.plan.topology.source.virtual_ip.is_empty();
+    stage.wait_until("one machine holds the virtual IP", || Ok(has_none || holders(stage)?.len() == 1))
 }
 
 /// Where the spec says that the password lies in a file, somebody has put it on every candidate before the plan.

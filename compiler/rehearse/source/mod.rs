@@ -13,6 +13,8 @@ mod k3s;
 mod keepalived;
 mod kubeadm;
 mod kubean;
+mod neighbour;
+mod ocboot;
 mod systemd;
 
 pub use failed::{switch_off, switch_on};
@@ -25,68 +27,47 @@ use serde_json::json;
 use crate::render::document::{DatastoreDocument, DistributionDocument, SecretDocument, TopologyDocument};
 
 use super::finding::{Result, Stop};
-use super::stage::{Stage, TOKEN, VRRP_PASSWORD};
+use super::stage::{DATABASE_PASSWORD, Stage, TOKEN, VRRP_PASSWORD};
 use super::world::WORKSTATION;
-use super::{kubectl, login};
+use super::{kubectl, login, together};
 
 /// Brings everything up and waits until it is at rest.
 pub fn build(stage: &mut Stage<'_>) -> Result<()> {
-    if let Some(unknown) = unknown_to_the_stand_ins(stage) {
-        return Err(Stop::Machine(format!("{unknown} not rehearsed yet: there is no stand-in for them")));
-    }
+    stage.world.exported = exported(stage);
+    let stage = &*stage;
     kubectl::bring(stage)?;
-    stage.world.machines().try_for_each(|machine| login::admit(stage, machine))?;
+    stage.world.must("sh", &["-euc", PROGRAMS], None)?;
+    together::each(stage.world.machines(), |machine| login::admit(stage, machine))?;
     balancer::start(stage)?;
     match &stage.plan.cluster.distribution {
-        DistributionDocument::K3s(_) => build_k3s(stage),
+        DistributionDocument::K3s(k3s) => k3s::build(stage, k3s),
         DistributionDocument::Kubean(kubean) => kubean::build(stage, kubean),
         DistributionDocument::Kubeadm(_) => kubeadm::build(stage),
         DistributionDocument::Systemd(_) => systemd::build(stage),
     }?;
+    keepalived::wait(stage)?;
+    failed::end(stage)?;
+    wait_for_nodes(stage)?;
     if kubectl::is_real(stage.plan) { stage.shell(WORKSTATION, FORMATTED).map(|_| ()) } else { Ok(()) }
 }
 
 /// The operator's kubeconfig as kubectl itself writes it, so that a change that is rolled back leaves the same bytes.
 const FORMATTED: &str = "kubectl config view --raw >/run/kubeconfig\ncat /run/kubeconfig >/root/.kube/config\nrm /run/kubeconfig";
 
-/// What plans say and no stand-in does, said before anything is built.
-fn unknown_to_the_stand_ins(stage: &Stage<'_>) -> Option<&'static str> {
-    if stage.cluster().etcd.static_pod.is_some() {
-        return Some("members of etcd that are static pods are");
-    }
-    match &stage.cluster().distribution {
-        DistributionDocument::K3s(k3s) if k3s.ocboot.is_some() => return Some("ocboot and its static pods are"),
-        DistributionDocument::K3s(_)
-        | DistributionDocument::Kubean(_)
-        | DistributionDocument::Kubeadm(_)
-        | DistributionDocument::Systemd(_) => {}
-    }
-    (!stage.plan.storage.is_empty()).then_some("applications with volumes on single machines are")
-}
+/// The stand-ins hand these out as images and downloads.
+const PROGRAMS: &str = r#"programs=/run/rehearsal/stand-ins/programs
+install -D -t $programs "$(command -v etcd)" "$(command -v etcdctl)"
+ln -s etcd $programs/k3s-etcd"#;
 
-fn build_k3s(stage: &mut Stage<'_>) -> Result<()> {
-    stage.world.exported = exported(stage);
-    let given = k3s::k3s(stage)?;
-    match given.datastore {
-        DatastoreDocument::External => {
-            certificates::make(stage)?;
-            etcd::start(stage)?;
-        }
-        DatastoreDocument::Embedded => embedded::bring(stage)?,
+/// Runs the installer of a distribution on the workstation. The order has `plan`, and what else it must know.
+fn deploy(stage: &Stage<'_>, distribution: &str, order: &serde_json::Value) -> Result<()> {
+    stage.world.write(WORKSTATION, "/run/deployment.json", "0600", &order.to_string())?;
+    let done =
+        stage.world.run(WORKSTATION, &format!("/usr/bin/python3 -B /stand-ins/{distribution}/deploy.py"), Duration::from_secs(300))?;
+    if done.succeeded() {
+        return Ok(());
     }
-    k3s::bring_media(stage)?;
-    stage.world.machines().filter(|machine| stage.has_remains(machine)).try_for_each(|machine| k3s::leave_remains(stage, machine))?;
-    match given.datastore {
-        DatastoreDocument::External => k3s::start_servers(stage)?,
-        DatastoreDocument::Embedded => embedded::start_servers(stage, given)?,
-    }
-    set_up_workstation(stage, &k3s::kubeconfig(stage)?, &join_url(stage)?)?;
-    trust(stage, &k3s::authority(stage)?)?;
-    keepalived::start(stage)?;
-    k3s::start_agents(stage)?;
-    seed(stage)?;
-    failed::end(stage)?;
-    wait_for_nodes(stage)
+    Err(Stop::Machine(format!("the source cluster could not be deployed: {}{}\n{}", done.stdout, done.stderr, stage.logs())))
 }
 
 /// What the spec says that lies on every machine, put there again by whoever has installed the machine anew.
@@ -101,10 +82,13 @@ pub fn supply(stage: &Stage<'_>, machine: &str) -> Result<()> {
 
 /// What the operator exports before the plan: every secret that the spec takes from the environment.
 fn exported(stage: &Stage<'_>) -> std::collections::BTreeMap<String, String> {
-    let DistributionDocument::K3s(k3s) = &stage.cluster().distribution else { return std::collections::BTreeMap::new() };
+    let token = match &stage.cluster().distribution {
+        DistributionDocument::K3s(k3s) => Some(&k3s.token),
+        DistributionDocument::Kubean(_) | DistributionDocument::Kubeadm(_) | DistributionDocument::Systemd(_) => None,
+    };
     let password = stage.cluster().virtual_ip.as_ref().and_then(|virtual_ip| virtual_ip.password.as_ref());
-    let secrets = [Some((&k3s.token, TOKEN)), password.map(|password| (password, VRRP_PASSWORD))];
-    let variables = secrets.into_iter().flatten().filter_map(|(reference, value)| match reference {
+    let secrets = [(token, TOKEN), (password, VRRP_PASSWORD), (stage.ocboot().map(|ocboot| &ocboot.database_password), DATABASE_PASSWORD)];
+    let variables = secrets.into_iter().filter_map(|(reference, value)| match reference? {
         SecretDocument::Env(name) => Some((name.clone(), value.to_owned())),
         SecretDocument::File(_) => None,
     });
@@ -122,23 +106,16 @@ fn set_up_workstation(stage: &Stage<'_>, kubeconfig: &str, server: &str) -> Resu
 
 /// Who watches the API from beside the hosts knows the authority of its certificates.
 fn trust(stage: &Stage<'_>, authority: &str) -> Result<()> {
-    let outcome = stage.world.observe_with("tee", &[&stage.api_authority().unwrap_or_default()], Some(authority))?;
-    debug_assert!(outcome.succeeded(), "{}", outcome.stderr);
-    Ok(())
+    stage.world.must("tee", &[&stage.api_authority().unwrap_or_default()], Some(authority))
 }
 
 /// Where agents and the operator reach the API of the source.
 fn join_url(stage: &Stage<'_>) -> Result<String> {
-    let api = stage.plan.topology.source.api.as_str();
-    if let ("loadBalancer", Some((host, port))) = (api, balancer::place(stage)) {
-        let host = if host.contains(':') { format!("[{host}]") } else { host.to_owned() };
-        return Ok(format!("https://{host}:{port}"));
-    }
-    let host = match (api, stage.virtual_ip()) {
-        ("virtualIp", Some(address)) => address.parse().unwrap_or(std::net::IpAddr::from([0, 0, 0, 0])),
-        (machine, _) => stage.address(machine)?,
-    };
-    Ok(format!("https://{}", std::net::SocketAddr::new(host, stage.api_port())))
+    Ok(match (stage.plan.topology.source.api.as_str(), balancer::place(stage), stage.virtual_ip()) {
+        ("loadBalancer", Some((host, port)), _) => stage.api_url(&host, port),
+        ("virtualIp", _, Some(address)) => stage.api_url(&address, stage.endpoint_port()),
+        (machine, _, _) => stage.api_url(&stage.address(machine)?, stage.api_port()),
+    })
 }
 
 /// Until every node is ready but those that have failed.
@@ -155,7 +132,7 @@ fn wait_for(stage: &Stage<'_>, nodes: usize) -> Result<()> {
     })
 }
 
-/// A team's own workloads, and a volume on each node that stays as it is.
+/// A team's own workloads, a volume on each node that stays as it is, and the applications of the spec.
 fn seed(stage: &Stage<'_>) -> Result<()> {
     let topology = &stage.plan.topology;
     wait_for(stage, stage.nodes(&topology.source).count())?;
@@ -167,6 +144,7 @@ fn seed(stage: &Stage<'_>) -> Result<()> {
     };
     let stays = |node: &&String| keeps_its_role(node) && !stage.is_rebuilt(node) && !stage.has_failed(node);
     let keeping: Vec<&String> = stage.nodes(&topology.source).filter(stays).collect();
-    stage.world.write(WORKSTATION, "/run/keeping-volumes", "0600", &json!(keeping).to_string())?;
-    stage.shell(WORKSTATION, "/usr/bin/python3 -B /stand-ins/cluster/workloads.py </run/keeping-volumes").map(|_| ())
+    let given = json!({ "nodes": keeping, "applications": stage.plan.storage });
+    stage.world.write(WORKSTATION, "/run/workloads", "0600", &given.to_string())?;
+    stage.shell(WORKSTATION, "/usr/bin/python3 -B /stand-ins/cluster/workloads.py </run/workloads").map(|_| ())
 }

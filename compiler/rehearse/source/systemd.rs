@@ -2,18 +2,12 @@
 //!
 //! `stand_ins/binaries/deploy.py` sets the cluster up, from what plan.json says; this file brings what it cannot have by itself.
 
-use std::time::Duration;
-
 use serde_json::json;
 
 use crate::rehearse::finding::{Result, Stop};
 use crate::rehearse::stage::Stage;
-use crate::rehearse::world::WORKSTATION;
 
-use super::{certificates, etcd, failed, wait_for_nodes};
-
-/// A cluster of some machines takes half a minute.
-const DEPLOYMENT: Duration = Duration::from_secs(300);
+use super::{certificates, deploy, etcd};
 
 /// What the etcd of this machine must be told to serve the API that these clusters use; one of 2016 does it by itself.
 const SERVES_V2: &str = "enable-v2";
@@ -27,17 +21,5 @@ pub fn build(stage: &Stage<'_>) -> Result<()> {
     for machine in &stage.plan.topology.source.etcd {
         etcd::bring_programs(stage, machine)?;
     }
-    let order = json!({ "plan": stage.plan }).to_string();
-    stage.world.write(WORKSTATION, "/run/deployment.json", "0600", &order)?;
-    let deployed = stage.world.run(WORKSTATION, "/usr/bin/python3 -B /stand-ins/binaries/deploy.py </run/deployment.json", DEPLOYMENT)?;
-    if !deployed.succeeded() {
-        return Err(Stop::Machine(format!(
-            "the source cluster could not be deployed: {}{}\n{}",
-            deployed.stdout,
-            deployed.stderr,
-            stage.logs()
-        )));
-    }
-    failed::end(stage)?;
-    wait_for_nodes(stage)
+    deploy(stage, "binaries", &json!({ "plan": stage.plan }))
 }

@@ -23,6 +23,7 @@ pub fn application(application: &Application) -> ApplicationDocument {
         },
         needs: application.needs,
         volumes: volumes.map(|volume| VolumeDocument { claim: volume.claim.to_string(), on: volume.on.value.to_string() }).collect(),
+        healed: application.healed.as_ref().map(|check| check.shell.clone()),
     }
 }
 

@@ -29,8 +29,9 @@ pub use systemd::{ComponentDocument, DnsDocument, FlannelDocument, SettingDocume
 /// `kubean`, `temporary` machines, the machines' `state` and `os`, and the steps' `operation`; 1.3 the distributions
 /// `kubeadm` and `systemd`, the load balancer, and etcd's `api`; 1.4 k3s with an embedded `datastore`, ocboot,
 /// and `storage`; 1.5 which steps are `destructive`, and the `policy`; 1.6 settings of single machines, and accepted
-/// risks in Chinese; 1.7 the `scripts` of the steps.
-pub const FORMAT_VERSION: &str = "1.7";
+/// risks in Chinese; 1.7 the `scripts` of the steps; 1.8 the command that says whether an application's
+/// volumes are `healed`.
+pub const FORMAT_VERSION: &str = "1.8";
 
 /// A compiled migration plan.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]

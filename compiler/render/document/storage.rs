@@ -15,6 +15,9 @@ pub struct ApplicationDocument {
     pub needs: usize,
     /// Its volumes before the first step.
     pub volumes: Vec<VolumeDocument>,
+    /// The spec's own command that succeeds when every volume has all its data. Since 1.8.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub healed: Option<String>,
 }
 
 /// Who makes claim and pod again when both were deleted.

@@ -4,6 +4,7 @@
 use replank::write::{Force, replace};
 
 use super::readers::read_plans;
+use super::rehearsing::{QUICK, SAMPLED, plays_as_promised, spec_plays_as_promised};
 use crate::ocboot::spec::{SEED, Servers, compiled};
 
 #[test]
@@ -24,4 +25,15 @@ fn every_program_accepts_a_plan_with_ocboot() {
         .collect();
     let complaints = read_plans(&plans);
     assert!(complaints.is_empty(), "{} complaints\n{}", complaints.len(), complaints.join("\n"));
+}
+
+#[test]
+fn ocboot_replaces_a_dead_server_and_its_volumes_are_made_anew() {
+    plays_as_promised("k3s-replace-dead-server", &QUICK);
+}
+
+#[test]
+#[ignore = "four minutes: the example is played in each run; before a release: cargo test --locked -- --ignored a_run_of_ocboot"]
+fn a_run_of_ocboot_is_rolled_back_and_interrupted_and_its_former_primary_leaves() {
+    spec_plays_as_promised("ocboot.yaml", &SAMPLED);
 }

@@ -1,20 +1,18 @@
 //! Random topologies of every distribution, played: what is deployed follows from the plan alone, and what holds for the examples holds for others.
 
 use std::fmt::Write;
-use std::process::Command;
-use std::sync::Mutex;
 
 use proptest::strategy::{Strategy, ValueTree};
 use proptest::test_runner::{Config, RngAlgorithm, TestRng, TestRunner};
 use rayon::prelude::*;
-use replank::pipeline::{Compiled, compile};
-use replank::rehearse::{Extent, Options, Report};
+use replank::pipeline::compile;
+use replank::rehearse::{Options, Report, page, rehearse};
 use replank::render::document::{DistributionDocument, PlanDocument};
 use replank::source::SourceFile;
 use serde_json::json;
 
 use super::kubean::generate;
-use super::rehearsing::{Plan, QUICK, able};
+use super::rehearsing::{Plan, QUICK, SAMPLED, able};
 use crate::properties::{embedded, generate::spec, safety::accepting, spec::Spec, systemd};
 
 /// What is drawn: k3s with an etcd of its own or inside its servers, kubeadm, binaries, kubean.
@@ -22,8 +20,6 @@ const KINDS: [&str; 5] = ["k3s, external", "k3s, embedded", "kubeadm", "systemd"
 
 /// A rehearsal of more takes long, and shows nothing else.
 const MACHINES: usize = 12;
-
-const SAMPLED: Options = Options { cuts: Extent::Sampled, rollbacks: Extent::Sampled, interruptions: Extent::Sampled, ..QUICK };
 
 fn kind(plan: &PlanDocument) -> &'static str {
     match &plan.cluster.distribution {
@@ -34,19 +30,15 @@ fn kind(plan: &PlanDocument) -> &'static str {
     }
 }
 
-/// The plan that a number stands for, always the same: of its kind, with at most so many steps.
-fn plan(number: usize, most: usize) -> Plan {
+/// The spec that a number stands for, always the same, and its plan: of its kind, with at most so many steps.
+fn drawn(number: usize, most: usize) -> (String, Plan) {
     let wanted = KINDS[number % KINDS.len()];
-    if wanted == KINDS[4] {
-        let is_fit = |plan: &Compiled| (3..=most).contains(&plan.plan.steps.len());
-        let plans: Vec<_> = generate::plans().into_iter().map(|(_, plan)| plan).filter(is_fit).collect();
-        return Plan::compiled(&plans[(number / KINDS.len() * 7) % plans.len()]);
-    }
     let mut seed = [7; 32];
     seed[..8].copy_from_slice(&(number as u64).to_le_bytes());
     let mut runner = TestRunner::new_with_rng(Config::default(), TestRng::from_seed(RngAlgorithm::ChaCha, &seed));
     loop {
         let text = match wanted {
+            "kubean" => generate::spec((0..1000_usize).new_tree(&mut runner).unwrap().current()),
             "k3s, embedded" => embedded::draw().new_tree(&mut runner).unwrap().current().accepting(),
             _ => {
                 let drawn = if wanted == "systemd" { binaries(&mut runner) } else { spec().new_tree(&mut runner).unwrap().current() };
@@ -58,7 +50,7 @@ fn plan(number: usize, most: usize) -> Plan {
         if (3..=most).contains(&compiled.plan.steps.len()) {
             let plan = Plan::compiled(&compiled);
             if plan.document.machines.len() <= MACHINES && (wanted == KINDS[1] || kind(&plan.document) == wanted) {
-                return plan;
+                return (text, plan);
             }
         }
     }
@@ -95,37 +87,33 @@ fn row(number: usize, plan: &Plan, report: &Report) -> String {
     row + "|"
 }
 
-/// Plays them two at a time, and answers the table and the numbers of those in which something was found. Their plans stay in `target/rehearsals`.
-fn played(numbers: &[usize], most: usize, options: &Options) -> (String, Vec<usize>) {
-    let failed = Mutex::new(Vec::new());
-    let pool = rayon::ThreadPoolBuilder::new().num_threads(2).build().unwrap();
-    let play = |number: &usize| {
-        let plan = plan(*number, most);
-        let kept = crate::house::root().join(format!("target/rehearsals/{number}"));
-        let mut copy = Command::new("sh");
-        copy.args(["-c", r#"rm -rf "$2" && mkdir -p "$2" && cp -r "$1/." "$2""#, "sh"]).arg(plan.directory()).arg(&kept);
-        assert!(copy.status().unwrap().success());
-        let report = plan.rehearse(options);
-        if report.passed {
-            std::fs::remove_dir_all(&kept).unwrap();
-        } else {
-            failed.lock().unwrap().push(*number);
-        }
-        let row = row(*number, &plan, &report);
-        eprintln!("{row}");
-        row
+/// Where spec and report of each number stay, for whoever wants to play it again.
+fn keep(name: &str, text: &str) {
+    let folder = crate::house::root().join("target/rehearsals");
+    std::fs::create_dir_all(&folder).unwrap();
+    std::fs::write(folder.join(name), text).unwrap();
+}
+
+/// Whether it passed, and its row.
+fn played(number: usize, most: usize, options: &Options) -> (bool, String) {
+    let (spec, plan) = drawn(number, most);
+    keep(&format!("{number}.yaml"), &spec);
+    if !able(&plan.document) {
+        return (true, String::new());
+    }
+    let (passed, row, page) = match rehearse(&plan.directory(), &plan.document, options, &mut |_| ()) {
+        Ok(report) => (report.passed, row(number, &plan, &report), page(&report).unwrap()),
+        Err(reason) => (false, format!("| {number} | was not played |"), reason),
     };
-    let rows: Vec<String> = pool.install(|| numbers.par_iter().map(play).collect());
-    let head = "| | distribution | control planes, etcd, workers | steps | seconds | writes lost | rows | hosts cut off | found |";
-    (format!("{head}\n| --- | --- | --- | ---: | ---: | ---: | --- | --- | --- |\n{}\n", rows.join("\n")), failed.into_inner().unwrap())
+    keep(&format!("{number}.md"), &page);
+    eprintln!("{row}\n{}", if passed { "" } else { &page });
+    (passed, row)
 }
 
 /// One of each kind in every run.
 fn is_played_as_promised(number: usize) {
-    if able(&Plan::of_example("kubeadm-relocate-masters").document) {
-        let (table, failed) = played(&[number], 12, &QUICK);
-        assert!(failed.is_empty(), "{table}");
-    }
+    let (passed, row) = played(number, 12, &QUICK);
+    assert!(passed, "{row}");
 }
 
 #[test]
@@ -160,7 +148,12 @@ fn many_random_topologies_are_played_as_promised() {
     let asked = std::env::var("REPLANK_REHEARSALS").unwrap_or_else(|_| "5-34".to_owned());
     let (first, last) = asked.split_once('-').unwrap_or((&asked, &asked));
     let numbers: Vec<usize> = (first.parse().unwrap()..=last.parse().unwrap()).collect();
-    let (table, failed) = played(&numbers, 26, &SAMPLED);
-    std::fs::write(crate::house::root().join("target/rehearsals/table.md"), &table).unwrap();
-    assert!(failed.is_empty(), "{failed:?}\n{table}");
+    let pool = rayon::ThreadPoolBuilder::new().num_threads(3).build().unwrap();
+    let rows: Vec<_> = pool.install(|| numbers.par_iter().with_max_len(1).map(|number| played(*number, 26, &SAMPLED)).collect());
+    let mut table =
+        "| | distribution | control planes, etcd, workers | steps | seconds | writes lost | rows | hosts cut off | found |\n".to_owned();
+    table.push_str("| --- | --- | --- | ---: | ---: | ---: | --- | --- | --- |\n");
+    rows.iter().for_each(|(_, row)| writeln!(table, "{row}").unwrap());
+    keep("table.md", &table);
+    assert!(rows.iter().all(|(passed, _)| *passed), "{table}");
 }

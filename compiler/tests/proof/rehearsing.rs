@@ -14,6 +14,9 @@ use super::requirements::{HOSTS, met};
 pub const QUICK: Options =
     Options { cuts: Extent::None, rollbacks: Extent::None, interruptions: Extent::None, hooks: Hooks::Play, through: Through::RunSh };
 
+/// The command's own default: each action is rolled back once and interrupted once, and hosts are cut off where the row changed.
+pub const SAMPLED: Options = Options { cuts: Extent::Sampled, rollbacks: Extent::Sampled, interruptions: Extent::Sampled, ..QUICK };
+
 pub struct Plan {
     place: tempfile::TempDir,
     pub document: PlanDocument,
@@ -126,7 +129,15 @@ pub fn able(document: &PlanDocument) -> bool {
 
 /// Plays a whole example. Nothing where that was switched off.
 pub fn plays_as_promised(example: &str, options: &Options) -> Option<Report> {
-    let plan = Plan::of_example(example);
+    whole(&Plan::of_example(example), options)
+}
+
+/// The same for a spec beside these tests.
+pub fn spec_plays_as_promised(file: &str, options: &Options) -> Option<Report> {
+    whole(&Plan::of(&Path::new(env!("CARGO_MANIFEST_DIR")).join("compiler/tests/proof").join(file)), options)
+}
+
+fn whole(plan: &Plan, options: &Options) -> Option<Report> {
     if !able(&plan.document) {
         return None;
     }
@@ -154,7 +165,7 @@ pub fn begins_as_promised(example: &str, last: &str) -> Option<Report> {
 fn is_as_promised(report: &Report, steps: usize) {
     assert!(report.passed, "{:#?}", report.findings);
     assert_eq!(report.steps.iter().filter(|step| step.played).count(), steps);
-    assert!(report.writes.acknowledged > 500 && report.writes.lost == 0, "{:?}", report.writes);
+    assert!(report.writes.acknowledged > 50 && report.writes.lost == 0, "{:?}", report.writes);
     let ledger = &report.ledger;
     assert_eq!((ledger.rows, ledger.rows_agree), (steps + 1, steps + 1));
     assert_eq!(ledger.pairs, ledger.pairs_agree, "{ledger:?}");

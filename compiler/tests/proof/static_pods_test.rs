@@ -6,6 +6,7 @@ use replank::source::SourceFile;
 use replank::write::{Force, replace};
 
 use super::readers::read_plans;
+use super::rehearsing::{QUICK, spec_plays_as_promised};
 use crate::compiled::document;
 
 const SPEC: &str = include_str!("../../../examples/kubeadm-relocate-masters/migration.yaml");
@@ -89,4 +90,9 @@ fn a_restart_shows_in_the_ledger_and_is_taken_only_where_it_is_accepted() {
     assert_eq!(restarts, ["87-settle-etcd/master-1", "87-settle-etcd/master-2", "87-settle-etcd/master-3"]);
     let refused = spec().replace(ACCEPT, "");
     assert!(compile(&SourceFile::new("migration.yaml", &refused), &[Language::English]).is_err());
+}
+
+#[test]
+fn a_member_moves_to_the_kubelet_of_another_node_and_no_write_is_lost() {
+    spec_plays_as_promised("static_pods.yaml", &QUICK);
 }

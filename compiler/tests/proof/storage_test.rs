@@ -1,4 +1,4 @@
-//! The shells read every command of steps that make volumes anew, for each distribution that moves nodes.
+//! The shells read every command of steps that make volumes anew, for each distribution that moves nodes; and one is played.
 
 use replank::pipeline::compile;
 use replank::render::Language;
@@ -6,6 +6,7 @@ use replank::source::SourceFile;
 use replank::write::{Force, replace};
 
 use super::readers::read_plans;
+use super::rehearsing::{Plan, QUICK, spec_plays_as_promised};
 use super::requirements::{READERS, met};
 
 #[test]
@@ -23,4 +24,17 @@ fn every_program_accepts_plans_that_make_volumes_anew() {
     }
     let complaints = read_plans(&directories);
     assert!(complaints.is_empty(), "{} complaints\n{}", complaints.len(), complaints.join("\n"));
+}
+
+#[test]
+fn a_volume_is_made_anew_on_the_new_worker_and_the_report_says_what_was_not_checked() {
+    let Some(report) = spec_plays_as_promised("volume_moves.yaml", &QUICK) else { return };
+    assert!(replank::rehearse::page(&report).unwrap().contains("Not run: the check `healed` of store."));
+}
+
+#[test]
+fn a_plan_that_does_not_name_its_check_of_the_data_is_refused_instead_of_waiting_for_it() {
+    let mut plan = Plan::of_example("k3s-replace-dead-server");
+    plan.document.storage[0].healed = None;
+    assert!(replank::rehearse::unmet(&plan.document).unwrap().contains("the check `healed` of minio"));
 }

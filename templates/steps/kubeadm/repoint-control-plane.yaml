@@ -94,6 +94,7 @@ rollback:
       {{ master.restarted('kube-apiserver') }}
       sleep 5
       rm -f {{ kubeadm.configuration }}
+      rmdir /etc/kubernetes/replank 2> /dev/null || true
       (
         {{ master.wait_ready(own_url, 300) | indent(2) }}
       )

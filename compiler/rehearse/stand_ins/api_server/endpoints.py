@@ -13,7 +13,7 @@ from api_server.storage import Conflict, Storage, Unreachable
 
 LEASES, KEY = "/registry/masterleases/", of("Endpoints").key("default", "kubernetes")
 # 15 s and 10 s in truth.
-LEASE_SECONDS, PAUSE_SECONDS = 8, 2
+LEASE_SECONDS, PAUSE_SECONDS = 5, 2
 
 
 class Published:

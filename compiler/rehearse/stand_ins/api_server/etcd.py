@@ -8,11 +8,11 @@ import http.client
 import json
 import ssl
 import time
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from typing import Any, Optional
 
-from api_server.connections import Connections
-from api_server.storage import Change, Conflict, Object, Stored, Unreachable
+from api_server.connections import Servers
+from api_server.storage import Change, Conflict, Object, Stored
 
 ONE_TRY_SECONDS = 2
 
@@ -36,32 +36,16 @@ def _value(pair: dict[str, str]) -> Object:
 
 
 class Etcd:
-    def __init__(self, endpoints: list[str], authority: Optional[str] = None, certificate: Optional[str] = None, key: Optional[str] = None) -> None:
-        self.endpoints = endpoints
-        tls = None
-        if authority:
-            tls = ssl.create_default_context(cafile=authority)
-            if certificate:
-                tls.load_cert_chain(certificate, key)
-        self._connections = Connections(tls)
+    def __init__(self, endpoints: list[str], files: Sequence[Optional[str]] = (None, None, None), seconds: float = ONE_TRY_SECONDS) -> None:
+        """`files`: authority, certificate and key."""
+        authority, certificate, key = files
+        tls = ssl.create_default_context(cafile=authority) if authority else None
+        if tls and certificate:
+            tls.load_cert_chain(certificate, key)
+        self.members = Servers(endpoints, seconds, tls, [200])
 
     def call(self, path: str, body: Object) -> Any:
-        reasons = []
-        for endpoint in list(self.endpoints):
-            try:
-                status, content = self._connections.post(endpoint, path, json.dumps(body), ONE_TRY_SECONDS)
-                if status == 200:
-                    self._prefer(endpoint)
-                    return json.loads(content)
-                reasons.append(f"{endpoint}: {status} {content[:200].decode(errors='replace')}")
-            except (OSError, ValueError, http.client.HTTPException) as error:
-                reasons.append(f"{endpoint}: {error}")
-        raise Unreachable("no member of etcd answers: " + "; ".join(reasons))
-
-    def _prefer(self, endpoint: str) -> None:
-        """Whoever answered is asked first from now on."""
-        if self.endpoints[0] != endpoint:
-            self.endpoints = [endpoint, *(each for each in self.endpoints if each != endpoint)]
+        return json.loads(self.members.ask("POST", path, json.dumps(body))[1])
 
     def get(self, key: str) -> Optional[Stored]:
         found = self.call("/v3/kv/range", {"key": encoded(key)}).get("kvs")
@@ -94,11 +78,10 @@ class Etcd:
         wanted = below(prefix) | {"prev_kv": True} | ({"start_revision": str(after + 1)} if after else {})
         until = time.monotonic() + seconds
         try:
-            with self._connections.stream(self.endpoints[0], "/v3/watch", json.dumps({"create_request": wanted}), seconds) as lines:
-                for line in lines:
-                    yield from _changes(json.loads(line))
-                    if time.monotonic() > until:
-                        return
+            for line in self.members.lines("POST", "/v3/watch", json.dumps({"create_request": wanted}), seconds):
+                yield from _changes(json.loads(line))
+                if time.monotonic() > until:
+                    return
         except (OSError, ValueError, http.client.HTTPException):
             return
 

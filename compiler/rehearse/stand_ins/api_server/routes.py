@@ -5,7 +5,7 @@ import time
 from collections.abc import Iterator
 from typing import Any
 
-from api_server import discovery, parts
+from api_server import discovery, parts, wake_up
 from api_server.kinds import KINDS, Kind
 from api_server.messages import Answer, Refused, Request
 from api_server.objects import Admission, Objects, Place, as_it_is
@@ -58,7 +58,11 @@ class Routes:
             raise unknown()
         if rest:
             place = self._placed(group, version, rest)
-            return parts.answer(self.objects, place, request) if place.part else self.objects.answer(place, request)
+            answer = parts.answer(self.objects, place, request) if place.part else self.objects.answer(place, request)
+            is_heartbeat = place.kind.name == "Lease" or (request.method == "PATCH" and b"lastHeartbeatTime" in request.body)
+            if request.method != "GET" and not is_heartbeat:
+                wake_up.everybody()
+            return answer
         found = discovery.resources(self.kinds, group, version)
         if found is None:
             raise unknown()

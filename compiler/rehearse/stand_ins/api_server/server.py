@@ -136,6 +136,7 @@ def certified(certificate: str, key: str, clients: Optional[str] = None) -> ssl.
     """TLS with a certificate, and with the authority of clients that may have one."""
     tls = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
     tls.load_cert_chain(certificate, key)
+    tls.num_tickets = 0
     if clients:
         tls.load_verify_locations(clients)
         tls.verify_mode = ssl.CERT_OPTIONAL

@@ -37,7 +37,7 @@ class Conflict(Exception):
 
 
 class Unreachable(OSError):
-    """No member of the store answers, or none has a quorum."""
+    """No server answers, or no member of the store has a quorum."""
 
 
 class Storage(Protocol):

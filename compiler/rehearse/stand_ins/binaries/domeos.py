@@ -8,7 +8,7 @@ import sys
 
 sys.path.insert(0, "/stand-ins")
 from binaries import parts
-from cluster.api import Answered, Api, Unreached
+from cluster.api import Api
 
 FILE, NAME = "/etc/sysconfig/kubelet", "watcher"
 
@@ -35,5 +35,5 @@ def main():
 if __name__ == "__main__":
     try:
         main()
-    except (Unreached, Answered, OSError) as error:
+    except OSError as error:
         sys.exit(f"the person at the console sees: {error}")

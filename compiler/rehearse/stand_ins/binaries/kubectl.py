@@ -11,10 +11,11 @@ import sys
 import yaml
 
 sys.path.insert(0, "/stand-ins")
+from api_server.storage import Unreachable
 from binaries import jsonpath, rolling
 from binaries.rolling import Refused
 from cluster import kubeconfig
-from cluster.api import Answered, Api, Unreached
+from cluster.api import Answered, Api
 from cluster.kubelet import is_ready
 
 SHORT = {"-n": None, "--output": "-o", "--filename": "-f", "--selector": "-l", "--patch": "-p"}
@@ -192,7 +193,7 @@ def main(arguments):
         ACTS[verb](client, words, options)
         if options:
             raise Refused(f"the stand-in for kubectl does not know: {verb} {words} {options}")
-    except Unreached as error:
+    except Unreachable as error:
         sys.exit(f"The connection to the server was refused - did you specify the right host or port? {error}")
     except Answered as error:
         sys.exit(f"Error from server: {error}")

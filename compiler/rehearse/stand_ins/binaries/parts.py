@@ -12,6 +12,7 @@ import yaml
 from api_server.storage import Object
 from cluster import kubeconfig
 from cluster.flags import is_file
+from cluster.machine import url
 
 SYSCONFIG, UNITS = "/etc/sysconfig", "/lib/systemd/system"
 Settings = dict[str, Any]
@@ -20,7 +21,7 @@ Files = dict[str, str]
 
 def program(name: str, version: str, api: str) -> str:
     """A program that a plan may copy: the way to its stand-in."""
-    file = "kube-controller-manager" if name == "kube-scheduler" else name
+    file = name if name == "kube-apiserver" else "services.py"
     given = f"export KUBERNETES_VERSION={version} ETCD_API={api} PROGRAM_NAME={name}"
     return f'#!/bin/sh\n# See docs/rehearsal/binaries.md.\n{given}\nexec /stand-ins/binaries/{file} "$@"\n'
 
@@ -50,9 +51,9 @@ def etcd(binary: str, name: str, address: str, settings: Settings, members: str)
     client, peer = settings["clientPort"], settings["peerPort"]
     values = {
         "MEMBER_NAME": f"-name {name}",
-        "INITIAL_ADVERTISE_PEER_URLS": f"-initial-advertise-peer-urls http://{address}:{peer}",
+        "INITIAL_ADVERTISE_PEER_URLS": f"-initial-advertise-peer-urls {url(address, peer, 'http')}",
         "LISTEN_PEER_URLS": f"-listen-peer-urls http://0.0.0.0:{peer}",
-        "ADVERTISE_CLIENT_URLS": f"-advertise-client-urls http://{address}:{client}",
+        "ADVERTISE_CLIENT_URLS": f"-advertise-client-urls {url(address, client, 'http')}",
         "LISTEN_CLIENT_URLS": f"-listen-client-urls http://0.0.0.0:{client}",
         "INITIAL_CLUSTER_TOKEN": f"-initial-cluster-token {settings['clusterToken']}",
         "INITIAL_CLUSTER": f"-initial-cluster {members}",

@@ -4,13 +4,12 @@ Models coreos/etcd client (v2): a member that refuses or fails is passed over; a
 `prevExist` are conditions.
 """
 
-import http.client
 import json
-import threading
-import urllib.parse
 from collections.abc import Iterator
 from typing import Any, Optional
+from urllib.parse import quote, urlencode
 
+from api_server.connections import Servers
 from api_server.storage import Change, Conflict, Object, Stored, Unreachable
 
 ONE_TRY_SECONDS = 3
@@ -18,32 +17,22 @@ FORM = {"Content-Type": "application/x-www-form-urlencoded"}
 
 
 class EtcdV2:
-    def __init__(self, endpoints: list[str]) -> None:
-        self._endpoints, self._lock = [each.rstrip("/") for each in endpoints], threading.Lock()
+    def __init__(self, endpoints: list[str], seconds: float = ONE_TRY_SECONDS) -> None:
+        self.members = Servers(endpoints, seconds, answers=range(500))
 
     def call(self, method: str, key: str, query: Optional[dict[str, str]] = None, form: Optional[dict[str, str]] = None) -> tuple[int, Any]:
-        reasons = []
-        for endpoint in list(self._endpoints):
-            try:
-                status, content = _ask(endpoint, method, key, query or {}, form)
-            except (OSError, ValueError, http.client.HTTPException) as error:
-                reasons.append(f"{endpoint}: {type(error).__name__}: {error}")
-                continue
-            if status < 500:
-                with self._lock:
-                    # Whoever answered is asked first from now on.
-                    self._endpoints = [endpoint, *(each for each in self._endpoints if each != endpoint)]
-                return status, content
-            reasons.append(f"{endpoint}: {status} {content}")
-        raise Unreachable("no member of etcd answers: " + "; ".join(reasons))
+        status, text = self.members.ask(method, f"/v2/keys{quote(key)}?{urlencode(query or {})}", urlencode(form) if form else None, FORM)
+        if not text.startswith("{"):
+            raise Unreachable(f"the v2 API is not served: {status} {text}")
+        return status, json.loads(text)
 
     def text(self, key: str) -> Optional[str]:
         status, content = self.call("GET", key)
         return None if status == 404 else str(content["node"].get("value", ""))
 
-    def texts(self, prefix: str) -> dict[str, tuple[str, int]]:
+    def texts(self, prefix: str, **options: str) -> dict[str, tuple[str, int]]:
         """{key: (value, index)} of everything below."""
-        status, content = self.call("GET", prefix.rstrip("/"), {"recursive": "true"})
+        status, content = self.call("GET", prefix.rstrip("/"), {"recursive": "true"} | options)
         return dict(_leaves(content["node"])) if status == 200 else {}
 
     def write(self, key: str, text: str, **conditions: str) -> int:
@@ -72,18 +61,6 @@ class EtcdV2:
     def changes(self, prefix: str, after: int, seconds: float) -> Iterator[Change]:
         """Nobody watches a cluster of that age here."""
         return iter(())
-
-
-def _ask(endpoint: str, method: str, key: str, query: dict[str, str], form: Optional[dict[str, str]]) -> tuple[int, Any]:
-    place = urllib.parse.urlsplit(endpoint)
-    connection = http.client.HTTPConnection(place.hostname or "", place.port, timeout=ONE_TRY_SECONDS)
-    try:
-        path = "/v2/keys" + urllib.parse.quote(key) + ("?" + urllib.parse.urlencode(query) if query else "")
-        connection.request(method, path, urllib.parse.urlencode(form) if form is not None else None, FORM)
-        answer = connection.getresponse()
-        return answer.status, json.loads(answer.read() or b"{}")
-    finally:
-        connection.close()
 
 
 def _leaves(node: Any) -> Iterator[tuple[str, tuple[str, int]]]:

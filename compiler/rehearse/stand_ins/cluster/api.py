@@ -1,12 +1,12 @@
 """The API as programs on machines reach it: one connection that is kept, as client-go keeps it. Does not know who asks."""
 
-import http.client
 import json
 import ssl
 import urllib.parse
 from typing import Any, Optional
 
 from api_server import kinds
+from api_server.connections import Servers
 from api_server.storage import Object
 from cluster import kubeconfig
 
@@ -14,11 +14,7 @@ LIMIT_SECONDS = 5
 MERGE = "application/merge-patch+json"
 
 
-class Unreached(OSError):
-    """No server answers."""
-
-
-class Answered(Exception):
+class Answered(OSError):
     """An answer that is no success: its status, and what the server says."""
 
     def __init__(self, status: int, message: str) -> None:
@@ -27,12 +23,9 @@ class Answered(Exception):
 
 
 class Api:
-    """Servers are tried in their order, and the one that answered is asked first from then on."""
-
     def __init__(self, servers: list[str], tls: Optional[ssl.SSLContext] = None, token: str = "") -> None:
-        self.servers, self._tls = servers, tls
+        self.servers = Servers(servers, LIMIT_SECONDS, tls)
         self._headers = {"Authorization": f"Bearer {token}"} if token else {}
-        self._connection: Optional[http.client.HTTPConnection] = None
 
     @classmethod
     def of(cls, path: str) -> "Api":
@@ -42,40 +35,10 @@ class Api:
         return cls([cluster["server"]], None if is_plain else kubeconfig.tls(cluster, user), user.get("token", ""))
 
     def ask(self, method: str, path: str, body: Optional[Object] = None, form: str = "application/json") -> Any:
-        content = None if body is None else json.dumps(body)
-        reasons = []
-        for server in list(self.servers):
-            # A connection that was idle may be closed: then the server is asked once more.
-            for _ in range(2 if self._connection else 1):
-                try:
-                    return self._asked(server, method, path, content, form)
-                except (OSError, http.client.HTTPException) as error:
-                    self.close()
-                    reasons.append(f"{server}: {type(error).__name__}: {error}")
-                    if isinstance(error, TimeoutError):
-                        break
-            if len(self.servers) > 1:
-                self.servers = [*self.servers[1:], self.servers[0]]
-        raise Unreached("; ".join(reasons))
-
-    def _asked(self, server: str, method: str, path: str, content: Optional[str], form: str) -> Any:
-        if self._connection is None:
-            url = urllib.parse.urlsplit(server)
-            if url.scheme == "https":
-                self._connection = http.client.HTTPSConnection(url.hostname or "", url.port or 443, timeout=LIMIT_SECONDS, context=self._tls)
-            else:
-                self._connection = http.client.HTTPConnection(url.hostname or "", url.port or 80, timeout=LIMIT_SECONDS)
-        self._connection.request(method, path, content, self._headers | ({"Content-Type": form} if content else {}))
-        answer = self._connection.getresponse()
-        text = answer.read().decode()
-        if answer.status >= 300:
-            raise Answered(answer.status, json.loads(text)["message"] if text.startswith("{") else text)
+        status, text = self.servers.ask(method, path, None if body is None else json.dumps(body), self._headers | {"Content-Type": form})
+        if status >= 300:
+            raise Answered(status, json.loads(text)["message"] if text.startswith("{") else text)
         return json.loads(text) if text[:1] in ("{", "[") else text
-
-    def close(self) -> None:
-        if self._connection is not None:
-            self._connection.close()
-        self._connection = None
 
     @staticmethod
     def path(kind: str, namespace: Optional[str], name: str = "") -> str:
@@ -110,6 +73,11 @@ class Api:
     def patch(self, kind: str, namespace: Optional[str], name: str, change: Object) -> Object:
         patched: Object = self.ask("PATCH", self.path(kind, namespace, name), change, MERGE)
         return patched
+
+    def apply(self, kind: str, item: Object) -> None:
+        """Makes it, or changes what is there."""
+        path = self.path(kind, item["metadata"].get("namespace"), item["metadata"]["name"])
+        self.ask("PATCH", f"{path}?fieldManager=rehearsal&force=true", item | {"apiVersion": kinds.of(kind).api_version}, "application/apply-patch+yaml")
 
     def delete(self, kind: str, namespace: Optional[str], name: str) -> None:
         """What is gone already is no failure."""

@@ -9,18 +9,21 @@ import datetime
 import hashlib
 import json
 import os
-import sys
 import time
 from typing import Callable
 
 from api_server.parts import covers
 from api_server.storage import Object
+from api_server.wake_up import Sleeper
 from cluster import volumes
-from cluster.api import Answered, Api, Unreached
+from cluster.api import Api
 from cluster.kubelet import MOMENT, is_ready, now
+from cluster.machine import log
 
 # 40 s, five minutes and 15 s in truth (`--node-monitor-grace-period`, DefaultTolerationSeconds, `--leader-elect-lease-duration`).
-GRACE_SECONDS, EVICTION_SECONDS, LEASE_SECONDS, PAUSE_SECONDS = 15, 300, 6, 1
+GRACE_SECONDS, EVICTION_SECONDS, LEASE_SECONDS = 15, 300, 4
+# Between two questions who leads, and between two rounds while nothing is written.
+PAUSE_SECONDS, ROUND_SECONDS = 1.5, 3
 UNREACHABLE, CLOSED = "node.kubernetes.io/unreachable", "node.kubernetes.io/unschedulable"
 # What owns the pods of each kind, as they say themselves.
 OWNERS = {
@@ -42,7 +45,10 @@ class Controllers:
     def round(self) -> None:
         nodes, pods = self.api.items("Node"), self.api.items("Pod")
         self._judge(nodes, pods)
+        if "Deployment" in self.kinds:
+            volumes.release(self.api, pods, [node["metadata"]["name"] for node in nodes if is_ready(node)])
         workloads = [workload for kind in self.kinds for workload in self.api.items(kind)]
+        self._operate(workloads)
         self._clear(nodes, pods, {workload["metadata"]["uid"] for workload in workloads})
         for workload in workloads:
             self._replicate(workload, pods, nodes)
@@ -97,11 +103,19 @@ class Controllers:
         self._remove(gone)
         pods[:] = [pod for pod in pods if pod not in gone]
 
+    def _operate(self, workloads: list[Object]) -> None:
+        """An operator that runs makes again what it looks after and does not find."""
+        for workload in workloads:
+            annotations = workload["metadata"].get("annotations", {}) if workload.get("status", {}).get("readyReplicas") else {}
+            for kind, item in (each for key, text in annotations.items() if key.startswith(OPERATES) for each in json.loads(text)):
+                if self.api.find(kind, item["metadata"]["namespace"], item["metadata"]["name"]) is None:
+                    self.api.create(kind, item)
+
     def _replicate(self, workload: Object, pods: list[Object], nodes: list[Object]) -> None:
         own = [pod for pod in pods if belongs(pod, workload)]
         old = [pod for pod in own if is_old(pod, workload)]
         missing = wanted(workload, own, nodes)
-        pods += [self.api.create("Pod", new_pod(workload, name, node)) for name, node in missing.items()]
+        pods += [self._start(workload, name, node) for name, node in missing.items()]
         away = [pod for pod in own if not is_ready(pod)]
         if workload["kind"] == "Deployment":
             self._remove(old if not missing and all(pod in old for pod in away) else [])
@@ -111,6 +125,17 @@ class Controllers:
         if workload["kind"] != "DaemonSet" and not old:
             self._remove(own[replicas(workload) :])
         self._tell(workload, own, [pod for pod in own if pod not in old], len(missing))
+
+    def _start(self, workload: Object, name: str, node: str) -> Object:
+        """Each pod of a StatefulSet has claims of its own, which are made with it where they are missing."""
+        pod = new_pod(workload, name, node)
+        for template in workload["spec"].get("volumeClaimTemplates", []):
+            own, namespace = f"{template['metadata']['name']}-{name}", workload["metadata"]["namespace"]
+            if self.api.find("PersistentVolumeClaim", namespace, own) is None:
+                self.api.create("PersistentVolumeClaim", volumes.new_claim(own, namespace))
+            mounted = {"name": template["metadata"]["name"], "persistentVolumeClaim": {"claimName": own}}
+            pod["spec"] = pod["spec"] | {"volumes": [*pod["spec"].get("volumes", []), mounted]}
+        return self.api.create("Pod", pod)
 
     def _tell(self, workload: Object, own: list[Object], new: list[Object], missing: int) -> None:
         ready, seen = sum(map(is_ready, own)), {"observedGeneration": workload["metadata"].get("generation", 1)}
@@ -167,6 +192,8 @@ class Controllers:
 
 
 TEMPLATE = "controller-revision-hash"
+# On the Deployment of an operator: the kinds and objects that it makes again, as JSON. Only the rehearsal reads it.
+OPERATES = "rehearsal/operates"
 MODERN_OWNERS = {OWNERS[kind] for kind in MODERN}
 
 
@@ -252,13 +279,16 @@ def leads(api: Api, name: str) -> bool:
 
 def work(controllers: Controllers, name: str = "kube-controller-manager", also: Callable[[], None] = lambda: None) -> None:
     """For ever. `also` is what the controllers of a distribution do besides; without a name nobody asks who leads."""
+    sleeper, is_due = Sleeper(ROUND_SECONDS), True
     while True:
         try:
-            is_leader = not name or leads(controllers.api, name)
-            if is_leader:
+            if name and not leads(controllers.api, name):
+                time.sleep(PAUSE_SECONDS)
+                continue
+            if is_due:
                 controllers.round()
                 also()
-            time.sleep(PAUSE_SECONDS if is_leader else 3)
-        except (Unreached, Answered, OSError, KeyError, ValueError) as error:
-            print(f"{type(error).__name__}: {error}", file=sys.stderr, flush=True)
-            time.sleep(PAUSE_SECONDS)
+            is_due = sleeper.is_woken(PAUSE_SECONDS)
+        except (OSError, KeyError, ValueError) as error:
+            log(error)
+            time.sleep(0.5)

@@ -31,9 +31,3 @@ def read(words: list[str]) -> dict[str, str]:
             refuse(f"--{key}: open {value}: no such file or directory")
         found[key] = value
     return found
-
-
-def name_process(name: str) -> None:
-    """As `pgrep` and `ps` see it."""
-    with open("/proc/self/comm", "w", encoding="utf-8") as file:
-        file.write(name[:15])

@@ -11,6 +11,8 @@ from typing import Any, Optional
 
 import yaml
 
+from cluster import machine
+
 LOADER = getattr(yaml, "CSafeLoader", yaml.SafeLoader)
 Config = dict[str, Any]
 
@@ -27,9 +29,7 @@ def read(path: str) -> Config:
 def write(path: str, config: Config) -> None:
     """Keeps the mode of a file that is there: a kubeconfig is a secret."""
     mode = os.stat(path).st_mode & 0o777 if os.path.exists(path) else 0o600
-    os.makedirs(os.path.dirname(path) or ".", exist_ok=True)
-    with open(os.open(path, os.O_WRONLY | os.O_CREAT | os.O_TRUNC, mode), "w", encoding="utf-8") as file:
-        file.write(yaml.safe_dump(config, width=1000000))
+    machine.write(path, yaml.safe_dump(config, width=1000000), mode)
 
 
 def new(server: str, authority: str, cluster: str, user: str, credentials: Config, context: str = "") -> Config:

@@ -7,10 +7,8 @@ that was deleted is registered again for as long as its kubelet runs.
 
 import datetime
 import hashlib
-import os
 import re
 import socket
-import sys
 import time
 from dataclasses import dataclass, field
 from typing import Any, Callable, Optional
@@ -18,17 +16,16 @@ from typing import Any, Callable, Optional
 import yaml
 
 from api_server.storage import Object
-from cluster.api import Answered, Api, Unreached
-from cluster.machine import os_image
+from api_server.wake_up import Sleeper
+from cluster.api import Api
+from cluster.machine import log, read, variables
 
-BEAT_SECONDS, LOOK_SECONDS = 2.0, 1.0
+BEAT_SECONDS, LOOK_SECONDS = 2.0, 4.0
 # Whom a program goes by that was told when it started: URLs, with blanks between them. Only the rehearsal reads it.
 USES = "rehearsal/uses"
 MIRROR = "kubernetes.io/config.mirror"
-# How often docker has started (`binaries/dockerd`): its containers start anew with it.
+# How often docker has started (`binaries/services.py`): its containers start anew with it.
 STARTS = "/run/docker-of-the-rehearsal.starts"
-
-
 MOMENT = "%Y-%m-%dT%H:%M:%S.%fZ"
 
 
@@ -52,23 +49,23 @@ class Node:
     has_lease: bool = True
 
     def status(self) -> Object:
+        system = variables("/etc/os-release").get("PRETTY_NAME", "")
         return {
             "addresses": [{"type": "InternalIP", "address": self.address}, {"type": "Hostname", "address": self.name}],
             "allocatable": {"cpu": "4", "pods": str(self.pods)},
             "capacity": {"cpu": "4", "pods": str(self.pods)},
-            "nodeInfo": {"kubeletVersion": self.release, "osImage": os_image(), "containerRuntimeVersion": "none://of-the-rehearsal"},
+            "nodeInfo": {"kubeletVersion": self.release, "osImage": system, "containerRuntimeVersion": "none://of-the-rehearsal"},
         }
 
     def item(self) -> Object:
         own = {"kubernetes.io/hostname": self.name, "kubernetes.io/os": "linux", "kubernetes.io/arch": "amd64"}
         metadata = {"name": self.name, "labels": own | self.labels, "annotations": self.annotations, "finalizers": self.finalizers}
         spec: Object = {"taints": self.taints} if self.taints else {}
-        return {"metadata": metadata, "spec": spec, "status": self.status() | {"conditions": [ready(True)]}}
+        return {"metadata": metadata, "spec": spec, "status": self.status() | {"conditions": [ready()]}}
 
 
-def ready(is_so: bool) -> dict[str, str]:
-    status, reason = ("True", "KubeletReady") if is_so else ("False", "KubeletNotReady")
-    return {"type": "Ready", "status": status, "reason": reason, "lastHeartbeatTime": now(), "lastTransitionTime": now()}
+def ready() -> dict[str, str]:
+    return {"type": "Ready", "status": "True", "reason": "KubeletReady", "lastHeartbeatTime": now(), "lastTransitionTime": now()}
 
 
 def is_ready(item: Object) -> bool:
@@ -85,46 +82,45 @@ class Kubelet:
 
     def __init__(self, api: Api, node: Node, running: Callable[[], dict[str, str]] = dict) -> None:
         self.api, self.node, self._running = api, node, running
+        self._ports: dict[int, socket.socket] = {}
 
-    def run(self, is_taken: Callable[[], None] = lambda: None, admitted: Callable[[], Optional[str]] = lambda: None) -> None:
-        """For ever. `is_taken` hears when the node has been registered for the first time; `admitted` may say why it may not be."""
-        next_beat, was_taken = 0.0, False
+    def run(self, is_taken: Callable[[], None] = lambda: None, admit: Callable[[], None] = lambda: None) -> None:
+        """For ever. `is_taken` hears when the node has been registered for the first time; `admit` raises where it may not be."""
+        sleeper, next_beat, was_taken, is_due = Sleeper(LOOK_SECONDS), 0.0, False, True
         while True:
             try:
-                running, is_due = self._running(), time.monotonic() > next_beat
                 if is_due:
-                    refusal = admitted()
-                    if refusal:
-                        raise Unreached(refusal)
+                    admit()
+                is_beat = time.monotonic() > next_beat
+                if is_due or (is_beat and not self.node.has_lease):
+                    self._report()
+                if is_beat:
+                    self._renew()
                     next_beat = time.monotonic() + BEAT_SECONDS
-                    self.beat()
-                    if not was_taken:
-                        was_taken = True
-                        is_taken()
-                pods = self.api.items("Pod", fieldSelector=f"spec.nodeName={self.node.name}")
+                if not was_taken:
+                    was_taken = True
+                    is_taken()
                 if is_due:
-                    self._mirror(running, [pod for pod in pods if is_static(pod)])
-                self._start([pod for pod in pods if not is_static(pod)])
-            except (Unreached, Answered, OSError, KeyError, ValueError) as error:
-                print(f"{type(error).__name__}: {error}", file=sys.stderr, flush=True)
-            time.sleep(LOOK_SECONDS)
+                    pods = self.api.items("Pod", fieldSelector=f"spec.nodeName={self.node.name}")
+                    self._mirror(self._running(), [pod for pod in pods if is_static(pod)])
+                    self._start([pod for pod in pods if not is_static(pod)])
+                is_due = sleeper.is_woken(next_beat - time.monotonic())
+            except (OSError, KeyError, ValueError) as error:
+                log(error)
+                time.sleep(0.5)
 
-    def beat(self) -> None:
-        name = self.node.name
-        known = self.api.find("Node", None, name)
+    def _report(self) -> None:
+        known = self.api.find("Node", None, self.node.name)
         if known is None:
             self.api.create("Node", self.node.item())
         elif not self.node.has_lease or not is_ready(known) or self._differs(known):
-            change = {"metadata": {"annotations": self.node.annotations}, "status": self.node.status() | {"conditions": [ready(True)]}}
-            self.api.patch("Node", None, name, change)
+            change = {"metadata": {"annotations": self.node.annotations}, "status": self.node.status() | {"conditions": [ready()]}}
+            self.api.patch("Node", None, self.node.name, change)
+
+    def _renew(self) -> None:
+        spec = {"holderIdentity": self.node.name, "leaseDurationSeconds": 40, "renewTime": now()}
         if self.node.has_lease:
-            spec = {"holderIdentity": name, "leaseDurationSeconds": 40, "renewTime": now()}
-            try:
-                self.api.patch("Lease", "kube-node-lease", name, {"spec": spec})
-            except Answered as answer:
-                if answer.status != 404:
-                    raise
-                self.api.create("Lease", {"metadata": {"name": name, "namespace": "kube-node-lease"}, "spec": spec})
+            self.api.apply("Lease", {"metadata": {"name": self.node.name, "namespace": "kube-node-lease"}, "spec": spec})
 
     def _differs(self, known: Object) -> bool:
         """Whether the kubelet has something new to say of its node, as after a start with other settings."""
@@ -151,7 +147,10 @@ class Kubelet:
         return {"metadata": metadata, "spec": item["spec"] | {"nodeName": self.node.name}, "status": self._pod_status(item, 0)}
 
     def _start(self, pods: list[Object]) -> None:
-        starts = count(STARTS)
+        starts = int(read(STARTS) or 0)
+        # A connection to the `hostPort` of a pod is accepted, and that is all.
+        ports = {port["hostPort"] for pod in pods for each in pod["spec"]["containers"] for port in each.get("ports", []) if "hostPort" in port}
+        self._ports = {port: self._ports.get(port) or socket.create_server(("", port)) for port in ports}
         for pod in pods:
             metadata = pod["metadata"]
             known = metadata.get("annotations", {})
@@ -193,20 +192,10 @@ def digest(manifest: str) -> str:
     return hashlib.sha256(manifest.encode()).hexdigest()[:32]
 
 
-def count(path: str) -> int:
-    try:
-        with open(path, encoding="utf-8") as file:
-            return int(file.read() or 0)
-    except FileNotFoundError:
-        return 0
-
-
 def pod_address(own: str) -> str:
     """Of the subnet that flannel gave this machine, where there is one; the same for as long as the pod is there."""
     last = 2 + int(hashlib.sha256(own.encode()).hexdigest()[:6], 16) % 250
-    if os.path.exists("/run/flannel/subnet.env"):
-        with open("/run/flannel/subnet.env", encoding="utf-8") as file:
-            settings = dict(line.strip().split("=", 1) for line in file)
+    if settings := variables("/run/flannel/subnet.env"):
         return ".".join([*settings["FLANNEL_SUBNET"].split("/")[0].split(".")[:3], str(last)])
     return f"10.42.{int(hashlib.sha256(own.partition('/')[0].encode()).hexdigest()[:2], 16)}.{last}"
 
@@ -217,5 +206,5 @@ def answers(url: str) -> bool:
         with socket.create_connection((host.strip("[]"), int(port)), timeout=1):
             return True
     except (OSError, ValueError) as error:
-        print(f"{url}: {error}", file=sys.stderr, flush=True)
+        log(f"{url}: {error}")
         return False

@@ -6,9 +6,9 @@ import os
 import subprocess
 import tempfile
 from collections.abc import Iterable
-from typing import Optional
 
 from cluster.api import Api
+from cluster.machine import read, write
 
 
 class Failed(Exception):
@@ -22,35 +22,47 @@ def openssl(*arguments: str) -> str:
     return done.stdout
 
 
-def new_key(path: str) -> None:
-    openssl("ecparam", "-name", "prime256v1", "-genkey", "-noout", "-out", path)
-    os.chmod(path, 0o600)
+def new_authority(name: str) -> tuple[str, str]:
+    """(certificate, key)."""
+    return _with_a_new_key("-x509", "-days", "3650", "-subj", f"/CN={name}")
+
+
+def _with_a_new_key(*arguments: str) -> tuple[str, str]:
+    both = openssl("req", "-newkey", "ec", "-pkeyopt", "ec_paramgen_curve:prime256v1", "-nodes", "-keyout", "-", *arguments)
+    key, end, text = both.partition("-----END PRIVATE KEY-----\n")
+    return text, key + end
 
 
 def requested(subject: str) -> tuple[str, str]:
     """(request, key) of whoever wants a certificate from somebody else."""
+    return _with_a_new_key("-new", "-subj", subject)
+
+
+def answered(request: str, authority: tuple[str, str], extensions: Iterable[str] = ("extendedKeyUsage=clientAuth",)) -> str:
+    """The certificate. `authority` is the text of a certificate and of its key."""
     with tempfile.TemporaryDirectory() as work:
-        new_key(f"{work}/key")
-        request = openssl("req", "-new", "-key", f"{work}/key", "-subj", subject)
-        with open(f"{work}/key", encoding="utf-8") as key:
-            return request, key.read()
+        files = {"in": request, "CA": authority[0], "CAkey": authority[1], "extfile": "\n".join(extensions) + "\n"}
+        for name, text in files.items():
+            write(f"{work}/{name}", text)
+        named = (word for name in files for word in (f"-{name}", f"{work}/{name}"))
+        return openssl("x509", "-req", "-set_serial", f"0x{os.urandom(8).hex()}", "-days", "365", *named)
 
 
-def answered(request: str, certificate: str, key: str, extensions: Iterable[str] = ("extendedKeyUsage=clientAuth",)) -> str:
-    """The certificate, signed by an authority that lies in two files."""
-    with tempfile.TemporaryDirectory() as work:
-        for name, text in (("request", request), ("extensions", "\n".join(extensions) + "\n")):
-            with open(f"{work}/{name}", "w", encoding="utf-8") as file:
-                file.write(text)
-        own = ("-set_serial", f"0x{os.urandom(8).hex()}", "-days", "365", "-extfile", f"{work}/extensions")
-        return openssl("x509", "-req", "-in", f"{work}/request", "-CA", certificate, "-CAkey", key, *own)
-
-
-def signed(subject: str, certificate: str, key: str, use: str, names: Iterable[str] = ()) -> tuple[str, str]:
+def signed(subject: str, authority: tuple[str, str], use: str, names: Iterable[str] = ()) -> tuple[str, str]:
     """(certificate, key) of a client or a server; the latter is reached by `names`."""
-    request, own_key = requested(subject)
+    request, key = requested(subject)
     covered = ",".join(f"{'IP' if is_address(name) else 'DNS'}:{name}" for name in dict.fromkeys(names))
-    return answered(request, certificate, key, [f"extendedKeyUsage={use}"] + ([f"subjectAltName={covered}"] if covered else [])), own_key
+    return answered(request, authority, [f"extendedKeyUsage={use}"] + ([f"subjectAltName={covered}"] if covered else [])), key
+
+
+def load(stem: str) -> tuple[str, str]:
+    """STEM.crt and STEM.key."""
+    return read(f"{stem}.crt"), read(f"{stem}.key")
+
+
+def save(stem: str, pair: tuple[str, str]) -> None:
+    write(f"{stem}.key", pair[1])
+    write(f"{stem}.crt", pair[0], 0o644)
 
 
 def is_address(text: str) -> bool:
@@ -61,13 +73,10 @@ def is_address(text: str) -> bool:
         return False
 
 
-def sign_requests(api: Api, authority: list[Optional[str]]) -> None:
+def sign_requests(api: Api, authority: tuple[str, str]) -> None:
     """Whoever asks has a token for it, which is all that the real controller wants to know."""
-    certificate, key = authority
-    if not certificate or not key:
-        return
-    for item in api.items("CertificateSigningRequest"):
+    for item in api.items("CertificateSigningRequest") if all(authority) else []:
         if not item.get("status", {}).get("certificate"):
             request = base64.b64decode(item["spec"]["request"]).decode()
-            status = {"certificate": base64.b64encode(answered(request, certificate, key).encode()).decode()}
+            status = {"certificate": base64.b64encode(answered(request, authority).encode()).decode()}
             api.patch("CertificateSigningRequest", None, item["metadata"]["name"], {"status": status})

@@ -1,42 +1,61 @@
-"""The static pods of /etc/kubernetes/manifests, for the stand-ins for kubelet: a pod is one process.
+"""Static pods, for the stand-ins for kubelet, k3s and crictl: a pod is one process.
 
-Models kubernetes/kubernetes in what a migration can notice: pods run on when the kubelet stops; a pod whose manifest changes is started
-anew; one that ends comes back.
+Models kubernetes/kubernetes in what a migration can notice: every file whose name begins with no dot is a manifest; pods run on when the kubelet
+stops; a pod whose manifest changes is started anew; one that ends comes back; one whose `hostPath` of type `Directory` is missing does not start.
 """
 
+import contextlib
+import glob
 import json
 import os
 import signal
 import subprocess
-import sys
-import threading
 import time
-from typing import Callable
+from typing import Callable, NamedTuple
 
 import yaml
 
-MANIFESTS, STATE = "/etc/kubernetes/manifests", "/run/stand-in/pods"
+from cluster.machine import aside, log, read, write
+from keeper.processes import session_of
+
+STATE = "/run/stand-in/pods"
 # A pod that ended comes back after so many seconds (a real one after 10 and more).
-BACKOFF_SECONDS = 1
-LOOK_SECONDS = 0.7
+BACKOFF_SECONDS, LOOK_SECONDS = 1, 0.4
+# What stands for the command of each image.
+PROGRAMS = {
+    "kube-apiserver": "/stand-ins/images/kube-apiserver",
+    "kube-controller-manager": "/stand-ins/images/kube-controller-manager",
+    "kube-scheduler": "/stand-ins/images/kube-controller-manager",
+    "/container/tool/run": "/stand-ins/images/keepalived",
+    "etcd": "/stand-ins/programs/etcd",
+    "nginx": "/usr/sbin/nginx",
+}
 
 
-def read(path: str) -> str:
-    try:
-        with open(path, encoding="utf-8") as file:
-            return file.read()
-    except (FileNotFoundError, NotADirectoryError):
-        return ""
+class Pod(NamedTuple):
+    pid: int
+    container: str
+    manifest: str
 
 
-def lives(pid: int, command: str) -> bool:
-    """Whether the process is there, no zombie, and not somebody else's by now."""
-    state = read(f"/proc/{pid}/stat").rpartition(")")[2].split()
-    return bool(state) and state[0] not in "ZX" and os.path.basename(command) in read(f"/proc/{pid}/cmdline").replace("\0", " ")
+def running() -> dict[str, Pod]:
+    """What was started here, by this kubelet or the one before, by the name of its file."""
+    pods = {os.path.basename(path).removesuffix(".json"): Pod(*json.loads(read(path))) for path in glob.glob(f"{STATE}/*.json")}
+    return {name: pod for name, pod in pods.items() if session_of(pod.pid) == pod.pid}
 
 
-def called(program: str, command: list[str]) -> tuple[str, list[str]]:
+def stop(pod: Pod) -> None:
+    for number in (signal.SIGTERM, signal.SIGKILL):
+        with contextlib.suppress(ProcessLookupError):
+            (os.kill if number == signal.SIGTERM else os.killpg)(pod.pid, number)
+        until = time.monotonic() + 5
+        while session_of(pod.pid) == pod.pid and time.monotonic() < until:
+            time.sleep(0.05)
+
+
+def called(command: list[str]) -> tuple[str, list[str]]:
     """What to execute, and the command line under which it is seen: a script's begins with the name of what it stands for."""
+    program = PROGRAMS[command[0]]
     with open(program, "rb") as file:
         first = file.readline(100)
     if not first.startswith(b"#!"):
@@ -45,83 +64,48 @@ def called(program: str, command: list[str]) -> tuple[str, list[str]]:
     return interpreter, [command[0], *options, program, *command[1:]]
 
 
-class Pods:
-    """`programs`: the program that stands for each command."""
+def start(name: str, manifest: str) -> None:
+    spec = yaml.safe_load(manifest)["spec"]
+    container = spec["containers"][0]
+    for mounted in (volume.get("hostPath", {}) for volume in spec.get("volumes", [])):
+        if mounted.get("type") == "Directory" and not os.path.isdir(mounted["path"]):
+            raise OSError(f"hostPath type check failed: {mounted['path']} is not a directory")
+    executable, arguments = called(container["command"])
+    own = {"IMAGE_TAG": container["image"].rpartition(":")[2], "PROGRAM_NAME": container["command"][0], "PATH": os.environ["PATH"], "GOMAXPROCS": "1"}
+    own |= {each["name"]: each["value"] for each in container.get("env", [])}
+    os.makedirs(STATE, exist_ok=True)
+    with open(f"{STATE}/{name}.log", "ab") as said:
+        child = subprocess.Popen(arguments, executable=executable, stdin=subprocess.DEVNULL, stdout=said, stderr=said, start_new_session=True, env=own)
+    aside(child.wait)
+    write(f"{STATE}/{name}.json", json.dumps(Pod(child.pid, container["name"], manifest)))
 
-    def __init__(self, programs: dict[str, str]) -> None:
-        self.programs, self.ended = programs, dict[str, float]()
-        os.makedirs(STATE, exist_ok=True)
 
-    def running(self) -> dict[str, tuple[int, str]]:
-        """{name: (pid, manifest)} of what was started here, by this kubelet or the one before."""
-        found = {}
-        for name in os.listdir(STATE):
-            if name.endswith(".json"):
-                pod = json.loads(read(f"{STATE}/{name}") or "{}")
-                if pod and lives(pod["pid"], pod["command"]):
-                    found[name.removesuffix(".json")] = (pod["pid"], pod["manifest"])
-        return found
-
-    def start(self, name: str, manifest: str) -> None:
-        container = yaml.safe_load(manifest)["spec"]["containers"][0]
-        command, tag = container["command"], container["image"].rpartition(":")[2]
-        if command[0] not in self.programs:
-            print(f"the stand-in for kubelet has no image with {command[0]}", file=sys.stderr, flush=True)
-            return
-        executable, arguments = called(self.programs[command[0]], command)
-        with open(f"{STATE}/{name}.log", "ab") as log:
-            child = subprocess.Popen(arguments, executable=executable, stdin=subprocess.DEVNULL, stdout=log, stderr=log,
-                                     start_new_session=True, cwd="/", env=os.environ | {"IMAGE_TAG": tag, "PROGRAM_NAME": command[0]})
-        with open(f"{STATE}/{name}.json.new", "w", encoding="utf-8") as file:
-            json.dump({"pid": child.pid, "command": self.programs[command[0]], "manifest": manifest}, file)
-        os.rename(f"{STATE}/{name}.json.new", f"{STATE}/{name}.json")
-
-    def stop(self, pid: int) -> None:
-        for number, seconds in ((signal.SIGTERM, 5), (signal.SIGKILL, 5)):
+def look(directories: set[str], last_seen: dict[str, float]) -> None:
+    """Starts and stops what there is to start and stop."""
+    wanted = {os.path.basename(path).removesuffix(".yaml"): read(path) for directory in directories for path in glob.glob(f"{directory}/*")}
+    for name, pod in running().items():
+        last_seen[name] = time.monotonic()
+        if wanted.get(name) == pod.manifest:
+            del wanted[name]
+        else:
+            stop(pod)
+            del last_seen[name]
+    for name, manifest in wanted.items():
+        if manifest and time.monotonic() > last_seen.get(name, 0) + BACKOFF_SECONDS:
+            last_seen[name] = time.monotonic()
             try:
-                os.kill(pid, number)
-            except ProcessLookupError:
-                return
-            until = time.monotonic() + seconds
-            while time.monotonic() < until and read(f"/proc/{pid}/stat").rpartition(")")[2].split()[:1] not in ([], ["Z"], ["X"]):
-                reap()
-                time.sleep(0.05)
-
-    def look(self) -> dict[str, str]:
-        """Starts and stops what there is to start and stop; answers {name: manifest} of what runs on."""
-        reap()
-        names = [name for name in os.listdir(MANIFESTS) if name.endswith(".yaml") and not name.startswith(".")] if os.path.isdir(MANIFESTS) else []
-        wanted = {name.removesuffix(".yaml"): read(f"{MANIFESTS}/{name}") for name in names}
-        running = self.running()
-        for name, (pid, manifest) in list(running.items()):
-            if wanted.get(name) != manifest:
-                self.stop(pid)
-                running.pop(name)
-                self.ended.pop(name, None)
-        for name, manifest in wanted.items():
-            if name in running:
-                self.ended[name] = time.monotonic()
-            elif manifest and time.monotonic() > self.ended.get(name, 0) + BACKOFF_SECONDS:
-                self.ended[name] = time.monotonic()
-                self.start(name, manifest)
-        return {name: manifest for name, (_, manifest) in running.items()}
-
-    def watched(self) -> Callable[[], dict[str, str]]:
-        """Looks for ever, beside whoever asks what runs: a kubelet that waits for its API server starts what that server needs all the same."""
-        latest = [self.look()]
-
-        def watch() -> None:
-            while True:
-                time.sleep(LOOK_SECONDS)
-                latest[0] = self.look()
-
-        threading.Thread(target=watch, daemon=True).start()
-        return lambda: latest[0]
+                start(name, manifest)
+            except (OSError, LookupError, TypeError, yaml.YAMLError) as error:
+                log(f"the pod {name} does not start: {error!r}")
 
 
-def reap() -> None:
-    try:
-        while os.waitpid(-1, os.WNOHANG)[0]:
-            pass
-    except ChildProcessError:
-        pass
+def watched(directories: set[str]) -> Callable[[], dict[str, str]]:
+    """Looks for ever, beside whoever asks which manifests run: a kubelet that waits for its API server starts what that server needs all the same."""
+
+    def watch(last_seen: dict[str, float]) -> None:
+        while directories:
+            look(directories, last_seen)
+            time.sleep(LOOK_SECONDS)
+
+    aside(watch, {})
+    return lambda: {name: pod.manifest for name, pod in running().items()}

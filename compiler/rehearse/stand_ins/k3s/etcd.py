@@ -14,15 +14,15 @@ import ssl
 import subprocess
 import sys
 import threading
-import urllib.parse
 import uuid
 
 import yaml
 
+from api_server.connections import Servers
 from api_server.etcd import Etcd
 from api_server.storage import Unreachable
-from k3s.etcd_files import AUTHORITIES, DATA, DB, client_files, configuration, make_authorities, make_certificates, url
-from k3s.nodes import write
+from cluster.machine import read, url, write
+from k3s.etcd_files import AUTHORITIES, DATA, DB, client_files, configuration, make_authorities, make_certificates
 from k3s.settings import fatal
 
 PROGRAM, LOG = "/stand-ins/programs/k3s-etcd", "/var/log/k3s-etcd-of-the-rehearsal.log"
@@ -43,22 +43,16 @@ def name_of(node):
     if not os.path.exists(path):
         os.makedirs(DB, mode=0o700, exist_ok=True)
         write(path, f"{node}-{uuid.uuid4().hex[:8]}")
-    with open(path, encoding="utf-8") as file:
-        return file.read().strip()
+    return read(path).strip()
 
 
 def ask(server, path, password, authority):
     """(status, text) of another server, which must be who it says it is; nobody knows that before its authority is known."""
     tls = ssl.create_default_context(cadata=authority) if authority else ssl._create_unverified_context()
-    connection = http.client.HTTPSConnection(urllib.parse.urlsplit(server).netloc, timeout=5, context=tls)
     try:
-        connection.request("GET", path, headers={"Authorization": f"Bearer {password}"})
-        answer = connection.getresponse()
-        return answer.status, answer.read().decode()
-    except (OSError, http.client.HTTPException) as error:
-        return fatal(f"starting kubernetes: preparing server: failed to get CA certs: {server}{path}: {error}")
-    finally:
-        connection.close()
+        return Servers([server], 5, tls).ask("GET", path, headers={"Authorization": f"Bearer {password}"})
+    except Unreachable as error:
+        return fatal(f"starting kubernetes: preparing server: failed to get CA certs: {error}")
 
 
 def learn(values, text):
@@ -83,7 +77,7 @@ def learn(values, text):
 
 
 def critical(values):
-    return {key: values.get(key) for key in CRITICAL}
+    return {key: ",".join(value) if isinstance(value, list) else value for key, value in values.items() if key in CRITICAL}
 
 
 def given_to_servers(values):
@@ -101,7 +95,7 @@ def add(values, name, members):
             fatal("ETCD join failed: duplicate node name found, please use a unique name for this node")
     others = [f"{member['name']}={member['peerURLs'][0]}" for member in members if member.get("name")]
     if not any(own in member["peerURLs"] and not member.get("name") for member in members):
-        store = Etcd([each for member in members for each in member.get("clientURLs", [])], *client_files())
+        store = Etcd([each for member in members for each in member.get("clientURLs", [])], client_files())
         try:
             store.call("/v3/cluster/member/add", {"peerURLs": [own], "isLearner": True})
         except Unreachable as error:
@@ -129,7 +123,7 @@ def begin(values, text):
         make_certificates(address)
     write(f"{DB}/config", yaml.safe_dump(configuration(values, name, cluster, state)))
     child = start()
-    return name, child, Etcd([url("127.0.0.1", 2379)], *client_files())
+    return name, child, Etcd([url("127.0.0.1", 2379)], client_files())
 
 
 def start():

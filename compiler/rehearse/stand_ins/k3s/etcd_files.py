@@ -4,13 +4,11 @@ Models pkg/daemons/control/deps and pkg/etcd of k3s-io/k3s in names and in what 
 """
 
 import os
-import subprocess
-import time
 
 import yaml
 
-from k3s.nodes import write
-from k3s.settings import fatal
+from cluster import signing
+from cluster.machine import url
 
 DATA = "/var/lib/rancher/k3s/server"
 TLS, DB = f"{DATA}/tls/etcd", f"{DATA}/db/etcd"
@@ -21,33 +19,17 @@ def client_files():
     return [f"{TLS}/{name}" for name in ("server-ca.crt", "client.crt", "client.key")]
 
 
-def openssl(*arguments):
-    done = subprocess.run(["openssl", *arguments], capture_output=True, text=True, cwd=TLS)
-    if done.returncode:
-        fatal(done.stderr)
-
-
-EC = ("-newkey", "ec", "-pkeyopt", "ec_paramgen_curve:prime256v1", "-nodes")
-
-
 def make_authorities():
     """Those that somebody put there before the first start are used as they are."""
-    os.makedirs(TLS, exist_ok=True)
     for name in ("server-ca", "peer-ca"):
         if not os.path.exists(f"{TLS}/{name}.crt"):
-            openssl("req", "-x509", *EC, "-days", "3650", "-subj", f"/CN=etcd-{name}", "-keyout", f"{name}.key", "-out", f"{name}.crt")
+            signing.save(f"{TLS}/{name}", signing.new_authority(f"etcd-{name}"))
 
 
 def make_certificates(address):
+    names = ["localhost", "127.0.0.1", "::1", address]
     for name, authority in (("server-client", "server-ca"), ("client", "server-ca"), ("peer-server-client", "peer-ca")):
-        openssl("req", "-new", *EC, "-subj", f"/CN=etcd-{name}", "-keyout", f"{name}.key", "-out", f"{name}.csr")
-        write(f"{TLS}/{name}.ext", f"subjectAltName=DNS:localhost,IP:127.0.0.1,IP:::1,IP:{address}\nextendedKeyUsage=serverAuth,clientAuth\n")
-        openssl("x509", "-req", "-in", f"{name}.csr", "-CA", f"{authority}.crt", "-CAkey", f"{authority}.key", "-set_serial", str(time.time_ns()), "-days", "365",
-                "-extfile", f"{name}.ext", "-out", f"{name}.crt")
-
-
-def url(address, port):
-    return f"https://[{address}]:{port}" if ":" in address else f"https://{address}:{port}"
+        signing.save(f"{TLS}/{name}", signing.signed(f"/CN=etcd-{name}", signing.load(f"{TLS}/{authority}"), "serverAuth,clientAuth", names))
 
 
 def configuration(values, name, cluster, state):

@@ -8,21 +8,21 @@ import hashlib
 import json
 import os
 import socket
-import sys
 import time
-from typing import Any, Optional
+from typing import Optional
 
 from api_server.etcd import Etcd
 from api_server.kinds import of
 from api_server.storage import Object, Storage, Unreachable
 from cluster.api import Api
 from cluster.kubelet import Node
+from cluster.machine import log, read, write
+from k3s.settings import Values
 
 PASSWORD, FINALIZER = "/etc/rancher/node/password", "wrangler.cattle.io/"
 MEMBER = "etcd.k3s.cattle.io/node-name"
 # A real controller may lag behind for longer; nothing may live on being served at once.
-A_MOMENT_SECONDS, TICK_SECONDS = 1, 2
-Values = dict[str, Any]
+A_MOMENT_SECONDS, TICK_SECONDS = 0.5, 1
 
 
 def notify_ready() -> None:
@@ -32,18 +32,10 @@ def notify_ready() -> None:
             channel.sendto(b"READY=1", address)
 
 
-def write(path: str, text: str, mode: int = 0o600) -> None:
-    os.makedirs(os.path.dirname(path), exist_ok=True)
-    with open(path, "w", encoding="utf-8") as file:
-        file.write(text)
-    os.chmod(path, mode)
-
-
 def own_password() -> str:
     if not os.path.exists(PASSWORD):
         write(PASSWORD, os.urandom(16).hex())
-    with open(PASSWORD, encoding="utf-8") as file:
-        return file.read().strip()
+    return read(PASSWORD).strip()
 
 
 def arguments(role: str, values: Values) -> str:
@@ -52,7 +44,7 @@ def arguments(role: str, values: Values) -> str:
     for key, value in values.items():
         for each in value if isinstance(value, list) else [value]:
             found += [f"--{key}"] + ([] if each is True else ["********" if key == "token" else str(each)])
-    return json.dumps(found)
+    return json.dumps(found, separators=(",", ":"))
 
 
 def node(role: str, values: Values, release: str, member: Optional[str] = None) -> Node:
@@ -62,7 +54,7 @@ def node(role: str, values: Values, release: str, member: Optional[str] = None) 
     if member:
         annotations |= {MEMBER: member, "etcd.k3s.cattle.io/node-address": values["node-ip"]}
     finalizers = [f"{FINALIZER}node"] + ([f"{FINALIZER}managed-etcd-controller"] if member else [])
-    labels = {f"node-role.kubernetes.io/{each}": "true" for each in roles}
+    labels = {f"node-role.kubernetes.io/{each}": "true" for each in roles} | dict(label.partition("=")[::2] for label in values.get("node-label", []))
     return Node(values["node-name"], values["node-ip"], release, labels, annotations, finalizers=finalizers)
 
 
@@ -99,7 +91,7 @@ def promote(etcd: Etcd) -> None:
                 if member.get("isLearner") and member.get("name"):
                     etcd.call("/v3/cluster/member/promote", {"ID": member["ID"]})
         except Unreachable as error:
-            print(f"Failed to promote: {error}", file=sys.stderr, flush=True)
+            log(f"Failed to promote: {error}")
 
 
 def release(api: Api, etcd: Etcd) -> None:
@@ -112,7 +104,7 @@ def release(api: Api, etcd: Etcd) -> None:
         own = metadata.get("annotations", {}).get(MEMBER)
         for member in members(etcd) if own else []:
             if member.get("name") == own:
-                print(f"Removing etcd member {own} from cluster due to node delete", file=sys.stderr, flush=True)
+                log(f"Removing etcd member {own} from cluster due to node delete")
                 etcd.call("/v3/cluster/member/remove", {"ID": member["ID"]})
         etcd.delete(secret(metadata["name"]))
         others = [each for each in metadata["finalizers"] if not each.startswith(FINALIZER)]

@@ -12,24 +12,15 @@ import time
 
 from k3s import etcd
 from k3s.etcd_files import DATA, client_files
-from k3s.settings import fatal
+from k3s.settings import fatal, flags
 
 PLACE = f"{DATA}/db/snapshots"
-
-
-def flags(arguments):
-    found, rest = {}, list(arguments)
-    while rest:
-        key, equals, value = rest.pop(0).partition("=")
-        if key not in ("--name", "--server", "--etcd-server"):
-            fatal(f"flag provided but not defined: {key}")
-        found[key] = value if equals else rest.pop(0)
-    return found
+KNOWN = {"name", "server", "etcd-server"}
 
 
 def save(arguments):
     node = etcd.name_of("").rpartition("-")[0]
-    name = f"{flags(arguments).get('--name', 'on-demand')}-{node}-{int(time.time())}"
+    name = f"{flags(arguments, KNOWN).get('name', 'on-demand')}-{node}-{int(time.time())}"
     os.makedirs(PLACE, mode=0o700, exist_ok=True)
     authority, certificate, key = client_files()
     command = ["/stand-ins/programs/etcdctl", "--endpoints=https://127.0.0.1:2379", f"--cacert={authority}", f"--cert={certificate}", f"--key={key}",
@@ -41,7 +32,7 @@ def save(arguments):
 
 
 def shown(arguments):
-    flags(arguments)
+    flags(arguments, KNOWN)
     print("Name Location Size Created")
     for name in sorted(os.listdir(PLACE)) if os.path.isdir(PLACE) else []:
         status = os.stat(f"{PLACE}/{name}")

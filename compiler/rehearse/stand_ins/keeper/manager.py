@@ -1,28 +1,24 @@
-"""The service manager of one host of the rehearsal: process 1 there, and the other end of the stand-in for `systemctl`.
+"""The service manager of one host of the rehearsal, inside of its process 1 (systemctl.py).
 
 It runs services as systemd does where a migration can notice the difference: a unit that was loaded keeps its text until
 `daemon-reload`, Type=notify waits for READY=1, Type=forking for the process that its PID file names, a failed service comes back after
 RestartSec, an orphan is reaped. The processes of a session stand for those of a control group.
 """
 
-import contextlib
-import json
 import os
 import pwd
 import resource
 import shutil
 import signal
 import socket
-import struct
 import subprocess
-import sys
 import threading
 import time
+from pathlib import Path
 
-sys.path.insert(0, "/stand-ins/shared")
-import unitfile
-from processes import kill_all, pid_in, processes_of, remove, session_of, signal_named
-from unitfile import Unit, UnitError, full_name, seconds
+from keeper.processes import kill_all, pid_in, processes_of, session_of, signal_named
+from shared import unitfile
+from shared.unitfile import Unit, UnitError, full_name, seconds
 
 STATE = "/run/stand-in"
 WHY = {"exit-code": "the control process exited with error code", "signal": "a fatal signal was delivered to the control process",
@@ -233,7 +229,7 @@ class Service:
                 changed.wait(0.05)
             self.end_the_rest(unit)
             if unit.last("Service", "PIDFile"):
-                remove(unit.specifiers(os.path.join("/run", unit.last("Service", "PIDFile"))))
+                Path("/run", unit.specifiers(unit.last("Service", "PIDFile"))).unlink(missing_ok=True)
             self.log(f"ended: {result}, status {self.status}")
             if self.generation != generation:
                 return
@@ -331,6 +327,23 @@ class Service:
     def see(self):
         return f"See \"systemctl status {self.name}\" and \"journalctl -xeu {self.name}\" for details."
 
+    def reset_failed(self) -> None:
+        with changed:
+            if self.state == "failed":
+                self.starts.clear()
+                self.become("inactive", "dead", "success")
+
+    def job(self, verb: str, waits: bool) -> None:
+        if verb != "start":
+            self.stop()
+        if verb != "stop":
+            with changed:
+                if not self.pid:
+                    self.starts.clear()
+                self.start()
+            if waits:
+                self.wait_started()
+
     def wait_started(self):
         with changed:
             while self.state == "activating" and self.sub != "auto-restart":
@@ -413,70 +426,7 @@ def show(each):
                 "NeedDaemonReload": "yes" if unit and disk != unit.text else "no"}
 
 
-def answer(request):
-    verb, name = request["verb"], request.get("unit")
-    if verb == "reload":
-        reload()
-        return {}
-    if verb == "list":
-        with changed:
-            return {"services": {each.name: each.state for each in services.values() if each.state != "inactive"}}
-    each = service(name)
-    if verb == "show":
-        return show(each)
-    if verb in ("stop", "restart"):
-        each.stop()
-    if verb == "reload-unit":
-        each.reload()
-    if verb == "kill" and each.pid:
-        kill_all(processes_of(each.session), signal_named(request["signal"]))
-    if verb == "reset-failed" and each.state == "failed":
-        with changed:
-            each.starts.clear()
-            each.become("inactive", "dead", "success")
-    if verb in ("start", "restart"):
-        with changed:
-            if not each.pid:
-                each.starts.clear()
-            each.start()
-        if request["block"]:
-            each.wait_started()
-    return {}
-
-
-def may(connection, verb):
-    """Everybody may look, and root alone may change (org.freedesktop.systemd1.policy)."""
-    _, user, _ = struct.unpack("3i", connection.getsockopt(socket.SOL_SOCKET, socket.SO_PEERCRED, struct.calcsize("3i")))
-    return user == 0 or verb in ("show", "list")
-
-
-def converse(connection):
-    with connection:
-        try:
-            request = json.loads(connection.makefile().readline())
-            reply = answer(request) if may(connection, request["verb"]) else {"error": "Interactive authentication required."}
-        except UnitError as error:
-            reply = {"error": str(error)}
-        # Who was interrupted does not wait for the answer.
-        with contextlib.suppress(BrokenPipeError, ConnectionResetError):
-            connection.sendall(json.dumps(reply).encode() + b"\n")
-
-
-def serve(listener):
-    while True:
-        threading.Thread(target=converse, args=(listener.accept()[0],), daemon=True).start()
-
-
-def main():
-    os.makedirs(STATE, exist_ok=True)
-    # keepalived reports that it is ready to a parent of this name alone.
-    with open("/proc/self/comm", "w", encoding="utf-8") as file:
-        file.write("systemd")
-    listener = socket.socket(socket.AF_UNIX)
-    listener.bind(f"{STATE}/control")
-    os.chmod(f"{STATE}/control", 0o666)
-    listener.listen(64)
-    threading.Thread(target=serve, args=(listener,), daemon=True).start()
+def reap():
     while True:
         try:
             pid, status = os.waitpid(-1, 0)
@@ -488,7 +438,3 @@ def main():
         with changed:
             exits[pid] = os.waitstatus_to_exitcode(status)
             changed.notify_all()
-
-
-if __name__ == "__main__":
-    main()

@@ -6,33 +6,23 @@ A session stands for a control group: a service begins one, and a daemon that fo
 import os
 import signal
 
+from cluster.machine import read
+
 
 def signal_named(name):
     return getattr(signal, "SIG" + name.removeprefix("SIG"))
 
 
-def remove(path):
-    try:
-        os.unlink(path)
-    except FileNotFoundError:
-        pass
-
-
 def pid_in(path):
     """The number in a PID file; none while it is missing or empty."""
-    try:
-        return int(open(path, encoding="utf-8").read().strip() or 0)
-    except (FileNotFoundError, ValueError):
-        return 0
+    text = read(path).strip()
+    return int(text) if text.isdigit() else 0
 
 
 def session_of(pid):
     """The session of a process that runs."""
-    try:
-        state, _, _, session = open(f"/proc/{pid}/stat", encoding="utf-8", errors="replace").read().rpartition(")")[2].split()[:4]
-    except (FileNotFoundError, ProcessLookupError):
-        return None
-    return None if state in "ZX" else int(session)
+    fields = read(f"/proc/{pid}/stat").rpartition(")")[2].split()
+    return int(fields[3]) if fields and fields[0] not in "ZX" else None
 
 
 def processes_of(session):

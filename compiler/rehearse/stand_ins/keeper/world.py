@@ -4,7 +4,6 @@ It is process 1 of a private process namespace, so that its end is the end of ev
 ends. A host is a network namespace on one bridge, an overlay over this machine's files, a host name and a process table.
 """
 
-import ipaddress
 import json
 import os
 import signal
@@ -34,33 +33,23 @@ def run(*command, **more):
 
 def connect(name, index, address, interface="eth0", prefix=None):
     """A network namespace with the address. Every other address is a neighbour on the link, whatever its subnet."""
-    width, family = ("128", "-6") if ipaddress.ip_address(address).version == 6 else ("32", "-4")
-    width = str(prefix or width)
-    run("ip", "netns", "add", name)
-    run("ip", "link", "add", f"h{index}", "type", "veth", "peer", "name", interface, "netns", name)
-    run("ip", "link", "set", f"h{index}", "master", "br0", "up")
-    run("ip", "-n", name, "link", "set", "lo", "up")
-    run("ip", "-n", name, "link", "set", interface, "up")
-    run("ip", "-n", name, "address", "add", f"{address}/{width}", "dev", interface, *(["nodad"] if family == "-6" else []))
-    run("ip", "-n", name, family, "route", "add", "default", "dev", interface)
+    run("ip", "-batch", "-", input=f"netns add {name}\nlink add h{index} up master br0 type veth peer name {interface} netns {name}\n")
+    attach(["-n", name], interface, f"{address}/{prefix}" if prefix else address)
 
 
-def both_families(command, index):
-    """The bridge and the workstation speak IPv4 and IPv6, from addresses that are reserved for documentation."""
-    for family, address in (("-4", f"192.0.2.{index}/32"), ("-6", f"2001:db8:ffff::{index}/128")):
-        yield command + ["address", "add", address, "dev"], ["nodad"] if family == "-6" else [], command + [family, "route", "add", "default", "dev"]
+def attach(namespace, interface, address):
+    family, more = ("-6", "nodad") if ":" in address else ("-4", "")
+    commands = f"link set lo up\nlink set {interface} up\naddress add {address} dev {interface} {more}\nroute add default dev {interface}\n"
+    run("ip", *namespace, family, "-batch", "-", input=commands)
 
 
 def build_network(hosts):
-    run("ip", "link", "set", "lo", "up")
+    """The bridge and the workstation speak IPv4 and IPv6, from addresses that are reserved for documentation."""
     run("ip", "link", "add", "br0", "type", "bridge", "forward_delay", "0", "mcast_snooping", "0")
-    run("ip", "link", "set", "br0", "up")
-    for add, flags, route in both_families(["ip"], 254):
-        run(*add, "br0", *flags)
-        run(*route, "br0")
+    attach([], "br0", "192.0.2.254")
+    attach([], "br0", "2001:db8:ffff::254")
     connect(WORKSTATION, 0, "192.0.2.253")
-    run("ip", "-n", WORKSTATION, "address", "add", "2001:db8:ffff::253/128", "dev", "eth0", "nodad")
-    run("ip", "-n", WORKSTATION, "-6", "route", "add", "default", "dev", "eth0")
+    attach(["-n", WORKSTATION], "eth0", "2001:db8:ffff::253")
     for index, host in enumerate(hosts, 1):
         connect(host["name"], index, host["address"], host["interface"], host["prefix"])
 
@@ -142,7 +131,7 @@ def boot(name, plan=""):
     """Starts a host and answers the process id of its init, as the world counts. The workstation sees all processes."""
     here = os.path.join(PLACE, "hosts", name)
     empty_home(here)
-    init, private = ("/usr/bin/python3 -B /stand-ins/keeper/manager.py", ["--pid", "--fork"]) if not plan else ("/usr/bin/sleep infinity", [])
+    init, private = ("/usr/bin/python3 -B /stand-ins/keeper/systemctl.py", ["--pid", "--fork"]) if not plan else ("/usr/bin/python3 -B /stand-ins/keeper/workstation.py", [])
     command = ["ip", "netns", "exec", name, "unshare", "--mount", "--uts", "--ipc", *private, "bash", "-c", BOOT, "boot", here, name, plan, init]
     process = subprocess.Popen(command, stdin=subprocess.DEVNULL)
     return process, (lambda: child_of(process.pid)) if not plan else (lambda: process.pid)
@@ -153,7 +142,7 @@ def wait_for(name, process, pid, sign):
         if process.poll() is not None:
             sys.exit(f"{name} did not come up: exit {process.returncode}")
         found = pid()
-        if found and os.path.exists(f"/proc/{found}/root/{sign}") and open(f"/proc/{found}/comm").read().strip() in ("systemd", "sleep"):
+        if found and os.path.exists(f"/proc/{found}/root/{sign}") and open(f"/proc/{found}/comm").read().strip() in ("systemd", "python3"):
             return found
         time.sleep(0.01)
     sys.exit(f"{name} did not come up within 20 s")
@@ -174,7 +163,7 @@ def keep(order):
     for host, (process, pid) in zip(hosts, started):
         host["pid"] = wait_for(host["name"], process, pid, "run/stand-in/control")
     process, pid = boot(WORKSTATION, f"{PLACE}/plan")
-    workstation = wait_for(WORKSTATION, process, pid, "plan")
+    workstation = wait_for(WORKSTATION, process, pid, "stand-ins/ssh.socket")
     with open(f"/proc/{workstation}/root/run/world.json", "w", encoding="utf-8") as file:
         json.dump({"hosts": hosts}, file)
     with open(f"/proc/{workstation}/root/run/ssh-hosts", "w", encoding="utf-8") as file:

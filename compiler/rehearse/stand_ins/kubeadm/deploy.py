@@ -1,143 +1,78 @@
-"""The cluster before the plan, as kubeadm and its team leave it: from plan.json alone, on standard input. etcd runs already.
+"""The cluster before the plan, as kubeadm and its team leave it. etcd runs already, or the order has the flags of each of its static pods.
 
-It is run once on the workstation. Certificates, kubeconfigs and static pods are made by the stand-in for kubeadm itself, so that the
-source is made of what the plan meets later; what people write by hand is in `parts.py`.
+Certificates, kubeconfigs and static pods are made by the stand-in for kubeadm itself, so that the source is made of what the plan meets later; what
+people write by hand is in `parts.py`.
 """
 
-import json
 import os
-import shlex
-import subprocess
 import sys
-import time
 
 sys.path.insert(0, "/stand-ins")
 from cluster import kubeconfig
-from cluster.api import Api, Unreached
-from kubeadm import parts, pki
+from cluster.api import Api
+from cluster.deployment import CLUSTER, ORDER, PLAN, SOURCE, TARGET, address, on_each, put, run
+from cluster.machine import place, read, url, wait_until
+from kubeadm import manifests, parts, pki
 
-plan = json.load(sys.stdin)["plan"]
-cluster, source, target = plan["cluster"], plan["topology"]["source"], plan["topology"]["target"]
-kubeadm = cluster["distribution"]["kubeadm"]
-PKI = kubeadm["configuration"].get("certificatesDir", "/etc/kubernetes/pki")
-KEYS = [f"{name}.{part}" for name in ("ca", "front-proxy-ca") for part in ("crt", "key")] + ["sa.key", "sa.pub"]
-WORK = "/run/authority"
-with open("/run/world.json", encoding="utf-8") as world:
-    HOSTS = {host["name"]: host for host in json.load(world)["hosts"]}
-
-
-def run(machine, script, text=""):
-    command = ["/stand-ins/keeper/enter", str(HOSTS[machine]["pid"]), "machine", "bash", "-euc", script]
-    done = subprocess.run(command, input=text, capture_output=True, text=True, check=False)
-    if done.returncode:
-        sys.exit(f"{machine}: {script}\n{done.stdout}{done.stderr}")
-    return done.stdout
+KUBEADM, BALANCER, ETCD = CLUSTER["distribution"]["kubeadm"], CLUSTER.get("loadBalancer"), CLUSTER["etcd"]
+PKI, PORT = KUBEADM["configuration"].get("certificatesDir", "/etc/kubernetes/pki"), KUBEADM["apiServerPort"]
+# Where kubelets and the operator reach the API of the source.
+SERVER = ORDER["server"]
+WORK, KUBECONFIG = "/run/authority", "/root/.kube/config"
 
 
-def place(machine, files):
-    """Path to (mode, text), in one go."""
-    script = "".join(f"install -D -m {mode} /dev/stdin {shlex.quote(path)} <<'END-OF-FILE'\n{text.rstrip()}\nEND-OF-FILE\n" for path, (mode, text) in files.items())
-    run(machine, script)
-
-
-def own_text(name):
-    with open(f"{WORK}/{name}", encoding="utf-8") as file:
-        return file.read()
-
-
-def server_of(machine):
-    return parts.url(HOSTS[machine]["address"], kubeadm["apiServerPort"])
-
-
-def join_server():
-    """Where kubelets and the operator reach the API of the source."""
-    if source["api"] == "virtualIp":
-        return parts.url(cluster["virtualIp"]["address"].split("/")[0], (cluster.get("loadBalancer") or {}).get("port", kubeadm["apiServerPort"]))
-    return server_of(source["api"])
-
-
-def prepare(machine):
+def install(machine: str) -> None:
     """Who is no node yet has what the packages bring, and nothing else: kubeadm makes the kubelet's settings when it joins."""
-    files = parts.programs(kubeadm["version"]) | parts.kubelet_units()
-    if machine in source["controlPlane"] + source["workers"]:
-        marks = parts.marks(kubeadm) if machine in source["controlPlane"] else {}
-        files["/var/lib/kubelet/config.yaml"] = ("0600", parts.kubelet_settings(HOSTS[machine]["address"], **marks))
-    if cluster.get("loadBalancer") and machine not in source["controlPlane"]:
-        files["/etc/nginx/nginx.conf"] = ("0644", parts.DISTRIBUTIONS_NGINX)
-    place(machine, files)
+    put(machine, parts.programs(KUBEADM["version"]), "0755")
+    put(machine, parts.kubelet_units() | ({"/etc/nginx/nginx.conf": parts.DISTRIBUTIONS_NGINX} if BALANCER else {}))
     run(machine, "mkdir -p /etc/kubernetes/manifests")
+    if machine not in SOURCE["controlPlane"] + SOURCE["workers"]:
+        return
+    settings = parts.marks(KUBEADM) if machine in SOURCE["controlPlane"] else {}
+    if pod := ETCD.get("staticPod"):
+        settings["staticPodPath"] = os.path.dirname(pod["manifest"])
+        run(machine, f"mkdir -p {settings['staticPodPath']}")
+        if machine in SOURCE["etcd"]:
+            put(machine, {pod["manifest"]: manifests.pod("etcd", pod["image"], ["etcd", *ORDER["members"][machine]])}, "0600")
+    put(machine, {"/var/lib/kubelet/config.yaml": parts.kubelet_settings(address(machine), **settings)}, "0600")
+    (control_plane if machine in SOURCE["controlPlane"] else worker)(machine)
+    run(machine, "systemctl daemon-reload\nsystemctl enable --now kubelet")
 
 
-def start_control_plane(machine):
-    place(machine, {f"{PKI}/{name}": ("0600" if name.endswith("key") else "0644", own_text(name)) for name in KEYS}
-          | {"/root/kubeadm.yaml": ("0600", parts.kubeadm_settings(kubeadm, machine, HOSTS[machine]["address"]))} | balancer())
-    # kubeadm lets the kubelet of a control plane go by the cluster's endpoint. People point it elsewhere: the worst is played.
-    astray = '' if source["api"] in ("virtualIp", machine) else f"sed -i 's#server: .*#server: {join_server()}#' /etc/kubernetes/kubelet.conf\n"
-    run(machine, "for phase in 'certs all' 'kubeconfig all' 'control-plane all'; do kubeadm init phase $phase --config /root/kubeadm.yaml >/dev/null; done\n"
-        "rm /root/kubeadm.yaml\n" + astray + "systemctl daemon-reload\nsystemctl enable kubelet 2>/dev/null\nsystemctl start --no-block kubelet"
-        + ("\nnginx -t -q\nsystemctl enable --now nginx 2>/dev/null" if cluster.get("loadBalancer") else ""))
+def control_plane(machine: str) -> None:
+    for mode in ("0600", "0644"):
+        put(machine, {f"{PKI}/{name}": read(f"{WORK}/{name}") for name in os.listdir(WORK) if name.endswith("key") == (mode == "0600")}, mode)
+    put(machine, {"/run/kubeadm.yaml": parts.kubeadm_settings(KUBEADM, machine, address(machine))})
+    run(machine, "for phase in certs kubeconfig control-plane; do kubeadm init phase $phase all --config /run/kubeadm.yaml; done")
+    if SOURCE["api"] not in ("virtualIp", machine):
+        # kubeadm lets the kubelet of a control plane use the cluster's endpoint. People point it elsewhere: the worst is played.
+        run(machine, f"sed -i 's#server: .*#server: {SERVER}#' /etc/kubernetes/kubelet.conf")
+    if BALANCER:
+        put(machine, parts.nginx(BALANCER, [place(address(each), PORT) for each in SOURCE["controlPlane"]]))
+        run(machine, "systemctl enable --now nginx")
 
 
-def balancer():
-    """As people wrote it: nobody is passed over."""
-    given = cluster.get("loadBalancer")
-    if not given:
-        return {}
-    servers = [parts.place_of(HOSTS[machine]["address"], kubeadm["apiServerPort"]) for machine in source["controlPlane"]]
-    return {path: ("0644", text) for path, text in parts.nginx(given, servers).items()}
-
-
-def start_worker(machine):
+def worker(machine: str) -> None:
     certificate, key = pki.signed(WORK, "ca", f"/O=system:nodes/CN=system:node:{machine}", "clientAuth")
-    place(machine, {"/var/lib/kubelet/pki/kubelet-client-current.pem": ("0600", certificate + key), f"{PKI}/ca.crt": ("0644", own_text("ca.crt")),
-                    "/etc/kubernetes/kubelet.conf": ("0600", parts.joined_kubeconfig(join_server(), own_text("ca.crt")))})
-    run(machine, "systemctl daemon-reload\nsystemctl enable kubelet 2>/dev/null\nsystemctl start --no-block kubelet")
+    config = parts.joined_kubeconfig(SERVER, read(f"{WORK}/ca.crt"))
+    put(machine, {f"{PKI}/ca.crt": read(f"{WORK}/ca.crt")})
+    put(machine, {"/var/lib/kubelet/pki/kubelet-client-current.pem": certificate + key, "/etc/kubernetes/kubelet.conf": config}, "0600")
 
 
-def operator():
-    """The kubeconfig of the operator, who reaches the API as the source's clients do."""
-    certificate, key = pki.signed(WORK, "ca", "/O=system:masters/CN=kubernetes-admin", "clientAuth")
-    config = kubeconfig.new(server_of(source["controlPlane"][0]), own_text("ca.crt"), "kubernetes", "kubernetes-admin", kubeconfig.certified(certificate, key))
-    kubeconfig.write("/root/.kube/config", config)
-    api = Api.of("/root/.kube/config")
-    config["clusters"][0]["cluster"]["server"] = join_server()
-    kubeconfig.write("/root/.kube/config", config)
-    return api
-
-
-def wait_for(api):
-    until = time.monotonic() + 60
-    while True:
-        try:
-            return api.items("Namespace")
-        except Unreached as error:
-            if time.monotonic() > until:
-                sys.exit(f"the API of the source does not serve: {error}")
-            time.sleep(0.5)
-
-
-def main():
-    os.makedirs(WORK)
+def main() -> None:
     for name in pki.AUTHORITIES:
         pki.make_authority(WORK, name)
     pki.make_account_key(WORK)
-    nodes = [*source["controlPlane"], *source["workers"]]
     # Who has no role in this plan gets one in the plan that goes on from there.
-    roles = [machine for end in (source, target) for role in ("controlPlane", "workers", "etcd", "virtualIp") for machine in end.get(role, [])]
-    spare = [machine for machine in HOSTS if machine not in roles]
-    for machine in dict.fromkeys([*nodes, *target["controlPlane"], *target["workers"], *spare]):
-        prepare(machine)
-    for machine in source["controlPlane"]:
-        start_control_plane(machine)
-    api = operator()
-    wait_for(api)
-    endpoints = [parts.place_of(HOSTS[machine]["address"], cluster["etcd"]["clientPort"]) for machine in source["etcd"]]
-    scheme = "https" if cluster["etcd"].get("tls") else "http"
-    addresses = [HOSTS[machine]["address"] for machine in source["controlPlane"]]
-    for kind, item in parts.objects(kubeadm, join_server(), own_text("ca.crt"), [f"{scheme}://{each}" for each in endpoints], addresses):
+    nodes = [machine for end in (SOURCE, TARGET) for machine in end["controlPlane"] + end["workers"]]
+    on_each(dict.fromkeys(nodes + [machine for machine in PLAN["machines"] if machine not in SOURCE["etcd"] + TARGET["etcd"]]), install)
+    authority, operator = read(f"{WORK}/ca.crt"), kubeconfig.certified(*pki.signed(WORK, "ca", "/O=system:masters/CN=kubernetes-admin", "clientAuth"))
+    kubeconfig.write(KUBECONFIG, kubeconfig.new(SERVER, authority, "kubernetes", "kubernetes-admin", operator))
+    api = Api.of(KUBECONFIG)
+    wait_until(lambda: api.items("Namespace"), "the API of the source serves")
+    members = [url(address(machine), ETCD["clientPort"], "https" if ETCD.get("tls") else "http") for machine in SOURCE["etcd"]]
+    for kind, item in parts.objects(KUBEADM, SERVER, authority, members, list(map(address, SOURCE["controlPlane"]))):
         api.create(kind, item)
-    for machine in source["workers"]:
-        start_worker(machine)
 
 
 main()

@@ -15,8 +15,9 @@ import time
 from typing import Any, NoReturn
 
 from cluster import kubeconfig
-from cluster.api import Api, Unreached
+from cluster.api import Api
 from cluster.kubelet import is_ready
+from cluster.machine import wait_until, write
 from kubeadm import parts
 from kubeadm.settings import Settings
 
@@ -72,23 +73,16 @@ def start_kubelet(path: str, cluster: dict[str, Any], settings: Settings, taints
     """Its first kubeconfig has the token and goes when it has one of its own."""
     try:
         node = Api.of(path).find("Node", None, settings.name())
-    except Unreached as error:
+    except OSError as error:
         failed("preflight", f"couldn't validate the identity of the API Server: {error}")
     if node and is_ready(node):
         failed("kubelet-start", f'a Node with name "{settings.name()}" and status "Ready" already exists in the cluster.')
     kubeconfig.write(BOOTSTRAP, kubeconfig.read(path))
-    os.makedirs(os.path.dirname(AUTHORITY), exist_ok=True)
-    with open(AUTHORITY, "w", encoding="utf-8") as file:
-        file.write(kubeconfig.text(cluster, "certificate-authority") or "")
-    os.makedirs("/var/lib/kubelet", exist_ok=True)
-    with open("/var/lib/kubelet/config.yaml", "w", encoding="utf-8") as file:
-        file.write(parts.kubelet_settings(settings.address(), registerWithTaints=taints))
+    write(AUTHORITY, kubeconfig.text(cluster, "certificate-authority") or "", 0o644)
+    write("/var/lib/kubelet/config.yaml", parts.kubelet_settings(settings.address(), registerWithTaints=taints), 0o644)
     print("[kubelet-start] Starting the kubelet", flush=True)
     subprocess.run(["systemctl", "restart", "kubelet"], check=False)
-    until = time.monotonic() + BOOTSTRAP_SECONDS
-    while not os.path.exists(OWN):
-        if time.monotonic() > until:
-            os.unlink(BOOTSTRAP)
-            failed("kubelet-start", "timed out waiting for the condition")
-        time.sleep(0.2)
-    os.unlink(BOOTSTRAP)
+    try:
+        wait_until(lambda: os.path.exists(OWN), "error execution phase kubelet-start: timed out waiting for the condition", BOOTSTRAP_SECONDS)
+    finally:
+        os.unlink(BOOTSTRAP)

@@ -10,11 +10,11 @@ from kubeadm.settings import extra
 KUBE = "/etc/kubernetes"
 
 
-def pod(name, version, repository, command):
+def pod(name, image, command):
     return yaml.safe_dump({"apiVersion": "v1", "kind": "Pod",
                            "metadata": {"name": name, "namespace": "kube-system", "labels": {"component": name, "tier": "control-plane"}},
                            "spec": {"hostNetwork": True, "priorityClassName": "system-node-critical",
-                                    "containers": [{"name": name, "image": f"{repository}/{name}:{version}", "command": command}]}}, sort_keys=False, width=1000000)
+                                    "containers": [{"name": name, "image": image, "command": command}]}}, sort_keys=False, width=1000000)
 
 
 def command(name, own, given):
@@ -64,4 +64,4 @@ def manifest(part, settings):
     """(name, text) of one part."""
     name, flags = PARTS[part]
     version = settings.cluster.get("kubernetesVersion", settings.version)
-    return name, pod(name, version, settings.cluster.get("imageRepository", "registry.k8s.io"), flags(settings))
+    return name, pod(name, f"{settings.cluster.get('imageRepository', 'registry.k8s.io')}/{name}:{version}", flags(settings))

@@ -10,13 +10,11 @@ import re
 import yaml
 
 from cluster import kubeconfig
+from cluster.workloads import workload
 
 DISTRIBUTIONS_NGINX = "user www-data;\nworker_processes auto;\npid /run/nginx.pid;\ninclude /etc/nginx/modules-enabled/*.conf;\nevents {\n\tworker_connections 768;\n}\n"
 UNIT = """[Unit]
 Description=kubelet: The Kubernetes Node Agent
-Documentation=https://kubernetes.io/docs/home/
-Wants=network-online.target
-After=network-online.target
 
 [Service]
 ExecStart=/usr/bin/kubelet
@@ -38,23 +36,15 @@ def dump(item):
     return yaml.safe_dump(item, width=1000000)
 
 
-def place_of(address, port):
-    return f"[{address}]:{port}" if ":" in address else f"{address}:{port}"
-
-
-def url(address, port):
-    return f"https://{place_of(address, port)}"
-
-
 def programs(version):
     """The release's programs, each the way to a stand-in."""
     script = "#!/bin/sh\n# See docs/rehearsal/kubeadm.md.\nexport KUBERNETES_VERSION={version}\nexec /stand-ins/{file} \"$@\"\n"
     files = {"kubeadm": "kubeadm/kubeadm", "kubelet": "images/kubelet", "kubectl": "workstation/kubectl", "crictl": "kubeadm/crictl"}
-    return {f"/usr/bin/{name}": ("0755", script.format(version=version, file=file)) for name, file in files.items()}
+    return {f"/usr/bin/{name}": script.format(version=version, file=file) for name, file in files.items()}
 
 
 def kubelet_units():
-    return {"/lib/systemd/system/kubelet.service": ("0644", UNIT), "/etc/systemd/system/kubelet.service.d/10-kubeadm.conf": ("0644", DROPIN)}
+    return {"/lib/systemd/system/kubelet.service": UNIT, "/etc/systemd/system/kubelet.service.d/10-kubeadm.conf": DROPIN}
 
 
 def kubelet_settings(address, **more):
@@ -91,13 +81,6 @@ def config_map(namespace, name, data):
     return "ConfigMap", {"metadata": {"name": name, "namespace": namespace}, "data": data}
 
 
-def workload(kind, namespace, name, pod):
-    labels = {"k8s-app": name}
-    spec = {"selector": {"matchLabels": labels}, "template": {"metadata": {"labels": labels}, "spec": pod}}
-    spec |= {"replicas": 1} if kind == "Deployment" else {"updateStrategy": {"type": "RollingUpdate", "rollingUpdate": {"maxUnavailable": 1}}}
-    return kind, {"metadata": {"name": name, "namespace": namespace}, "spec": spec}
-
-
 def objects(kubeadm, server, authority, members, addresses):
     """Kind and object of everything that kubeadm, Calico and the monitoring keep in the cluster."""
     data = kubeconfig.encoded(authority)
@@ -112,7 +95,7 @@ def objects(kubeadm, server, authority, members, addresses):
     yield config_map("kube-public", "cluster-info", {"kubeconfig": dump(info)})
     yield config_map("kube-system", "kube-proxy", {"config.conf": "apiVersion: kubeproxy.config.k8s.io/v1alpha1\nkind: KubeProxyConfiguration\n", "kubeconfig.conf": dump(proxy)})
     mounted = [{"name": "kube-proxy", "configMap": {"name": "kube-proxy"}}]
-    yield workload("DaemonSet", "kube-system", "kube-proxy", {"hostNetwork": True, "containers": [{"name": "kube-proxy"}], "volumes": mounted})
+    yield "DaemonSet", workload("kube-proxy", 0, {"hostNetwork": True, "containers": [{"name": "kube-proxy"}], "volumes": mounted}, "kube-system")
     calico = kubeadm.get("calico")
     if calico:
         yield from calico_objects(calico, members)
@@ -127,8 +110,8 @@ def calico_objects(calico, members):
     reference = {"name": "ETCD_ENDPOINTS", "valueFrom": {"configMapKeyRef": {"name": calico["configMap"], "key": "etcd_endpoints"}}}
     pod = {"hostNetwork": True, "containers": [{"name": "calico", "image": f"docker.io/calico/node:{calico['version']}", "env": [reference]}]}
     yield config_map(calico["namespace"], calico["configMap"], {"calico_backend": "bird", "etcd_ca": "", "etcd_endpoints": ",".join(members), "veth_mtu": "0"})
-    yield workload("DaemonSet", calico["namespace"], calico["nodeDaemonSet"], pod)
-    yield workload("Deployment", calico["namespace"], calico["controllersDeployment"], pod)
+    yield "DaemonSet", workload(calico["nodeDaemonSet"], 0, pod, calico["namespace"])
+    yield "Deployment", workload(calico["controllersDeployment"], 1, pod, calico["namespace"])
 
 
 def marks(kubeadm):

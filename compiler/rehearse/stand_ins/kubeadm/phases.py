@@ -11,6 +11,7 @@ import yaml
 
 from cluster import kubeconfig
 from cluster.api import Api
+from cluster.machine import write
 from kubeadm import manifests, pki
 
 KUBE = "/etc/kubernetes"
@@ -79,12 +80,7 @@ def control_plane(name, settings, words):
         unknown(words)
     for part in manifests.PARTS if name == "all" else [name]:
         file, text = manifests.manifest(part, settings)
-        path = f"{KUBE}/manifests/{file}.yaml"
-        os.makedirs(os.path.dirname(path), mode=0o700, exist_ok=True)
-        # The kubelet must never read half of it, and what begins with a dot it does not read.
-        with open(os.open(f"{KUBE}/manifests/.{file}", os.O_WRONLY | os.O_CREAT | os.O_TRUNC, 0o600), "w", encoding="utf-8") as out:
-            out.write(text)
-        os.rename(f"{KUBE}/manifests/.{file}", path)
+        write(f"{KUBE}/manifests/{file}.yaml", text)
         print(f'[control-plane] Creating static Pod manifest for "{file}"')
 
 

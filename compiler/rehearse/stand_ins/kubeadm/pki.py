@@ -19,13 +19,10 @@ SIGNED = {
 
 
 def make_authority(directory: str, name: str) -> None:
-    certificate, key = f"{directory}/{name}.crt", f"{directory}/{name}.key"
-    if os.path.exists(certificate):
+    if os.path.exists(f"{directory}/{name}.crt"):
         print(f"[certs] Using existing {name} certificate authority")
         return
-    os.makedirs(directory, exist_ok=True)
-    signing.new_key(key)
-    signing.openssl("req", "-x509", "-new", "-key", key, "-days", "3650", "-subj", f"/CN={AUTHORITIES[name]}", "-out", certificate)
+    signing.save(f"{directory}/{name}", signing.new_authority(AUTHORITIES[name]))
     print(f'[certs] Generating "{name}" certificate and key')
 
 
@@ -33,7 +30,7 @@ def make_account_key(directory: str) -> None:
     if os.path.exists(f"{directory}/sa.key"):
         print('[certs] Using the existing "sa" key')
         return
-    signing.new_key(f"{directory}/sa.key")
+    signing.openssl("ecparam", "-name", "prime256v1", "-genkey", "-noout", "-out", f"{directory}/sa.key")
     signing.openssl("ec", "-in", f"{directory}/sa.key", "-pubout", "-out", f"{directory}/sa.pub")
     print('[certs] Generating "sa" key and public key')
 
@@ -53,13 +50,9 @@ def make(directory: str, name: str, names: Iterable[str]) -> None:
         path = f"{directory}/{authority}.{part}"
         if not os.path.exists(path):
             sys.exit(f"error execution phase certs/{name}: couldn't load CA certificate {authority}: open {path}: no such file or directory")
-    text, key = signed(directory, authority, subject, use, names if name == "apiserver" else [])
-    with open(certificate, "w", encoding="utf-8") as file:
-        file.write(text)
-    with open(os.open(f"{directory}/{name}.key", os.O_WRONLY | os.O_CREAT | os.O_TRUNC, 0o600), "w", encoding="utf-8") as file:
-        file.write(key)
+    signing.save(f"{directory}/{name}", signed(directory, authority, subject, use, names if name == "apiserver" else []))
     print(f'[certs] Generating "{name}" certificate and key')
 
 
 def signed(directory: str, authority: str, subject: str, use: str, names: Iterable[str] = ()) -> tuple[str, str]:
-    return signing.signed(subject, f"{directory}/{authority}.crt", f"{directory}/{authority}.key", use, names)
+    return signing.signed(subject, signing.load(f"{directory}/{authority}"), use, names)

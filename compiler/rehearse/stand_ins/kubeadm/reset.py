@@ -12,6 +12,7 @@ import sys
 import yaml
 
 from cluster import static_pods
+from cluster.machine import read
 
 KUBE = "/etc/kubernetes"
 # The default of `etcd.local.dataDir`, and of `--cert-dir`: where the cluster says that its certificates lie does not count.
@@ -45,7 +46,7 @@ def preflight(flags: dict[str, str], _: int) -> None:
 def remove_etcd_member(_: dict[str, str], release: int) -> None:
     """Where etcd is external, the configuration has no directory, and the manifest is asked. Since v1.26 (#110972) a machine without one is taken
     for a machine with a member in the default directory."""
-    manifest = static_pods.read(f"{KUBE}/manifests/etcd.yaml")
+    manifest = read(f"{KUBE}/manifests/etcd.yaml")
     directory = ETCD_DATA if release >= 26 else None
     if manifest:
         volumes = yaml.safe_load(manifest)["spec"].get("volumes", [])
@@ -60,9 +61,8 @@ def remove_etcd_member(_: dict[str, str], release: int) -> None:
 def clean_up_node(flags: dict[str, str], release: int) -> None:
     print("[reset] Stopping the kubelet service")
     subprocess.run(["systemctl", "stop", "kubelet"], check=False)
-    pods = static_pods.Pods({})
-    for pid, _ in pods.running().values():
-        pods.stop(pid)
+    for pod in static_pods.running().values():
+        static_pods.stop(pod)
     directories = [f"{KUBE}/manifests", "/var/lib/kubelet", flags.get("cert-dir", CERTIFICATES), *(path for path, left in LEFT_SINCE.items() if release < left)]
     if "cleanup-tmp-dir" in flags:
         directories.append(f"{KUBE}/tmp")

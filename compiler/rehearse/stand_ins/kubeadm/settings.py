@@ -12,6 +12,7 @@ import sys
 import yaml
 
 from cluster import kubeconfig
+from cluster.machine import url
 
 OF_COMPONENTS = ("KubeletConfiguration", "KubeProxyConfiguration")
 KINDS = ("ClusterConfiguration", "InitConfiguration", "JoinConfiguration", *OF_COMPONENTS)
@@ -68,7 +69,7 @@ class Settings:
         return (self.machine.get("localAPIEndpoint") or {}).get("bindPort", 6443)
 
     def local_server(self):
-        return f"https://{bracketed(self.address())}:{self.port()}"
+        return url(self.address(), self.port())
 
     def endpoint(self):
         """Where everybody reaches the API."""
@@ -94,7 +95,3 @@ def extra(part):
     """`extraArgs`: a map up to v1beta3, a list since."""
     given = (part or {}).get("extraArgs") or {}
     return {each["name"]: each.get("value", "") for each in given} if isinstance(given, list) else dict(given)
-
-
-def bracketed(address):
-    return f"[{address}]" if ":" in address else address

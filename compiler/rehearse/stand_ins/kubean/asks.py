@@ -40,7 +40,7 @@ def cluster_info(run):
 def kubeconfig(run):
     """The first control plane's kubeconfig, with its own address in it, beside the operator."""
     for host in run.hosts("kube_control_plane[0]"):
-        content = host.must("Fetch the kubeconfig", f"cat {KUBE}/admin.conf").replace("127.0.0.1", host.address)
+        content = host.must("Fetch the kubeconfig", f"cat {KUBE}/admin.conf").replace("127.0.0.1", host.ip)
         settings, namespace = run.settings, run.settings["namespace"]
         name = f"{settings['resource']}-kubeconf"
         api, own = Api([URL]), {"name": name, "namespace": namespace}

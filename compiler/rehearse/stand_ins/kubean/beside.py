@@ -1,32 +1,33 @@
 """The management cluster at the beginning: kubean's objects for the cluster, as a console leaves them, and the files of air-gap imports."""
 
 import json
-import os
 import re
 import subprocess
-import sys
-import time
 
 import yaml
 
 from cluster import kubeconfig
 from cluster.api import Api
+from cluster.machine import wait_until, write
 from kubean.management import URL
 from kubean.operations import RUNTIME
+
+
+def variables_of(machine):
+    address, ssh = machine["address"], machine["ssh"]
+    own = {"ansible_user": ssh["user"], "ansible_connection": "ssh", "ansible_host": ssh.get("address", address), "ip": address, "access_ip": address}
+    return own | ({"ansible_port": ssh["port"]} if ssh["port"] != 22 else {})
 
 
 def hosts(plan):
     source, kubean = plan["topology"]["source"], plan["cluster"]["distribution"]["kubean"]
     control_planes = source["controlPlane"]
     names = list(dict.fromkeys([*control_planes, *source["workers"], *source["etcd"]]))
-    machine = lambda name: {"ansible_user": plan["machines"][name]["ssh"]["user"], "ansible_connection": "ssh"} | {
-        key: plan["machines"][name]["address"] for key in ("ansible_host", "ip", "access_ip")} | (
-        {"ansible_port": plan["machines"][name]["ssh"]["port"]} if plan["machines"][name]["ssh"]["port"] != 22 else {})
     nodes = [*(control_planes if kubean["controlPlaneTakesPods"] else []), *source["workers"]]
     group = lambda members: {"hosts": dict.fromkeys(members)}
     children = {"k8s_cluster": {"children": {"kube_control_plane": None, "kube_node": None}}, "kube_control_plane": group(control_planes),
                 "kube_node": group(nodes), "etcd": group(source["etcd"]), "calico_rr": {"hosts": {}}}
-    return yaml.safe_dump({"all": {"hosts": {name: machine(name) for name in names}, "children": children}}, sort_keys=False)
+    return yaml.safe_dump({"all": {"hosts": {name: variables_of(plan["machines"][name]) for name in names}, "children": children}}, sort_keys=False)
 
 
 def variables(plan):
@@ -46,9 +47,7 @@ def build(plan, place):
     settings = {"operator": kubean["version"], "kubespray": kubean["kubespray"], "repository": kubean.get("repository"), "resource": resource, "namespace": namespace}
     files[f"{RUNTIME}/settings.json"] = json.dumps(settings)
     for path, text in files.items():
-        os.makedirs(os.path.dirname(path), exist_ok=True)
-        with open(path, "w", encoding="utf-8") as file:
-            file.write(text)
+        write(path, text, 0o644)
     kubeconfig.write(kubean["managementKubeconfig"], kubeconfig.new(URL, "", "management", "operator", {}))
     start()
     api = Api([URL])
@@ -59,12 +58,7 @@ def build(plan, place):
 def start():
     with open(f"{RUNTIME}/log", "ab") as log:
         subprocess.Popen(["/stand-ins/kubean/management.py"], stdin=subprocess.DEVNULL, stdout=log, stderr=log, start_new_session=True, cwd="/")
-    for _ in range(100):
-        try:
-            return Api([URL]).items("Namespace")
-        except OSError:
-            time.sleep(0.1)
-    sys.exit("the management cluster does not start")
+    wait_until(lambda: Api([URL]).items("Namespace"), "the management cluster starts")
 
 
 def objects(plan, kubean):

@@ -1,34 +1,33 @@
-"""The cluster before the plan, as kubespray leaves it, and the objects beside the operator: from plan.json alone, on standard input.
+"""The cluster before the plan, as kubespray leaves it, and the objects beside the operator: from plan.json alone.
 
 It is run once on the workstation, with `plan` and etcd's authority. The parts are those of joins, so that the source is
 made of what the plan meets later; what kubeadm's first init does is here.
 """
 
-import json
 import os
 import sys
 
 sys.path.insert(0, "/stand-ins")
-order = json.load(sys.stdin)
 PLACE = "/run/management-cluster/jobs/deployment"
 os.environ["REHEARSAL_JOB"] = PLACE
 
 import yaml
 
-from cluster import kubeconfig
+from cluster import kubeconfig, signing
 from cluster.api import Api
+from cluster.deployment import ORDER, on_each
+from cluster.machine import url
 from kubean import beside, etcd, join, parts, playbooks
 from kubean.hosts import Host
 from kubean.run import Run, until
 from kubean.systems import give
 
-plan, authority = order["plan"], order["authority"]
-source = plan["topology"]["source"]
+plan, authority = ORDER["plan"], ORDER["authority"]
 
 
-def copy_authority(hosts, paths):
+def copy_authority(hosts, paths, pair=authority):
     for host in hosts:
-        for path, content in zip(paths, authority):
+        for path, content in zip(paths, pair):
             host.write("Deploy", path, content, "0600")
 
 
@@ -58,7 +57,7 @@ def start_etcd(run):
 def start_control_planes(run):
     group = run.inventory.group("kube_control_plane")
     first = group[0]
-    first.must("Deploy", f"set -- {parts.SSL}/ca.crt {parts.SSL}/ca.key\n{parts.AUTHORITY}")
+    copy_authority([first], [f"{parts.SSL}/ca.crt", f"{parts.SSL}/ca.key"], signing.new_authority("kubernetes"))
     for host in group:
         join.take_along(run, host, first)
         host.write("Deploy", "/etc/systemd/system/kubelet.service", parts.KUBELET_UNIT)
@@ -97,17 +96,16 @@ def main():
     for name, machine in plan["machines"].items():
         # One that is new brings its own system along, and no repositories.
         if name not in run.inventory.hosts:
-            give(Host(name, {"ip": machine["address"], "ansible_port": machine["ssh"]["port"]}), machine.get("targetOs"), None)
+            give(Host(name, beside.variables_of(machine)), machine.get("targetOs"), None)
     playbooks.nodes(run, run.inventory.group("k8s_cluster"))
     start_etcd(run)
     start_control_planes(run)
     first = run.inventory.first("kube_control_plane")
-    own = f"https://{parts.bracketed(first.ip)}:6443"
+    own = url(first.ip, 6443)
     kubeconfig.write("/root/.kube/config", yaml.safe_load(first.read(f"{parts.KUBE}/admin.conf").replace("https://127.0.0.1:6443", own)))
     api = Api.of("/root/.kube/config")
     tell(api, join.endpoint(run) or own, first.read(f"{parts.SSL}/ca.crt"))
-    for host in run.inventory.group("kube_node"):
-        join.worker(run, host)
+    on_each(run.inventory.group("kube_node"), lambda host: join.worker(run, host))
     mark(api, run.inventory.group("k8s_cluster"))
 
 

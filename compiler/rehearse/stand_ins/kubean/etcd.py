@@ -10,12 +10,13 @@ from kubean.run import until
 
 # kubespray waits 3 s and more between tries.
 JOIN_SECONDS = 60
+OWN = "https://127.0.0.1:2379"
 
 
 def endpoints(run, host):
     """Where an API server keeps its data, and with which certificates it asks."""
     if run.etcd_is_kubeadm():
-        return ["https://127.0.0.1:2379"], (f"{SSL}/etcd/ca.crt", f"{SSL}/apiserver-etcd-client.crt", f"{SSL}/apiserver-etcd-client.key")
+        return [OWN], (f"{SSL}/etcd/ca.crt", f"{SSL}/apiserver-etcd-client.crt", f"{SSL}/apiserver-etcd-client.key")
     members = run.inventory.group("etcd")
     return [client_url(each) for each in members], (f"{ETCD_SSL}/ca.pem", f"{ETCD_SSL}/node-{host.name}.pem", f"{ETCD_SSL}/node-{host.name}-key.pem")
 
@@ -53,7 +54,7 @@ def install(host):
 def add(run, host, joined):
     members = run.inventory.group("etcd")
     name = f"etcd{members.index(host) + 1}"
-    command = f"{environment(run, host)}{BIN}/etcdctl member add {name} --peer-urls={peer_url(host)}"
+    command = f"{etcdctl(run, host)} member add {name} --peer-urls={peer_url(host)}"
     def attempt():
         code, _, complaint = host.run("Join Member | Add member to etcd cluster", command)
         return code == 0 or "Peer URLs already exists" in complaint
@@ -84,20 +85,22 @@ def refresh(run, host, members):
     return host.write("Refresh config | Create etcd config file", "/etc/etcd.env", etcd_environment(host, name, members, "existing"), "0640")
 
 
-def environment(run, host, own=False):
-    addresses = "https://127.0.0.1:2379" if own else ",".join(client_url(each) for each in run.inventory.group("etcd"))
-    admin = f"{ETCD_SSL}/admin-{host.name}"
-    return f"export ETCDCTL_API=3 ETCDCTL_CERT={admin}.pem ETCDCTL_KEY={admin}-key.pem ETCDCTL_CACERT={ETCD_SSL}/ca.pem ETCDCTL_ENDPOINTS={addresses}\n"
+def etcdctl(run, host, endpoints=""):
+    """As it is run on a member; without endpoints, for all of the group."""
+    files = (f"{ETCD_SSL}/ca.pem", f"{ETCD_SSL}/admin-{host.name}.pem", f"{ETCD_SSL}/admin-{host.name}-key.pem")
+    ca, certificate, key = (f"{SSL}/etcd/{name}" for name in ("ca.crt", "server.crt", "server.key")) if run.etcd_is_kubeadm() else files
+    endpoints = endpoints or ",".join(client_url(each) for each in run.inventory.group("etcd"))
+    return f"ETCDCTL_API=3 {BIN}/etcdctl --endpoints={endpoints} --cacert={ca} --cert={certificate} --key={key}"
 
 
 def is_healthy(run, host, own=False):
     """As one member or all of them have it. Who is listed and not there yet makes no difference to the others."""
-    question = f"{environment(run, host, own)}{BIN}/etcdctl --command-timeout=5s --dial-timeout=2s endpoint health 2>&1 | grep -q 'is healthy'"
+    question = f"{etcdctl(run, host, OWN if own else '')} endpoint health 2>&1 | grep -q 'is healthy'"
     return host.run("Check if etcd cluster is healthy", question)[0] == 0
 
 
 def is_member(run, host):
-    question = f"{environment(run, host)}{BIN}/etcdctl member list | grep -w -q '{host.ip}'"
+    question = f"{etcdctl(run, host)} member list | grep -w -q '{host.ip}'"
     return host.run("Configure | Check if member is in etcd cluster", question)[0] == 0
 
 

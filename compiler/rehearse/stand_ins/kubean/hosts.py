@@ -4,14 +4,11 @@ Models ansible-core in what a migration can notice: groups keep the order of the
 host that does not answer ends the play.
 """
 
-import json
 import shlex
 import subprocess
 import sys
 
 import yaml
-
-ENTER = "/stand-ins/keeper/enter"
 
 
 class Failed(Exception):
@@ -25,34 +22,20 @@ class Failed(Exception):
 class Host:
     """One machine of the inventory."""
 
-    known = None
-
     def __init__(self, name, variables):
         self.name, self.variables = name, variables or {}
         self.address = str(self.variables.get("ansible_host") or self.variables.get("ip") or name)
         self.ip = str(self.variables.get("access_ip") or self.variables.get("ip") or self.address)
 
-    def machine(self, task):
-        if Host.known is None:
-            with open("/run/world.json", encoding="utf-8") as file:
-                Host.known = json.load(file)["hosts"]
-        for each in Host.known:
-            wanted = (str(each["address"]), str(each["port"]))
-            if wanted == (self.address, str(self.variables.get("ansible_port", 22))) and self.answers():
-                return str(each["pid"])
-        raise Failed(task, self.name, f"Failed to connect to the host via ssh: connect to host {self.address}: No route to host", 4)
-
-    def answers(self):
-        question = ["ping", "-q", "-c", "1", "-W", "2", self.address]
-        return subprocess.run(question, stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL, check=False).returncode == 0
-
     def run(self, task, script, text="", limit=120):
         """The exit code, what was said, and what was complained of."""
-        command = [ENTER, self.machine(task), "machine", "bash", "-c", script]
+        command = ["/stand-ins/workstation/ssh", "-p", str(self.variables.get("ansible_port", 22)), self.address, script]
         try:
             done = subprocess.run(command, input=text, capture_output=True, text=True, timeout=limit, check=False)
         except subprocess.TimeoutExpired:
             raise Failed(task, self.name, f"no end within {limit} s: {script}") from None
+        if done.returncode == 255:
+            raise Failed(task, self.name, f"Failed to connect to the host via ssh: {done.stderr.strip()}", 4)
         return done.returncode, done.stdout, done.stderr
 
     def must(self, task, script, text="", limit=120):
@@ -67,11 +50,8 @@ class Host:
 
     def write(self, task, path, content, mode="0644"):
         """Whether the file is another one now."""
-        if self.read(path) == content:
-            return False
-        quoted = shlex.quote(path)
-        self.must(task, f"install -D -m {mode} /dev/stdin {quoted}.new && mv {quoted}.new {quoted}", content)
-        return True
+        script = f'install -D -m {mode} /dev/stdin "$new"\nif cmp -s "$new" "$file"; then rm "$new"; else mv "$new" "$file"; echo changed; fi'
+        return bool(self.must(task, f'file={shlex.quote(path)}\nnew=${{file%/*}}/.ansible-new\n{script}', content))
 
 
 class Inventory:

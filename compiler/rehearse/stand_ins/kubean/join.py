@@ -9,11 +9,12 @@ import shlex
 
 import yaml
 
+from cluster import machine
 from kubean import etcd
 from kubean.asks import kubectl
 from kubean.hosts import Failed
 from kubean.parts import (
-    BIN, KUBE, KUBECTL, KUBELET_UNIT, PROGRAMS, SSL, access, api_manifest, bracketed, client_url, controllers_manifest, etcd_manifest, peer_url, sign)
+    BIN, KUBE, KUBECTL, KUBELET_UNIT, PROGRAMS, SSL, access, api_manifest, client_url, controllers_manifest, etcd_manifest, peer_url, sign, signed)
 from kubean.run import until
 
 # Whoever has not joined by then has not joined: kubeadm gives it 4 to 5 minutes.
@@ -45,7 +46,7 @@ def endpoint(run):
     """Where kubeadm asks: the load balancer, or the first control plane itself."""
     balancer = run.balancer()
     if balancer:
-        return f"https://{bracketed(str(balancer['address']))}:{balancer.get('port', 6443)}"
+        return machine.url(str(balancer["address"]), balancer.get("port", 6443))
     return None
 
 
@@ -63,7 +64,7 @@ def ask(host, server, config, namespace, name):
 def discover(run, host, at):
     """kubeadm's discovery: cluster-info at the address that kubespray gives, then kubeadm-config at the one that stands in it."""
     config = at.must("Create kubeadm token for joining nodes", f"cat {KUBE}/admin.conf")
-    info = ask(host, endpoint(run) or f"https://{bracketed(at.ip)}:6443", config, "kube-public", "cluster-info")
+    info = ask(host, endpoint(run) or machine.url(at.ip, 6443), config, "kube-public", "cluster-info")
     named = yaml.safe_load(info["kubeconfig"])["clusters"][0]["cluster"]["server"]
     settings = ask(host, named, config, "kube-system", "kubeadm-config")
     control_plane = yaml.safe_load(settings["ClusterConfiguration"])["controlPlaneEndpoint"]
@@ -118,10 +119,7 @@ def take_along(run, host, first):
 
 def credentials(host, at, name, server):
     """A kubeconfig for a host, with a certificate that was signed where the authority's key is."""
-    folder = at.must("Sign a client's certificate", "mktemp -d").strip()
-    sign(at, "Sign a client's certificate", name, f"{folder}/crt", f"{folder}/key", f"{SSL}/ca.crt", f"{SSL}/ca.key", [host.ip])
-    said = at.must("Sign a client's certificate", f"cat {SSL}/ca.crt; echo ===; cat {folder}/crt; echo ===; cat {folder}/key; rm -r {folder}")
-    return access(server, *said.split("===\n"))
+    return access(server, at.read(f"{SSL}/ca.crt"), *signed(at, "Sign a client's certificate", name, f"{SSL}/ca.crt", f"{SSL}/ca.key", [host.ip]))
 
 
 def stacked_member(run, host, first):
@@ -130,19 +128,20 @@ def stacked_member(run, host, first):
     for name in ("ca.crt", "ca.key"):
         host.write("Joining control plane node to the cluster", f"{own}/{name}", first.read(f"{own}/{name}") or "", "0600")
     etcd_certificates(host)
+    ctl = etcd.etcdctl(run, host, client_url(first))
     learns = run.kube_version() >= "v1.29"
-    known = next((name for name, url in members(host, first) if url == peer_url(host)), None)
+    known = next((name for name, url in members(host, ctl) if url == peer_url(host)), None)
     task = "Joining control plane node to the cluster"
     if known is None:
-        add = f"{ctl(client_url(first))}member add {host.name} --peer-urls={peer_url(host)}{' --learner' if learns else ''}"
+        add = f"{ctl} member add {host.name} --peer-urls={peer_url(host)}{' --learner' if learns else ''}"
         until(task, host, JOIN_SECONDS, lambda: host.run(task, add)[0] == 0)
-    listed = [(name or host.name, url) for name, url in members(host, first)]
+    listed = [(name or host.name, url) for name, url in members(host, ctl)]
     host.write("Write the manifest", f"{KUBE}/manifests/etcd.yaml", etcd_manifest(host, listed, "existing"), "0600")
     start_kubelet(host)
     if learns:
-        promote = f"id=$({ctl(client_url(first))}member list | awk -F', ' '$4 == \"{peer_url(host)}\" && $6 == \"true\" {{ print $1 }}')\n[ -z \"$id\" ] || {ctl(client_url(first))}member promote \"$id\""
+        promote = f"id=$({ctl} member list | awk -F', ' '$4 == \"{peer_url(host)}\" && $6 == \"true\" {{ print $1 }}')\n[ -z \"$id\" ] || {ctl} member promote \"$id\""
         until(task, host, JOIN_SECONDS, lambda: host.run(task, promote)[0] == 0)
-    until(task, host, JOIN_SECONDS, lambda: host.run(task, f"{ctl(client_url(host))}endpoint health")[0] == 0)
+    until(task, host, JOIN_SECONDS, lambda: host.run(task, f"{etcd.etcdctl(run, host, client_url(host))} endpoint health")[0] == 0)
 
 
 def etcd_certificates(host):
@@ -152,14 +151,8 @@ def etcd_certificates(host):
     host.must("Install etcdctl", f"install -D -m 0755 {PROGRAMS}/etcdctl {BIN}/etcdctl")
 
 
-def ctl(endpoints):
-    own = f"{SSL}/etcd"
-    return (f"ETCDCTL_API=3 {BIN}/etcdctl --command-timeout=5s --dial-timeout=2s --endpoints={endpoints} --cacert={own}/ca.crt --cert={own}/server.crt "
-            f"--key={own}/server.key ")
-
-
-def members(host, first):
-    said = host.must("Joining control plane node to the cluster", f"{ctl(client_url(first))}member list")
+def members(host, ctl):
+    said = host.must("Joining control plane node to the cluster", f"{ctl} member list")
     return [(columns[2], columns[3]) for columns in (line.split(", ") for line in said.splitlines())]
 
 

@@ -9,7 +9,6 @@ import json
 import os
 import shutil
 import sys
-import threading
 from typing import Optional
 
 sys.path.insert(0, "/stand-ins")
@@ -19,6 +18,7 @@ from api_server.messages import Refused
 from api_server.routes import Routes
 from api_server.server import listen
 from api_server.storage import Memory, Object
+from cluster.machine import aside, write
 from kubean.operations import perform
 
 PORT, MADE = 18080, "/var/lib/management-cluster"
@@ -40,13 +40,8 @@ class Kept(Memory):
         revision = super().put(key, value, expected)
         if not key.startswith(tuple(f"/registry/{kind}/" for kind in OPERATORS)):
             metadata = {name: each for name, each in value["metadata"].items() if name not in VOLATILE}
-            path = f"{MADE}{key}.json"
-            os.makedirs(os.path.dirname(path), exist_ok=True)
-            with open(f"{path}.part", "w", encoding="utf-8") as file:
-                kept = {name: each for name, each in value.items() if name not in TYPE}
-                json.dump(kept | {"metadata": metadata}, file, indent=1, sort_keys=True)
-            os.chmod(f"{path}.part", 0o644)
-            os.rename(f"{path}.part", path)
+            kept = {name: each for name, each in value.items() if name not in TYPE}
+            write(f"{MADE}{key}.json", json.dumps(kept | {"metadata": metadata}, indent=1, sort_keys=True), 0o644)
         return revision
 
     def delete(self, key: str) -> bool:
@@ -83,7 +78,7 @@ def operate(storage: Memory) -> None:
     """The operator: each new operation is performed beside the others."""
     for change in storage.changes(of("ClusterOperation").prefix(), 1, 1e8):
         if change.is_new and is_unfinished(change.value):
-            threading.Thread(target=perform, args=(URL, storage, change.value["metadata"]["name"]), daemon=True).start()
+            aside(perform, URL, storage, change.value["metadata"]["name"])
 
 
 def main() -> None:

@@ -16,6 +16,7 @@ from api_server.objects import moment
 from api_server.parts import LOGS
 from api_server.storage import Memory, Object
 from cluster.api import Api
+from cluster.machine import read, write
 
 RUNTIME = "/run/management-cluster"
 # Since which release the operator knows a playbook by name.
@@ -26,12 +27,6 @@ BUILTIN = dict.fromkeys(
 ) | {"precheck.yml": "0.5.0", "facts.yml": "0.22.2"}
 # The operator polls every 5 s; nobody waits for that here.
 POLL_SECONDS = 0.2
-
-
-def settings() -> dict[str, Any]:
-    with open(f"{RUNTIME}/settings.json", encoding="utf-8") as file:
-        found: dict[str, Any] = json.load(file)
-        return found
 
 
 def numbers(text: str) -> tuple[int, ...]:
@@ -59,7 +54,7 @@ def line(call: Object, known: tuple[int, ...]) -> Optional[str]:
 
 class Operation:
     def __init__(self, api: Api, storage: Memory, name: str) -> None:
-        self.api, self.storage, self.name, self.settings = api, storage, name, settings()
+        self.api, self.storage, self.name, self.settings = api, storage, name, json.loads(read(f"{RUNTIME}/settings.json"))
         self.job, self.namespace = f"kubean-{name}-job", self.settings["namespace"]
         self.folder = f"{RUNTIME}/jobs/{self.job}"
 
@@ -105,9 +100,7 @@ class Operation:
         files |= {"auth/ssh-privatekey": "a key of the rehearsal\n"} | {f"kubespray/{name}": text for name, text in own.items()}
         files["entrypoint.sh"] = "#!/bin/bash\nset -o errexit\nset -o nounset\nset -o pipefail\n\n" + "".join(f"{each}\n" for each in lines)
         for path, text in files.items():
-            os.makedirs(os.path.dirname(f"{self.folder}/{path}"), exist_ok=True)
-            with open(f"{self.folder}/{path}", "w", encoding="utf-8") as file:
-                file.write(text)
+            write(f"{self.folder}/{path}", text)
         return "Running"
 
     def run(self) -> bool:

@@ -1,9 +1,11 @@
 """Playbooks that a plan brings in a ConfigMap, read as they stand: `shell` tasks on hosts, facts of services, and imports of the image's own playbooks."""
 
 import os
+import shlex
 
 import yaml
 
+from cluster.machine import read
 from kubean import asks
 from kubean.hosts import Failed
 from kubean.run import local
@@ -14,11 +16,7 @@ PLAIN = {"name", "shell", "ansible.builtin.shell", "changed_when"}
 
 def text(playbook):
     """A playbook that is mounted over the image's, or nothing."""
-    try:
-        with open(local(f"/kubespray/{os.path.basename(playbook)}"), encoding="utf-8") as file:
-            return file.read()
-    except FileNotFoundError:
-        return None
+    return read(local(f"/kubespray/{os.path.basename(playbook)}"))
 
 
 def play(run, content):
@@ -46,13 +44,9 @@ def perform(run, task, hosts):
     if not shell or set(task) - PLAIN:
         raise Failed(task.get("name", "?"), "localhost", f"the stand-in for ansible does not know a task with {sorted(task)}")
     for host in hosts:
-        code, said, complaint = host.run(task.get("name", "shell"), f"sh -c {quoted(shell)}")
+        code, said, complaint = host.run(task.get("name", "shell"), f"sh -c {shlex.quote(shell)}")
         if code:
             raise Failed(task.get("name", "shell"), host.name, f"non-zero return code {code}: {complaint or said}")
-
-
-def quoted(text):
-    return "'" + text.replace("'", "'\\''") + "'"
 
 
 def templated(pattern, variables):

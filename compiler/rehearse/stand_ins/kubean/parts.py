@@ -5,7 +5,9 @@ Models kubespray v2.23 to v2.31 in the names of files and in what stands in them
 
 import yaml
 
-from cluster import kubeconfig
+from cluster import kubeconfig, signing
+from cluster.machine import place, url
+from kubeadm.manifests import pod
 
 KUBE, BIN = "/etc/kubernetes", "/usr/local/bin"
 SSL = f"{KUBE}/ssl"
@@ -50,44 +52,24 @@ export KUBECONFIG="${{KUBECONFIG:-{KUBE}/admin.conf}}"
 exec /stand-ins/workstation/kubectl "$@"
 """
 
-# A key and a certificate for servers and clients, for the addresses that follow name, certificate, key, authority and its key.
-SIGN = r"""
-name=$1 certificate=$2 key=$3 authority=$4 authority_key=$5
-shift 5
-mkdir -p "$(dirname "$certificate")"
-work=$(mktemp -d)
-openssl req -new -newkey ec -pkeyopt ec_paramgen_curve:prime256v1 -nodes -subj "/CN=$name" -keyout "$work/key" -out "$work/request" 2>/dev/null
-printf 'subjectAltName=%s\nextendedKeyUsage=serverAuth,clientAuth\n' "$(IFS=,; echo "$*")" >"$work/extensions"
-openssl x509 -req -in "$work/request" -CA "$authority" -CAkey "$authority_key" -set_serial "0x$(openssl rand -hex 8)" -days 365 -extfile "$work/extensions" \
-    -out "$work/certificate" 2>/dev/null
-install -m 0640 "$work/certificate" "$certificate"
-install -m 0600 "$work/key" "$key"
-rm -r "$work"
-"""
-
-AUTHORITY = r"""
-mkdir -p "$(dirname "$1")"
-openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:prime256v1 -nodes -days 3650 -subj /CN=kubernetes -keyout "$2" -out "$1" 2>/dev/null
-"""
-
-
-def bracketed(address):
-    return f"[{address}]" if ":" in address else address
-
 
 def client_url(host):
-    return f"https://{bracketed(host.ip)}:2379"
+    return url(host.ip, 2379)
 
 
 def peer_url(host):
-    return f"https://{bracketed(host.ip)}:2380"
+    return url(host.ip, 2380)
 
 
-def sign(host, task, name, certificate, key, authority, authority_key, addresses):
-    """Signs on a machine that has the authority's key."""
-    names = [f"IP:{address}" for address in dict.fromkeys([*addresses, "127.0.0.1"])] + [f"DNS:{name}", "DNS:localhost"]
-    words = " ".join(f"'{word}'" for word in [name, certificate, key, authority, authority_key, *names])
-    host.must(task, f"set -- {words}\n{SIGN}")
+def signed(host, task, name, authority, authority_key, addresses):
+    """(certificate, key) for servers and clients, of the authority that lies on a machine."""
+    pair = host.must(task, f"cat {authority}"), host.must(task, f"cat {authority_key}")
+    return signing.signed(f"/CN={name}", pair, "serverAuth,clientAuth", [*addresses, "127.0.0.1", name, "localhost"])
+
+
+def sign(host, task, name, certificate, key, *given):
+    for path, text, mode in zip((certificate, key), signed(host, task, name, *given), ("0640", "0600")):
+        host.write(task, path, text, mode)
 
 
 def kubelet_program(version):
@@ -95,10 +77,7 @@ def kubelet_program(version):
 
 
 def manifest(name, command, tag="latest"):
-    """A static pod."""
-    metadata = {"name": name, "namespace": "kube-system", "labels": {"component": name, "tier": "control-plane"}}
-    return yaml.safe_dump({"apiVersion": "v1", "kind": "Pod", "metadata": metadata,
-                           "spec": {"hostNetwork": True, "containers": [{"name": name, "image": f"registry.k8s.io/{name}:{tag}", "command": command}]}}, sort_keys=False)
+    return pod(name, f"registry.k8s.io/{name}:{tag}", command)
 
 
 def etcd_manifest(host, members, state):
@@ -144,7 +123,7 @@ def controllers_manifest(version):
 
 
 def proxy_settings(control_planes):
-    servers = "".join(f"    server {bracketed(host.ip)}:6443;\n" for host in control_planes)
+    servers = "".join(f"    server {place(host.ip, 6443)};\n" for host in control_planes)
     # The image has the module built in, a distribution beside it.
     return ("load_module modules/ngx_stream_module.so;\nerror_log stderr notice;\npid /run/nginx-proxy.pid;\nworker_processes 1;\nevents {\n  worker_connections 1024;\n}\n"
             f"stream {{\n  upstream kube_apiserver {{\n    least_conn;\n{servers}  }}\n  server {{\n    listen 127.0.0.1:6443;\n"
@@ -153,9 +132,9 @@ def proxy_settings(control_planes):
 
 def proxy_manifest(digest):
     """The digest of its settings is an annotation: who changes them restarts the pod."""
-    pod = yaml.safe_load(manifest("nginx-proxy", ["nginx", "-g", "daemon off;"]))
-    pod["metadata"]["annotations"] = {"nginx-cfg-checksum": digest}
-    return yaml.safe_dump(pod, sort_keys=False)
+    proxy = yaml.safe_load(manifest("nginx-proxy", ["nginx", "-g", "daemon off;"]))
+    proxy["metadata"]["annotations"] = {"nginx-cfg-checksum": digest}
+    return yaml.safe_dump(proxy, sort_keys=False)
 
 
 def access(server, authority, certificate, key):

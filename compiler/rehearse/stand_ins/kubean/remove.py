@@ -5,10 +5,9 @@ its own words.
 """
 
 from kubean.asks import kubectl
+from kubean.etcd import OWN, etcdctl
 from kubean.hosts import Failed
-from kubean.parts import BIN, ETCD_DATA, ETCD_SSL, KUBE, SSL
-
-POD_STATE = "/run/stand-in/pods"
+from kubean.parts import BIN, ETCD_DATA, KUBE
 
 RESET = f"""
 systemctl stop kubelet || true
@@ -22,14 +21,7 @@ rm -rf {KUBE} /var/lib/kubelet {ETCD_DATA} /etc/ssl/etcd /etc/nginx /etc/cni /op
 rm -f {BIN}/kubelet {BIN}/etcd {BIN}/etcdctl {BIN}/kubectl
 """
 
-STOP_PODS = f"""
-for pod in {POD_STATE}/*.json; do
-    [ -e "$pod" ] || continue
-    pid=$(/usr/bin/python3 -c 'import json, sys; print(json.load(open(sys.argv[1]))["pid"])' "$pod")
-    kill "$pid" 2>/dev/null || true
-    rm -f "$pod"
-done
-"""
+STOP_PODS = "/stand-ins/kubeadm/crictl rmp -a -f"
 
 
 def remove(run):
@@ -72,24 +64,14 @@ def drain(run, host):
             raise
 
 
-def etcdctl(run, host):
-    """etcdctl as kubespray runs it on the first of the group `etcd`."""
-    own = f"{SSL}/etcd"
-    files = (f"{own}/server.crt", f"{own}/server.key", f"{own}/ca.crt")
-    if not run.etcd_is_kubeadm():
-        files = (f"{ETCD_SSL}/admin-{host.name}.pem", f"{ETCD_SSL}/admin-{host.name}-key.pem", f"{ETCD_SSL}/ca.pem")
-    return (f"export ETCDCTL_API=3 ETCDCTL_CERT={files[0]} ETCDCTL_KEY={files[1]} ETCDCTL_CACERT={files[2]} "
-            f"ETCDCTL_ENDPOINTS=https://127.0.0.1:2379\n")
-
-
 def remove_member(run, host):
     """Found by its address: up to v2.25 also by one that begins like another's."""
     first = run.inventory.first("etcd")
     word = "-w " if run.version >= (2, 26, 0) else ""
-    lookup = f"{etcdctl(run, first)}set -o pipefail && {BIN}/etcdctl member list | grep {word}{host.ip} | cut -d, -f1"
+    lookup = f"set -o pipefail && {etcdctl(run, first, OWN)} member list | grep {word}{host.ip} | cut -d, -f1"
     _, found, _ = first.run("Lookup etcd member id", lookup)
     if found.strip():
-        first.must("Remove etcd member from cluster", f"{etcdctl(run, first)}{BIN}/etcdctl member remove {' '.join(found.split())}")
+        first.must("Remove etcd member from cluster", f"{etcdctl(run, first, OWN)} member remove {' '.join(found.split())}")
 
 
 def leaves_pods(run, host):

@@ -1,17 +1,16 @@
-"""The object store that serves packages: answers for what was imported, and for nothing else. `repository.py ADDRESS PORT SYSTEM...`
+"""The object store that serves packages: answers for what was imported, and for nothing else. `repository.py PORT SYSTEM...`
 
 Packages are never read; whoever looks for an index finds one that is empty. `PUT /import` names a further prefix, as the stand-in for the
 importer does.
 """
 
 import http.server
-import ipaddress
 import socket
 import sys
 
 from systems import prefixes
 
-served = [prefix for system in sys.argv[3:] for prefix in prefixes(system)]
+served = [prefix for system in sys.argv[2:] for prefix in prefixes(system)]
 
 
 class Handler(http.server.BaseHTTPRequestHandler):
@@ -34,7 +33,7 @@ class Handler(http.server.BaseHTTPRequestHandler):
 
 
 class Server(http.server.ThreadingHTTPServer):
-    address_family = socket.AF_INET6 if ipaddress.ip_address(sys.argv[1]).version == 6 else socket.AF_INET
+    address_family = socket.AF_INET6
 
 
-Server((sys.argv[1], int(sys.argv[2])), Handler).serve_forever()
+Server(("", int(sys.argv[1])), Handler).serve_forever()

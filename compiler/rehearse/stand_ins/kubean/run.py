@@ -1,5 +1,6 @@
 """One run of ansible-playbook: its command line, its variables, what its job remembers, and how kubespray's version changes it."""
 
+import argparse
 import json
 import os
 import sys
@@ -7,6 +8,7 @@ import time
 
 import yaml
 
+from cluster.machine import read, write
 from kubean.hosts import Failed, Inventory
 
 JOB = os.environ.get("REHEARSAL_JOB", "")
@@ -27,36 +29,17 @@ def truth(value):
 
 class Run:
     def __init__(self, arguments):
-        self.variables, self.limit, self.skipped, words = {}, None, [], []
-        inventory = None
-        with open("/run/management-cluster/settings.json", encoding="utf-8") as file:
-            self.settings = json.load(file)
-        rest = list(arguments)
-        while rest:
-            word = rest.pop(0)
-            option, equals, value = word.partition("=") if word.startswith("--") else (word, "", "")
-            take = lambda: value if equals else rest.pop(0)
-            if option in ("-i", "--inventory"):
-                inventory = take()
-            elif option in ("-e", "--extra-vars"):
-                self.extra(take())
-            elif option in ("-l", "--limit"):
-                self.limit = take()
-            elif option == "--skip-tags":
-                self.skipped += take().split(",")
-            elif option in ("--become-user", "--private-key"):
-                take()
-            elif option == "-b":
-                pass
-            elif option.startswith("-"):
-                sys.exit(f"ansible-playbook: error: unrecognized arguments: {word}")
-            else:
-                words.append(word)
-        if len(words) != 1 or inventory is None:
-            sys.exit(f"the stand-in for ansible-playbook wants one playbook and an inventory: {arguments}")
-        self.playbook = os.path.basename(words[0])
-        with open(local(inventory), encoding="utf-8") as file:
-            self.inventory = Inventory(file.read())
+        parser = argparse.ArgumentParser("ansible-playbook", allow_abbrev=False)
+        parser.add_argument("-i", "--inventory", required=True)
+        parser.add_argument("-e", "--extra-vars", action="append", default=[])
+        parser.add_argument("-b", action="store_true")
+        for names in ("-l --limit", "--skip-tags", "--become-user", "--private-key", "playbook"):
+            parser.add_argument(*names.split())
+        given = parser.parse_args(arguments)
+        self.variables, self.limit, self.playbook = {}, given.limit, os.path.basename(given.playbook)
+        for text in given.extra_vars:
+            self.extra(text)
+        self.settings, self.inventory = json.loads(read("/run/management-cluster/settings.json")), Inventory(read(local(given.inventory)))
         self.version = release(self.settings["kubespray"])
 
     def extra(self, text):
@@ -126,16 +109,10 @@ class Run:
         self.remember("services", hosts)
 
     def remember(self, what, hosts):
-        known = self.known(what)
-        with open(f"{JOB}/{what}.json", "w", encoding="utf-8") as file:
-            json.dump(sorted(known | {host.name for host in hosts}), file)
+        write(f"{JOB}/{what}", " ".join(self.known(what) | {host.name for host in hosts}))
 
     def known(self, what="facts"):
-        try:
-            with open(f"{JOB}/{what}.json", encoding="utf-8") as file:
-                return set(json.load(file))
-        except FileNotFoundError:
-            return set()
+        return set(read(f"{JOB}/{what}").split())
 
     def begin(self):
         """What every playbook that configures machines does first."""

@@ -38,6 +38,9 @@ set -x
 for service in /etc/systemd/system/k3s*.service; do
     [ -s $service ] && systemctl stop $(basename $service)
 done
+for pod in /run/stand-in/pods/*.json; do
+    [ -s $pod ] && pkill -KILL -s $(tr -d '[' <$pod | cut -d , -f 1)
+done
 ip link delete cni0
 ip link delete flannel.1
 rm -rf /var/lib/cni/
@@ -75,9 +78,6 @@ sh -c export | while read -r _ value; do echo "$value"; done | grep -Ei '^(NO|HT
     cat <<END
 [Unit]
 Description=Lightweight Kubernetes
-Documentation=https://k3s.io
-Wants=network-online.target
-After=network-online.target
 
 [Install]
 WantedBy=multi-user.target
@@ -88,19 +88,9 @@ EnvironmentFile=-/etc/default/%N
 EnvironmentFile=-/etc/sysconfig/%N
 EnvironmentFile=-$unit.env
 KillMode=process
-Delegate=yes
-# Having non-zero Limit*s causes performance problems due to accounting overhead
-# in the kernel. We recommend using cgroups to do container-local accounting.
-LimitNOFILE=1048576
-LimitNPROC=infinity
-LimitCORE=infinity
-TasksMax=infinity
 TimeoutStartSec=0
 Restart=always
 RestartSec=5s
-ExecStartPre=/bin/sh -xc '! /usr/bin/systemctl is-enabled --quiet nm-cloud-setup.service 2>/dev/null'
-ExecStartPre=-/sbin/modprobe br_netfilter
-ExecStartPre=-/sbin/modprobe overlay
 ExecStart=/usr/local/bin/k3s \\
     $role \\
 END

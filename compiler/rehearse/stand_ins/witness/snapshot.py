@@ -33,7 +33,8 @@ def described(path):
     if not stat.S_ISREG(status.st_mode):
         return "neither file nor directory"
     with open(path, "rb") as file:
-        return f"file {owner} {hashlib.sha256(file.read()).hexdigest()[:16]}"
+        # What is larger is a program or a backup.
+        return f"file {owner} of {status.st_size} bytes {hashlib.sha256(file.read(1 << 20)).hexdigest()[:16]}"
 
 
 def files(upper, part="/"):
@@ -49,7 +50,8 @@ def files(upper, part="/"):
             path = os.path.join(inside, name)
             what = described(os.path.join(directory, name))
             # What this machine has and a fresh host has not was taken away before anything began.
-            if not is_ignored(path) and not (what == "deleted" and path in absent):
+            fresh = "deleted" if path in absent else os.path.lexists(path) and described(path)
+            if not is_ignored(path) and what != fresh:
                 facts[path] = what
     return facts
 

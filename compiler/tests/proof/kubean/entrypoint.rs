@@ -3,7 +3,6 @@
 //! Rebuilt from what the operator's template does (kubean v0.12 to v0.37, pkg/util/entrypoint): one line a playbook, no escaping. Written
 //! without a look at how the compiler writes the same lines.
 
-use std::path::Path;
 use std::process::Command;
 
 use serde_json::Value;
@@ -43,28 +42,16 @@ fn line(action: &Value, operator: (u32, u32)) -> String {
 
 /// Runs a script in which `ansible-playbook` prints what it is given.
 pub fn run(script: &str) -> Result<Vec<Arguments>, String> {
-    let folder = tempfile::tempdir().map_err(|error| error.to_string())?;
-    let write = |name: &str, text: &str| std::fs::write(folder.path().join(name), text).map_err(|error| error.to_string());
-    write("ansible-playbook", "#!/bin/bash\nprintf '%s\\0' \"$#\" \"$@\" >> \"$ARGUMENTS\"\n")?;
-    write("entrypoint.sh", script)?;
-    write("arguments", "")?;
-    let chmod = Command::new("chmod").arg("0755").arg(folder.path().join("ansible-playbook")).status();
-    assert!(chmod.is_ok_and(|status| status.success()));
-    let outcome = Command::new("bash")
-        .arg(folder.path().join("entrypoint.sh"))
-        .env("PATH", format!("{}:{}", folder.path().display(), std::env::var("PATH").unwrap_or_default()))
-        .env("ARGUMENTS", folder.path().join("arguments"))
-        .output()
-        .map_err(|error| error.to_string())?;
+    let script = format!("ansible-playbook() {{ printf '%s\\0' \"$#\" \"$@\" >&3; }}\nexec 3>&1 >/dev/null\n{script}");
+    let outcome = Command::new("bash").args(["-c", &script]).output().map_err(|error| error.to_string())?;
     if !outcome.status.success() {
         return Err(String::from_utf8_lossy(&outcome.stderr).into_owned());
     }
-    read(&folder.path().join("arguments"))
+    read(&String::from_utf8_lossy(&outcome.stdout))
 }
 
 /// A number, then so many arguments.
-fn read(path: &Path) -> Result<Vec<Arguments>, String> {
-    let text = std::fs::read_to_string(path).map_err(|error| error.to_string())?;
+fn read(text: &str) -> Result<Vec<Arguments>, String> {
     let mut words = text.split_terminator('\0').map(str::to_owned);
     let mut runs = Vec::new();
     while let Some(count) = words.next() {

@@ -92,14 +92,21 @@ fn story(change: Change, (operator, kubernetes): &(&str, &str), etcd: &str, netw
 
 /// Every story compiled, after the risks that its plan takes were accepted as the refusal says.
 pub fn plans() -> Vec<(String, Compiled)> {
-    stories().into_iter().map(|(name, text)| (name.clone(), accepted(&name, text))).collect()
+    stories().into_iter().map(|(name, text)| (name.clone(), accepted(&name, text).1)).collect()
 }
 
-fn accepted(name: &str, mut text: String) -> Compiled {
+/// The spec of one of them, whatever the number.
+pub fn spec(number: usize) -> String {
+    let mut stories = stories();
+    let (name, text) = stories.swap_remove(number % stories.len());
+    accepted(&name, text).0
+}
+
+fn accepted(name: &str, mut text: String) -> (String, Compiled) {
     for round in 0..3 {
         let source = SourceFile::new("migration.yaml", &text);
         match compile(&source, &[Language::English]) {
-            Ok(compiled) => return compiled,
+            Ok(compiled) => return (text, compiled),
             Err(Refusal::Unsafe { findings, .. } | Refusal::Spec(findings)) => {
                 let shown = render(&findings, &source, Format::Human, Style::Plain);
                 let entries: Vec<&str> = shown.lines().map(str::trim).filter(|line| line.starts_with("- {risk: ")).collect();
