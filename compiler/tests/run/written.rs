@@ -93,3 +93,13 @@ fn shellcheck_accepts_the_scripts_of_a_plan() {
     let output = Command::new("shellcheck").arg(plan.join("run.sh")).args(scripts).output().unwrap();
     assert!(output.status.success(), "{}", String::from_utf8_lossy(&output.stdout));
 }
+
+/// On a busy machine, `read -t` of bash 5.2.15 was seen to leave arbitrary signals blocked. With SIGCHLD blocked, a command that has
+/// ended seems to run for ever.
+#[test]
+fn no_script_reads_with_a_timeout() {
+    for script in [include_str!("../../../templates/run/run.sh.j2"), include_str!("../../../templates/run/step.sh.j2")] {
+        let mut calls = script.split("read ").skip(1).filter_map(|rest| rest.split([';', '\n', '&']).next());
+        assert_eq!(calls.find(|call| call.split(' ').any(|word| word == "-t")), None);
+    }
+}
