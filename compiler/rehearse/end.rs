@@ -12,9 +12,15 @@ use super::world::WORKSTATION;
 
 const A_WHILE: Duration = Duration::from_secs(30);
 
-/// systemd ends a service by force after 90 s (`DefaultTimeoutStopSec`). An etcd that led when another machine vanished without a word waits for an
-/// answer of that one until then (etcd 3.4, `monitorVersions`).
 const A_RESTART: Duration = Duration::from_secs(120);
+
+/// An etcd that led when another machine vanished without a word does not end when it is told to (etcd 3.4, `monitorVersions`): systemd and the
+/// kubelet use force after a while, and so do these, sooner.
+const UNIT: &str = "systemctl daemon-reload && systemctl is-enabled etcd || exit
+timeout 8 systemctl stop etcd || systemctl kill -s KILL etcd
+systemctl restart etcd";
+const POD: &str = "systemctl daemon-reload && systemctl is-enabled kubelet && pid=$(pgrep -x etcd) && kill $pid || exit
+timeout 8 tail --pid=$pid -s 0.2 -f /dev/null || kill -KILL $pid";
 
 /// Everything at the end that is not as the target has it.
 fn differences(stage: &Stage<'_>, row: &FrameDocument, known: &[String]) -> Result<Vec<String>> {
@@ -129,18 +135,16 @@ fn restarts(stage: &Stage<'_>, row: &FrameDocument, known: &[String]) -> Result<
 
 /// From its unit, or with the server that it is a part of; a static pod ends, and its kubelet, which is enabled, starts it again.
 fn restart(stage: &Stage<'_>) -> &'static str {
-    let unit = "systemctl daemon-reload && systemctl is-enabled etcd && systemctl restart etcd";
-    let pod = "systemctl daemon-reload && systemctl is-enabled kubelet && pid=$(pgrep -x etcd) && kill $pid && tail --pid=$pid -s 0.2 -f /dev/null";
     match &stage.cluster().distribution {
-        DistributionDocument::Kubeadm(_) if stage.cluster().etcd.static_pod.is_some() => pod,
+        DistributionDocument::Kubeadm(_) if stage.cluster().etcd.static_pod.is_some() => POD,
         DistributionDocument::K3s(k3s) => match k3s.datastore {
-            DatastoreDocument::External => unit,
+            DatastoreDocument::External => UNIT,
             DatastoreDocument::Embedded => "systemctl daemon-reload && systemctl is-enabled k3s && systemctl restart k3s",
         },
-        DistributionDocument::Kubeadm(_) | DistributionDocument::Systemd(_) => unit,
+        DistributionDocument::Kubeadm(_) | DistributionDocument::Systemd(_) => UNIT,
         DistributionDocument::Kubean(kubean) => match kubean.etcd_deployment {
-            EtcdDeploymentDocument::Host => unit,
-            EtcdDeploymentDocument::Kubeadm => pod,
+            EtcdDeploymentDocument::Host => UNIT,
+            EtcdDeploymentDocument::Kubeadm => POD,
         },
     }
 }

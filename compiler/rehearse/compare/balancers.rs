@@ -116,6 +116,7 @@ pub fn differences(stage: &Stage<'_>, row: &FrameDocument) -> Result<Vec<String>
             }
             match (is_meant(&balancer, row), balancer.is_behind_the_address) {
                 (true, true) => behind_the_address.push(balancer),
+                (true, false) if has_joined_since(&balancer, row) => {}
                 (true, false) => found.extend(wrong_upstreams(&[balancer], row)),
                 (false, _) => {}
             }
@@ -146,6 +147,11 @@ fn is_meant(balancer: &Balancer, row: &FrameDocument) -> bool {
     let holders = row.virtual_ip.as_ref().map(|virtual_ip| &virtual_ip.possible_holders);
     !row.load_balancer_upstreams.is_empty()
         && (!balancer.is_behind_the_address || holders.is_none_or(|holders| holders.contains(&balancer.machine)))
+}
+
+/// The row tells of the proxies of workers that were not told of new servers yet. A worker that has joined since knows all that serve.
+fn has_joined_since(balancer: &Balancer, row: &FrameDocument) -> bool {
+    !balancer.is_open() && row.api_servers.iter().all(|server| balancer.upstreams.contains(server))
 }
 
 /// While one after the other is told, the row has the upstreams of all: none has another, and each is that of one.

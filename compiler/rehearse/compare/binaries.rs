@@ -54,9 +54,7 @@ fn members(stage: &Stage<'_>, row: &FrameDocument) -> Result<Vec<String>> {
     let question = format!("{} get pods --all-namespaces -o jsonpath='{ARGUMENTS}'", stage.kubectl(row)?);
     for line in stage.world.run(WORKSTATION, &question, A_WHILE)?.stdout.lines() {
         let (pod, arguments) = line.split_once(' ').unwrap_or((line, ""));
-        for argument in
-            arguments.split(['"', '[', ']']).filter(|word| word.starts_with("--etcd-server=") || word.starts_with("--machines="))
-        {
+        for argument in arguments.split('"').filter(|word| word.starts_with("--etcd-server=") || word.starts_with("--machines=")) {
             found.extend(gone(&known, argument).map(|url| format!("clients: {pod} goes by {url}, which is no member of etcd")));
         }
     }
@@ -103,7 +101,7 @@ pub fn named(stage: &Stage<'_>) -> Result<Vec<String>> {
     let stays = |machine: &String| [&target.control_plane, &target.workers, &target.etcd].iter().any(|role| role.contains(machine));
     let mut gone = Vec::new();
     for machine in source.control_plane.iter().chain(&source.etcd).filter(|machine| !stays(machine)) {
-        gone.push(format!("-e '//{}:'", stage.address(machine)?));
+        gone.push(format!("-e '//{0}:' -e '//[{0}]:'", stage.address(machine)?));
     }
     if gone.is_empty() {
         return Ok(Vec::new());
@@ -113,7 +111,9 @@ pub fn named(stage: &Stage<'_>) -> Result<Vec<String>> {
     let mut found = Vec::new();
     for (machine, _) in stage.addresses.iter().filter(|(name, _)| stays(name)) {
         let lines = stage.world.run(machine, &files, A_WHILE)?.stdout;
-        found.extend(lines.lines().map(|line| format!("{machine}: {line} names a machine that has left")));
+        // No unit reads the settings of a member that has left.
+        let is_read = |line: &&str| *line != "/etc/sysconfig/etcd" || target.etcd.contains(machine);
+        found.extend(lines.lines().filter(is_read).map(|line| format!("{machine}: {line} names a machine that has left")));
     }
     let rest = format!("{{ {CLUSTER} }} | grep -F {words}; true");
     let lines = stage.world.run(WORKSTATION, &rest, A_WHILE)?.stdout;

@@ -14,7 +14,7 @@ from binaries.store import EtcdV2
 from cluster import kubeconfig
 from cluster.api import Api
 from cluster.deployment import CLUSTER, SOURCE, address, on_each, put, run
-from cluster.kubelet import is_ready
+from cluster.kubelet import STARTS, is_ready
 from cluster.machine import url, wait_until
 
 settings, etcd = CLUSTER["distribution"]["systemd"], CLUSTER["etcd"]
@@ -67,9 +67,9 @@ def start_node(machine: str) -> None:
     start_flannel(machine)
     put(machine, parts.node(settings, machine, SERVER))
     if settings.get("flannel"):
-        run(machine, "for _ in $(seq 100); do if [ -s /run/flannel/subnet.env ]; then break; fi; sleep 0.1; done")
+        run(machine, "until [ -s /run/flannel/subnet.env ]; do sleep 0.2; done")
     units = f"{settings['kubelet']['unit']} {settings['nodeProxy']['unit']}"
-    run(machine, f"systemctl daemon-reload\nsystemctl start docker\nsystemctl start --no-block {units}")
+    run(machine, f"systemctl daemon-reload\nsystemctl start docker\nuntil [ -s {STARTS} ]; do sleep 0.2; done\nsystemctl start --no-block {units}")
 
 
 def fill(api: Api) -> None:

@@ -99,7 +99,7 @@ class Controllers:
         """Pods of nodes and of workloads that are gone go as well."""
         names = {node["metadata"]["name"] for node in nodes}
         gone = [pod for pod in pods if pod["spec"].get("nodeName", "") not in names | {""}]
-        gone += [pod for pod in pods if owner(pod) in MODERN_OWNERS and uid(pod) not in owners and pod not in gone]
+        gone += [pod for pod in pods if owner(pod) in OWNERS.values() and uid(pod) not in owners and pod not in gone]
         self._remove(gone)
         pods[:] = [pod for pod in pods if pod not in gone]
 
@@ -194,7 +194,6 @@ class Controllers:
 TEMPLATE = "controller-revision-hash"
 # On the Deployment of an operator: the kinds and objects that it makes again, as JSON. Only the rehearsal reads it.
 OPERATES = "rehearsal/operates"
-MODERN_OWNERS = {OWNERS[kind] for kind in MODERN}
 
 
 def owner(pod: Object) -> str:

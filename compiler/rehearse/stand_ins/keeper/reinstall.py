@@ -26,6 +26,7 @@ FORGET = r"""
 find /run/stand-in -mindepth 1 ! -name control -delete
 find /tmp /run/lock -mindepth 1 -delete
 rm -f /run/*.pid
+mkdir -p /etc/keepalived
 systemctl daemon-reload
 """
 

@@ -94,7 +94,7 @@ mkdir -p "$root/run/lock"
 hostname "$name"
 printf '127.0.0.1 localhost\n::1 localhost\n127.0.1.1 %s\n' "$name" > "$root/etc/hosts"
 xargs -r -d '\n' chroot "$root" rm -rf --one-file-system -- < /run/rehearsal/absent
-chroot "$root" sh -c 'if getent passwd etcd >/dev/null; then userdel etcd; fi' 2>/dev/null
+chroot "$root" sh -c 'mkdir -p /etc/keepalived; if getent passwd etcd >/dev/null; then userdel etcd; fi' 2>/dev/null
 if [ -n "$plan" ]; then
     mkdir -p "$here"/{plan-upper,plan-work} "$root/plan"
     mount -t overlay overlay -o "lowerdir=$plan,upperdir=$here/plan-upper,workdir=$here/plan-work" "$root/plan"
@@ -169,5 +169,7 @@ def keep(order):
     with open(f"/proc/{workstation}/root/run/ssh-hosts", "w", encoding="utf-8") as file:
         file.writelines(f"{host['reached']} {host['port']} {host['name']} {host['address']} {host['pid']}\n" for host in hosts)
     print(json.dumps({host["name"]: host["pid"] for host in hosts} | {WORKSTATION: workstation}), flush=True)
+    # Orphans of the workstation come to this process, and nobody waits for them.
+    signal.signal(signal.SIGCHLD, signal.SIG_IGN)
     if sys.stdin.read() == "":
         print("interrupted: every host of the rehearsal is gone", file=sys.stderr, flush=True)
