@@ -193,6 +193,7 @@ codes! {
     M810 Error "unit-twice" "two programs would share one unit",
     M811 Error "setting-without-variable" "a node setting lacks its variable",
     M812 Error "api-server-on-loopback" "nodes would not reach the API server",
+    M813 Error "dns-without-nodes" "no node can run the cluster DNS",
     // ocboot.
     M901 Error "ocboot-not-embedded" "ocboot does not install this k3s",
     M902 Error "ocboot-needs-two-servers" "ocboot would skip the new server",

@@ -26,7 +26,12 @@ impl<'m> Agents<'m> {
     pub fn of(moment: &Moment<'m>, k3s: &K3s) -> Self {
         let migration = moment.migration;
         let named = |step: &'m Step| if let Action::RepointWorker { machine, .. } = &step.action { Some(machine) } else { None };
-        let repointed: BTreeSet<&MachineName> = moment.later.iter().filter_map(named).collect();
+        // One that joins first is no agent yet, and gets its configuration from this plan.
+        let is_agent_today = |name: &&MachineName| {
+            let source = &migration.source;
+            source.is_node(name) && !source.is_control_plane(name) && !migration.is_failed(name) && !migration.is_rebuilt(name)
+        };
+        let repointed: BTreeSet<&MachineName> = moment.later.iter().filter_map(named).filter(is_agent_today).collect();
         let leaves = |name: &MachineName| !migration.target.is_control_plane(name);
         let a_server_leaves = migration.source.control_plane.iter().any(|role| leaves(&role.value));
         let stays = |name: &MachineName| {

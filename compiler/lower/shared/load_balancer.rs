@@ -52,6 +52,7 @@ pub fn value(moment: &Moment<'_>) -> Value {
     let looks = |step: &Step| matches!(step.action, Action::ProveVirtualIp { .. });
     json!({
         "port": balancer.port,
+        "own_url": own_url(moment),
         "file": file,
         "directory": file.rsplit_once('/').map_or("/", |(directory, _)| directory),
         // Where the machine keeps the API's part while it leads nobody. Of this run alone, as everything there.
@@ -61,6 +62,15 @@ pub fn value(moment: &Moment<'_>) -> Value {
         "is_proved": moment.before.iter().any(looks),
         "service": SERVICE,
     })
+}
+
+/// Where a candidate asks what would answer at the virtual IP on its own machine. `listen [::]:PORT` takes no IPv4 (nginx, `ipv6only`); an API
+/// server takes both.
+pub fn own_url(moment: &Moment<'_>) -> String {
+    let migration = moment.migration;
+    let is_ipv6 = migration.source.control_plane.iter().filter_map(|role| moment.address(&role.value)).any(|address| address.is_ipv6());
+    let loopback = if is_ipv6 && migration.cluster.balancer.is_some() { "[::1]" } else { "127.0.0.1" };
+    format!("https://{loopback}:{}", migration.cluster.endpoint_port())
 }
 
 fn is_whole(balancer: &Balancer) -> bool {

@@ -125,6 +125,7 @@ fn value(moment: &Moment<'_>) -> Value {
         "copies_password": vip.password.is_some() && variable.is_none() && !source.is_null(),
         "brings_own_password": vip.password.is_some() && variable.is_none() && source.is_null(),
         "learned_from": source,
+        "own_url": super::load_balancer::own_url(moment),
         "api_port": moment.migration.cluster.endpoint_port(),
         "has_balancer": moment.migration.cluster.balancer.is_some(),
     })
@@ -136,7 +137,7 @@ fn configuration(moment: &Moment<'_>, machine: &MachineName, priority: u8) -> Ar
 }
 
 fn check(moment: &Moment<'_>, machine: &MachineName) -> Artifact {
-    let url = format!("https://127.0.0.1:{}/readyz", moment.migration.cluster.endpoint_port());
+    let url = format!("{}/readyz", super::load_balancer::own_url(moment));
     let context = json!({ "url": url, "authenticates": virtual_ip(moment).is_some_and(|vip| vip.password.is_some()) });
     artifact("check_apiserver.sh", ArtifactKind::ShellScript, machine, "0755", context)
 }

@@ -183,6 +183,7 @@ pub(super) fn check(context: &mut Context<'_>, cluster: &Cluster, systemd: &Syst
     check_kubelet(context, systemd);
     if let Some(dns) = &systemd.dns {
         check_dns(context, dns);
+        check_dns_has_a_node(context, ends);
     }
 }
 
@@ -277,6 +278,14 @@ fn check_kubelet(context: &mut Context<'_>, systemd: &Systemd) {
         let diagnostic = Diagnostic::at(Code::M806, &place, label).why("the kubelet has no such flag from v1.8 on.");
         let example = "nodes:\n  kubelet: {unit: kubelet, file: /etc/kubernetes/kubelet.conf}";
         context.find(diagnostic.help_copy("set the kubeconfig that it reads, under `systemd`", example));
+    }
+}
+
+fn check_dns_has_a_node(context: &mut Context<'_>, ends: [&Roles; 2]) {
+    if ends.iter().all(|end| end.workers.is_empty()) {
+        let diagnostic = Diagnostic::at(Code::M813, &context.key(&format!("{SYSTEMD}/dns")), "expected `workers` with `dns`, found none")
+            .why("the plan waits for new DNS pods after the old API server has stopped, and its control plane runs no pods.");
+        context.find(diagnostic.help("list the nodes of the cluster under `workers` in `source` and `target`, or remove `dns`"));
     }
 }
 

@@ -39,6 +39,14 @@ pub fn all() -> Vec<Case> {
             &[("{prefix: /flannel/network}", "{prefix: /flannel/network, setting: {unit: flanneld, file: /etc/sysconfig/flanneld}}")],
         ),
         systemd("M812", &[(", flags: {insecure-bind-address: 0.0.0.0}", "")]),
+        systemd(
+            "M813",
+            &[
+                ("workers: [node-1, node-2]\n    etcd: [new-1", "etcd: [new-1"),
+                ("    workers: [node-1, node-2]\n", ""),
+                ("    node-1: {address: 10.17.33.39}\n    node-2: {address: 10.17.33.40}\n", ""),
+            ],
+        ),
     ]
 }
 

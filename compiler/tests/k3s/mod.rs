@@ -4,6 +4,7 @@ mod balancer;
 mod ipv6;
 mod machines;
 mod mistakes;
+mod new_agent;
 mod node;
 mod others;
 mod refused;

@@ -6,7 +6,7 @@ use replank::source::SourceFile;
 use replank::write::{Force, replace};
 
 use super::readers::read_plans;
-use super::rehearsing::{QUICK, spec_plays_as_promised};
+use super::rehearsing::{QUICK, SAMPLED, spec_plays_as_promised};
 use crate::compiled::document;
 
 const SPEC: &str = include_str!("../../../examples/kubeadm-relocate-masters/migration.yaml");
@@ -95,4 +95,10 @@ fn a_restart_shows_in_the_ledger_and_is_taken_only_where_it_is_accepted() {
 #[test]
 fn a_member_moves_to_the_kubelet_of_another_node_and_no_write_is_lost() {
     spec_plays_as_promised("static_pods.yaml", &QUICK);
+}
+
+#[test]
+#[ignore = "four minutes: its steps are played in each run; before a release: cargo test --locked -- --ignored with_members_as_pods_leaves"]
+fn no_rollback_with_members_as_pods_leaves_anything() {
+    spec_plays_as_promised("static_pods.yaml", &SAMPLED);
 }

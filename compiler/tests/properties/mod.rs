@@ -7,6 +7,7 @@ mod difference;
 pub mod embedded;
 pub mod generate;
 mod helpers;
+mod ipv6;
 mod kubeadm;
 mod program;
 mod refusals;

@@ -95,7 +95,7 @@ pub fn make(spec: &mut Spec, (systemd, further): &Drawn) {
     spec.tls = Tls::Plain;
     // The v2 API knows nothing else.
     spec.join = "voter";
-    spec.systemd = Some(systemd.clone());
+    spec.systemd = Some(Systemd { dns: systemd.dns && !spec.source.workers.is_empty(), ..systemd.clone() });
 }
 
 /// Any random spec, as one of binaries.

@@ -178,20 +178,21 @@ perform() {
 
 # Runs one command on its machine. What it prints is shown when it takes longer than a few seconds, and when it fails.
 one_command() {
-  local label status began=$SECONDS child shown='' text='' piece
+  local label status began=$SECONDS child shown='' text='' piece ended
   label=$(printf '  %5s  %-13s %s' "$1" "$on" "$note")
   if [ -n "$locked" ]; then renew_lock "$step" "$within"; fi
   : > "$work/output"
-  begin_command &
+  # Descriptor 6 gets a line each second, and one when the command has ended. `read` has no timeout here: with one, bash 5.2 may block signals at
+  # random on a busy machine, and never learn that its child has ended.
+  { (begin_command); status=$?; echo "$BASHPID" >&6; exit "$status"; } > /dev/null 2>&1 &
   child=$!
+  while sleep 1 && echo >&6 && [ -d "$work" ] && kill -0 "$child"; do :; done > /dev/null 2>&1 &
   # It ends when this end of its input does, whatever ends this script.
   exec 7> "$work/input"
   if [ "$on" != workstation ]; then cat "${files[$step]}" >&7 2> /dev/null; fi
   exec 8< "$work/output"
   if [ -t 1 ]; then printf '%s' "$label"; fi
-  while kill -0 "$child" 2> /dev/null; do
-    # Nothing ever comes from there: this sleeps without a process for it.
-    if [ "$((SECONDS - began))" -ge 1 ]; then read -r -t 0.2 -u 6; else read -r -t 0.005 -u 6; fi
+  while read -r -u 6 ended && [ "$ended" != "$child" ] && kill -0 "$child" 2> /dev/null; do
     if [ "$((SECONDS - began))" -ge 5 ]; then show_output; elif [ -t 1 ] && [ "$SECONDS" -gt "$began" ]; then printf '\r%s  %s s' "$label" "$((SECONDS - began))"; fi
   done
   wait "$child"
@@ -352,8 +353,8 @@ main() {
   work=$(mktemp -d) || exit 1
   trap 'drop_lock; rm -rf "$work"' EXIT
   trap 'exec 7>&-; echo; echo "interrupted: the command was ended with it. The step can be begun again"; exit 130' INT TERM HUP
-  mkfifo "$work/input" "$work/quiet"
-  exec 6<> "$work/quiet"
+  mkfifo "$work/input" "$work/ticks"
+  exec 6<> "$work/ticks"
   read_plan
   case ${words[0]:-} in
     '') overview ;;

@@ -71,7 +71,7 @@ verify:
     shell: |
       set -euo pipefail
       pid=$(pgrep -x kube-apiserver | sed -n 1p)
-      tr '\0' '\n' < "/proc/$pid/cmdline" | grep -x -- '--etcd-servers={{ datastore }}'
+      tr '\0' '\n' < "/proc/$pid/cmdline" | grep -xF -- '--etcd-servers={{ datastore }}'
     expect: etcd-servers
     timeoutSeconds: 120
     retryEverySeconds: 5

@@ -46,7 +46,7 @@ verify:
     shell: |
       set -euo pipefail
       {{ shell.here(here) }}
-      curl --silent --show-error --fail --insecure --max-time 5 https://127.0.0.1:{{ balancer.port }}/readyz
+      curl --silent --show-error --fail --insecure --max-time 5 {{ balancer.own_url }}/readyz
     expect: ^ok
     timeoutSeconds: 60
     retryEverySeconds: 5

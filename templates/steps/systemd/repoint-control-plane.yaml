@@ -83,7 +83,7 @@ verify:
     shell: |
       set -euo pipefail
       pid=$(systemctl show -p MainPID {{ systemd.api }} | cut -d = -f 2-)
-      tr '\0' '\n' < "/proc/$pid/cmdline" | grep -x -- '--etcd-servers={{ datastore }}'
+      tr '\0' '\n' < "/proc/$pid/cmdline" | grep -xF -- '--etcd-servers={{ datastore }}'
     expect: etcd-servers
   - note: {en: "The API responds", zh: "API 正常响应"}
     on: workstation

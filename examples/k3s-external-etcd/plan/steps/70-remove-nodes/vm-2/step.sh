@@ -245,7 +245,7 @@ one() {
 # Runs `text` on this machine until it succeeds or its time is over. What it prints is passed on as it comes, from files: a service that it leaves
 # behind may keep its output open.
 here() {
-  local files child='' guard='' status reason
+  local files child='' guard='' relay status reason
   files=$(mktemp -d) || exit 1
   trap 'kill $guard 2> /dev/null; rm -rf "$files"' EXIT
   trap 'trap "" TERM; kill $child 2> /dev/null; wait $child 2> /dev/null; echo "ended, because the connection or run.sh has ended" >&2; exit 143' TERM HUP INT
@@ -260,26 +260,21 @@ here() {
   fi
   # A login by ssh or sudo may lack what the shell of root has.
   if [ "$on" != workstation ]; then export PATH="$PATH:/usr/local/sbin:/usr/local/bin:/usr/sbin:/sbin"; fi
-  # Nothing ever comes from there: to read from it is to sleep, without a process for it.
-  exec 6<> <(:)
   SECONDS=0
   while :; do
     : > "$files/out"
     : > "$files/err"
     exec 3< "$files/out" 4< "$files/err"
-    timeout -k 10 "$((within > SECONDS ? within - SECONDS : 1))" bash -c "$text" > "$files/out" 2> "$files/err" < /dev/null 3<&- 4<&- 5<&- 6<&- 9>&- &
+    timeout -k 10 "$((within > SECONDS ? within - SECONDS : 1))" bash -c "$text" > "$files/out" 2> "$files/err" < /dev/null 3<&- 4<&- 5<&- 9>&- &
     child=$!
-    local pause=0.005
-    while kill -0 "$child" 2> /dev/null; do
-      read -r -t "$pause" -u 6
-      if [ "$SECONDS" -ge 1 ]; then
-        pause=0.2
-        cat <&3
-        cat <&4 >&2
-      fi
-    done
+    while sleep 0.5 > /dev/null 2>&1 && kill -0 "$child" 2> /dev/null; do
+      cat <&3
+      cat <&4 >&2
+    done 5<&- 9>&- &
+    relay=$!
     wait "$child"
     status=$?
+    { kill -KILL "$relay"; wait "$relay"; } 2> /dev/null
     child=''
     if [ -s "$files/out" ]; then cat <&3; fi
     if [ -s "$files/err" ]; then cat <&4 >&2; fi
@@ -293,7 +288,7 @@ here() {
       reason="it exited with $status"
     fi
     if [ -z "$every" ] || [ "$((SECONDS + every))" -ge "$within" ]; then break; fi
-    sleep "$every" > /dev/null 2>&1 6<&- 9>&- &
+    sleep "$every" > /dev/null 2>&1 9>&- &
     child=$!
     wait "$child"
   done
