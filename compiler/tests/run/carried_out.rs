@@ -1,6 +1,8 @@
 //! `run.sh` carries steps out in their order, keeps the record, and stops where it must.
 
 use std::fs;
+use std::io::{BufRead, BufReader};
+use std::os::unix::process::CommandExt;
 use std::process::Command;
 use std::time::{Duration, Instant};
 
@@ -88,6 +90,22 @@ fn a_run_that_is_interrupted_ends_its_command_and_leaves_no_lock() {
     std::thread::sleep(Duration::from_secs(5));
     assert!(!site.path("ended").exists(), "the command went on");
     site.run(&[]).says(0, &["was begun and is not done"]);
+}
+
+#[test]
+fn control_c_is_heard_at_any_moment() {
+    let site = Site::new("any-moment", |steps| steps[1].run = vec![told("workstation", "true"); 200]);
+    site.run(&["next"]).says(0, &[]);
+    let script = site.path("plan/run.sh").display().to_string();
+    for moment in 0..60 {
+        // `timeout` ends a run that hangs.
+        let mut child = site.command("timeout", &["--signal=KILL", "60", "bash", &script, "next"]).process_group(0).spawn().unwrap();
+        let mut lines = BufReader::new(child.stdout.as_mut().unwrap()).lines();
+        assert!(lines.any(|line| line.unwrap().contains("done in")));
+        std::thread::sleep(Duration::from_micros(100 * moment));
+        Command::new("kill").args(["-INT", &child.id().to_string()]).status().unwrap();
+        ended(child).says(130, &["the command was ended with it"]);
+    }
 }
 
 #[test]

@@ -24,8 +24,8 @@ USAGE
 }
 
 stop() { printf 'stop: %s\n' "$*" >&2; exit 1; }
-seconds() { printf '%(%s)T' -1; }
-now() { TZ=UTC0 printf '%(%Y-%m-%dT%H:%M:%SZ)T' -1; }
+# Sets variables, because bash 5.2 loses a Ctrl-C that comes while it reads a command substitution: there is none while a step is carried out.
+read_clock() { printf -v epoch '%(%s)T' -1; TZ=UTC0 printf -v now '%(%Y-%m-%dT%H:%M:%SZ)T' -1; }
 
 # ---- The plan and its record ----
 
@@ -69,13 +69,15 @@ is_begun() {
 
 remember() {
   mkdir -p "$record"
-  printf '%s %s %s by %s\n' "$1" "$2" "$(now)" "$who" >> "$progress"
+  read_clock
+  printf '%s %s %s by %s\n' "$1" "$2" "$now" "$who" >> "$progress"
   write_log "$2: $1"
 }
 
 write_log() {
   if [ ! -d "$record" ]; then mkdir -p "$record"; fi
-  printf '%s %s, by %s\n' "$(now)" "$1" "$who" >> "$record/log"
+  read_clock
+  printf '%s %s, by %s\n' "$now" "$1" "$who" >> "$record/log"
 }
 
 # The files of the plan that match are those that were reviewed: a list that was cut off would look like a plan that is carried out.
@@ -110,7 +112,7 @@ take_lock() {
     read -r host pid until rest < "$lock" || { [ -e "$lock" ] || continue; }
     if [ "${host:-}" = "$here" ] && [ "${pid:-0}" != 0 ]; then
       if kill -0 "$pid" 2> /dev/null || [ -d "/proc/$pid" ]; then stop "another run.sh is at work: $rest"; fi
-    elif [ "$(seconds)" -lt "${until:-0}" ]; then
+    elif read_clock && [ "$epoch" -lt "${until:-0}" ]; then
       stop "somebody is at work: $rest. If that was interrupted, remove $lock"
     fi
     # Whoever had it has ended. Only one can take it away.
@@ -119,7 +121,7 @@ take_lock() {
   locked=yes
 }
 
-lock_line() { printf '%s %s %s %s by %s since %s\n' "$here" "$lock_pid" "$(($(seconds) + lock_seconds))" "$1" "$who" "$(now)"; }
+lock_line() { read_clock; printf '%s %s %s %s by %s since %s\n' "$here" "$lock_pid" "$((epoch + lock_seconds))" "$1" "$who" "$now"; }
 renew_lock() { lock_seconds=$(($2 + 300)); lock_line "$1" > "$lock"; }
 drop_lock() { if [ -n "$locked" ]; then rm -f "$lock"; locked=''; fi; }
 
@@ -179,16 +181,18 @@ perform() {
 # Runs one command on its machine. What it prints is shown when it takes longer than a few seconds, and when it fails.
 one_command() {
   local label status began=$SECONDS child shown='' text='' piece ended
-  label=$(printf '  %5s  %-13s %s' "$1" "$on" "$note")
+  printf -v label '  %5s  %-13s %s' "$1" "$on" "$note"
   if [ -n "$locked" ]; then renew_lock "$step" "$within"; fi
   : > "$work/output"
+  # The command ends when descriptor 7, the other end of its input, is closed, whatever ends this script. Opened in this order, neither end waits.
+  exec 7<> "$work/input"
+  exec 5< "$work/input"
+  exec 7> "$work/input"
   # Descriptor 6 gets a line each second, and one when the command has ended. `read` has no timeout here: with one, bash 5.2 may block signals at
   # random on a busy machine, and never learn that its child has ended.
-  { (begin_command); status=$?; echo "$BASHPID" >&6; exit "$status"; } > /dev/null 2>&1 &
+  { exec 7>&-; (begin_command); status=$?; echo "$BASHPID" >&6; exit "$status"; } > /dev/null 2>&1 &
   child=$!
-  while sleep 1 && echo >&6 && [ -d "$work" ] && kill -0 "$child"; do :; done > /dev/null 2>&1 &
-  # It ends when this end of its input does, whatever ends this script.
-  exec 7> "$work/input"
+  exec 5<&-
   if [ "$on" != workstation ]; then cat "${files[$step]}" >&7 2> /dev/null; fi
   exec 8< "$work/output"
   if [ -t 1 ]; then printf '%s' "$label"; fi
@@ -211,7 +215,7 @@ one_command() {
 
 begin_command() {
   local login=${reach% *} port=${reach##* } there
-  exec < "$work/input" > "$work/output" 2>&1 6<&-
+  exec <&5 > "$work/output" 2>&1 5<&- 6<&-
   if [ "$on" = workstation ]; then exec bash "${files[$step]}" attached "$id" "${step##*/}"; fi
   # The machine takes the whole file first; what follows it is the input that is held open.
   there="bash -c 'file=\$(mktemp) && trap \"rm -f \$file\" EXIT && head -c $(wc -c < "${files[$step]}") > \"\$file\" && bash \"\$file\" \"\$@\"' bash attached $id ${step##*/}"
@@ -355,6 +359,8 @@ main() {
   trap 'exec 7>&-; echo; echo "interrupted: the command was ended with it. The step can be begun again"; exit 130' INT TERM HUP
   mkfifo "$work/input" "$work/ticks"
   exec 6<> "$work/ticks"
+  # The ticks outlast a signal: one that comes just before a `read` is acted on only after it.
+  { trap '' INT TERM HUP; while sleep 1 && [ -d "$work" ] && kill -0 "$$"; do echo >&6; done; } < /dev/null > /dev/null 2>&1 &
   read_plan
   case ${words[0]:-} in
     '') overview ;;
