@@ -14,18 +14,15 @@ spec:
     one: {address: 10.0.0.1}
     two: {address: 10.0.0.2}
     three: {address: 10.0.0.3}
-    stays: {address: 10.0.0.4}
-    four: {address: 10.0.0.6}
-    five: {address: 10.0.0.7}
     joins: {address: 10.0.0.5}
-  source: {controlPlane: [one, two, three], workers: [stays], joinAddress: one}
-  target: {controlPlane: [one, two, three, four, five], workers: [stays, joins], joinAddress: two}
+  source: {controlPlane: [one, two, three], joinAddress: one}
+  target: {controlPlane: [one, two, three], workers: [joins], joinAddress: two}
 ";
 
 #[test]
 fn it_is_not_asked_for_its_settings_before_it_has_joined() {
     let plan = of(SPEC);
     assert!(plan.steps().any(|step| step["id"] == "85-settle-control-plane/joins"));
-    let asked = plan.file("steps/20-back-up/control-plane/machines");
-    assert!(asked.contains("10.0.0.4") && !asked.contains("10.0.0.5"), "{asked}");
+    let backup = plan.step("20-back-up/control-plane").to_string();
+    assert!(!backup.contains("control-plane/machines"), "the source has no agent to ask: {backup}");
 }
