@@ -15,7 +15,7 @@ fn no_url_is_a_regular_expression_and_nginx_is_asked_where_it_listens() {
     let mut runner = TestRunner::deterministic();
     let specs = std::iter::repeat_with(|| spec().new_tree(&mut runner).unwrap().current()).filter(|spec| spec.address.contains(':'));
     let (mut searches, mut questions) = (0, 0);
-    for plan in specs.filter_map(|spec| compile(&SourceFile::new("migration.yaml", &accepting(&spec)?.text()), &[]).ok()).take(20) {
+    for plan in specs.filter_map(|spec| compile(&SourceFile::new("migration.yaml", accepting(&spec)?.text()), &[]).ok()).take(20) {
         for (path, text) in &plan.tree.files {
             assert!(!text.contains("127.0.0.1:443/"), "{path}");
             questions += usize::from(path.ends_with("check_apiserver.sh") && text.contains("[::1]:443/"));

@@ -356,7 +356,7 @@ main() {
   progress=$record/steps-$plan
   work=$(mktemp -d) || exit 1
   trap 'drop_lock; rm -rf "$work"' EXIT
-  trap 'exec 7>&-; echo; echo "interrupted: the command was ended with it. The step can be begun again"; exit 130' INT TERM HUP
+  trap 'exec 7>&-; printf "\ninterrupted: the command was ended with it. The step can be begun again\n" >&2; exit 130' INT TERM HUP
   mkfifo "$work/input" "$work/ticks"
   exec 6<> "$work/ticks"
   # The ticks outlast a signal: one that comes just before a `read` is acted on only after it.
