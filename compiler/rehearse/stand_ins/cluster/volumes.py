@@ -52,14 +52,15 @@ def release(api: Api, pods: list[Object], nodes: list[str]) -> None:
     A pod without a node does not hold its claims (kubernetes/kubernetes, `pvc_protection_controller.go`, `podUsesPVC`).
     """
     mounted = {(pod["metadata"]["namespace"], name) for pod in pods if pod["spec"].get("nodeName") for name in claims(pod)}
-    there = set()
+    # Volumes are listed first: the claim of each is older than it, so a claim that is missing afterwards is gone, and not just new.
+    volumes, there = api.items("PersistentVolume"), set()
     for claim in api.items("PersistentVolumeClaim"):
         metadata = claim["metadata"]
         if metadata.get("deletionTimestamp") and (metadata["namespace"], metadata["name"]) not in mounted:
             api.patch("PersistentVolumeClaim", metadata["namespace"], metadata["name"], {"metadata": {"finalizers": None}})
         else:
             there.add(metadata["uid"])
-    for volume in api.items("PersistentVolume"):
+    for volume in volumes:
         name, spec = volume["metadata"]["name"], volume["spec"]
         if spec.get("claimRef", {}).get("uid") in there:
             continue
