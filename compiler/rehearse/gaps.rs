@@ -56,15 +56,7 @@ impl Diary {
     fn gap(&self, began: f64, ended: f64) -> Gap {
         // The last success lies up to one pause between two tries (0.2 s) before what ended the successes.
         let (step, activity) = self.at((began + 0.25).min(ended));
-        let on_purpose = if activity == Activity::Cut { 0.0 } else { self.cut_between(began, ended) };
-        Gap { seconds: rounded(ended - began - on_purpose), step, activity }
-    }
-
-    /// For how much of this time a host was cut off: no step is to blame for that.
-    fn cut_between(&self, began: f64, ended: f64) -> f64 {
-        let ends = self.0.iter().skip(1).map(|next| next.began).chain([ended]);
-        let cuts = self.0.iter().zip(ends).filter(|(entry, _)| entry.activity == Activity::Cut);
-        cuts.map(|(entry, end)| (end.min(ended) - entry.began.max(began)).max(0.0)).sum()
+        Gap { seconds: rounded(ended - began), step, activity }
     }
 
     /// Every pause between two successes, the longest first. What was still missing at the end counts until the end.
@@ -120,9 +112,14 @@ mod tests {
     #[test]
     fn a_gap_belongs_to_what_was_going_on_when_it_began() {
         let seen = Seen { moments: vec![9.0, 9.5, 19.0, 19.5, 21.0, 29.0, 30.5, 39.5], ..Seen::default() };
-        let found = diary().gaps(&seen, 40.0).into_iter().map(|gap| (gap.seconds, gap.step, gap.activity)).take(4);
-        let expected =
-            [(9.5, "(before)", Activity::Rest), (9.0, "b", Activity::Play), (8.0, "a", Activity::Cut), (1.5, "a", Activity::Cut)];
+        let found = diary().gaps(&seen, 40.0).into_iter().map(|gap| (gap.seconds, gap.step, gap.activity)).take(5);
+        let expected = [
+            (9.5, "(before)", Activity::Rest),
+            (9.0, "b", Activity::Play),
+            (8.0, "a", Activity::Cut),
+            (1.5, "a", Activity::Play),
+            (1.5, "a", Activity::Cut),
+        ];
         assert!(found.eq(expected.map(|(seconds, step, activity)| (seconds, step.to_owned(), activity))));
     }
 
@@ -131,12 +128,6 @@ mod tests {
         let seen = Seen { moments: vec![19.85, 29.5], ..Seen::default() };
         let found = diary().gaps(&seen, 29.6);
         assert!(matches!(&found[..], [gap, ..] if gap.activity == Activity::Cut), "{found:?}");
-    }
-
-    #[test]
-    fn a_cut_does_not_make_the_gap_of_a_step_longer() {
-        let found = diary().gaps(&Seen { moments: vec![19.0, 32.0], ..Seen::default() }, 32.0);
-        assert!(matches!(&found[..], [gap] if gap.seconds == 3.0 && gap.activity == Activity::Play), "{found:?}");
     }
 
     #[test]
