@@ -10,8 +10,9 @@ use crate::render::document::{Command, StepDocument};
 use super::chore::Chore;
 use super::finding::{Finding, Kind, Result, Stop};
 use super::record::{self, Entry, Record};
+use super::running::{Outcome, Running};
 use super::stage::Stage;
-use super::world::{Outcome, Running, WORKSTATION};
+use super::world::WORKSTATION;
 
 /// Beyond what the plan gives a command: to log in, to end what does not end by itself, to write the record.
 const BESIDE_A_COMMAND: Duration = Duration::from_secs(30);

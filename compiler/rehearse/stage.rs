@@ -19,7 +19,8 @@ use super::healed;
 use super::login::Login;
 use super::runnable;
 use super::runner::Through;
-use super::world::{DESK, Host, Network, Outcome, World};
+use super::running::Outcome;
+use super::world::{DESK, Host, Network, World};
 
 /// The cluster's secrets during a rehearsal. Letters and digits, as keepalived and k3s want them.
 pub const TOKEN: &str = "S3cretJoinTokenOfTheCluster";

@@ -6,8 +6,8 @@ use std::net::{IpAddr, SocketAddr};
 use std::time::Duration;
 
 use crate::rehearse::finding::Result;
+use crate::rehearse::running::Outcome;
 use crate::rehearse::stage::Stage;
-use crate::rehearse::world::Outcome;
 use crate::render::document::FrameDocument;
 
 use super::listed;
