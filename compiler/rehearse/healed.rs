@@ -27,7 +27,7 @@ pub fn taken_for_granted(plan: &PlanDocument) -> Cow<'_, PlanDocument> {
     let mut plan = plan.clone();
     for step in plan.steps.iter_mut().filter(|step| step.action.starts_with(RECOVERY)) {
         let commands = step.preconditions.iter_mut().chain(&mut step.run).chain(&mut step.verify);
-        for command in commands.filter(|command| checks.iter().any(|check| command.shell.trim_end().ends_with(check))) {
+        for command in commands.filter(|command| checks.iter().any(|check| is_the_check(&command.shell, check))) {
             let (shell, expect) = ("echo 'taken for granted in a rehearsal'".to_owned(), None);
             *command = Command { shell, expect, ..command.clone() };
         }
@@ -37,3 +37,21 @@ pub fn taken_for_granted(plan: &PlanDocument) -> Cow<'_, PlanDocument> {
 
 /// The action of a step that recreates a volume.
 const RECOVERY: &str = "volume.recover";
+
+/// The plan puts the spec's text, on lines of its own, behind a function `kubectl`.
+fn is_the_check(shell: &str, check: &str) -> bool {
+    let before = shell.trim_end().strip_suffix(check).and_then(|before| before.strip_suffix('\n'));
+    before.and_then(|before| before.lines().next_back()).is_some_and(|line| line.starts_with("kubectl() {"))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::is_the_check;
+
+    #[test]
+    fn a_command_that_only_ends_like_the_check_is_still_run() {
+        assert!(is_the_check("set -e\nkubectl() { command kubectl \"$@\"; }\ntrue\n", "true"));
+        assert!(!is_the_check("set -e\nkubectl delete pod a || true\n", "true"));
+        assert!(!is_the_check("kubectl delete pod a\ntrue\n", "true"));
+    }
+}
