@@ -155,3 +155,23 @@ fn a_service_is_marked_when_it_is_told_to_read_its_configuration() {
     );
     assert_eq!(said(&world, "phy-1", &script), "read\nunread\nread\nunread\n");
 }
+
+/// A claim and its volume are made between the controller's first list and its second.
+const MADE_MEANWHILE: &str = r#"
+from unittest.mock import Mock
+from cluster.volumes import local_volume, release
+made = {"PersistentVolume": [local_volume("v", "n", {"uid": "u"})], "PersistentVolumeClaim": [{"metadata": {"uid": "u"}}]}
+api = Mock()
+api.items.side_effect = lambda kind: made[kind] if api.items.call_count > 1 else []
+release(api, [], ["n"])
+print(api.items.call_count, api.patch.call_args_list)
+"#;
+
+#[test]
+fn a_volume_that_is_made_while_the_controller_looks_stays_bound() {
+    if !met("the stand-ins", HOSTS) {
+        return;
+    }
+    let (_plan, world) = one_host();
+    assert_eq!(said(&world, WORKSTATION, &format!("cd /stand-ins && /usr/bin/python3 -B - <<'EOF'{MADE_MEANWHILE}EOF")), "2 []\n");
+}
