@@ -174,7 +174,9 @@ impl Moment<'_> {
             Distribution::K3s(_) | Distribution::Kubean(_) | Distribution::Kubeadm(_) => {
                 format!("{} get --raw=/readyz", self.kubectl(url))
             }
-            Distribution::Systemd(_) => format!("curl --silent --show-error --fail --max-time 20 --write-out '\\n' {url}/healthz"),
+            Distribution::Systemd(_) => {
+                format!("curl --globoff --silent --show-error --fail --max-time 20 --write-out '\\n' {url}/healthz")
+            }
         }
     }
 

@@ -34,3 +34,13 @@ fn no_url_is_a_regular_expression_and_nginx_is_asked_where_it_listens() {
     }
     assert!(searches > 0 && questions > 0, "{searches} {questions}");
 }
+
+/// The curl of CentOS 7 takes the brackets of an address for a range, and exits with 3 (tailscale/tailscale#2392, envoyproxy/envoy#1973).
+#[test]
+fn curl_never_takes_a_url_for_a_pattern() {
+    let mut grep = std::process::Command::new("grep");
+    let found = grep.args(["-rnoE", "curl -[-a-zA-Z]+", "templates", "compiler/lower"]).current_dir(crate::house::root()).output().unwrap();
+    let calls = String::from_utf8(found.stdout).unwrap();
+    assert!(!calls.is_empty());
+    assert_eq!(calls.lines().find(|call| !call.ends_with("curl --globoff")), None);
+}

@@ -104,7 +104,7 @@ verify:
       etcdctl() { {{ etcd.ctl }} --peers='{{ joined.endpoints }}' "$@"; }
       etcdctl set '/replank/{{ migration }}' '{{ step }}' > /dev/null
       for _ in $(seq 30); do
-        own=$(curl --silent --max-time 5 '{{ joiner.client_url }}/v2/keys/replank/{{ migration }}' || true)
+        own=$(curl --globoff --silent --max-time 5 '{{ joiner.client_url }}/v2/keys/replank/{{ migration }}' || true)
         case $own in *'"value":"{{ step }}"'*) echo '{{ joiner.name }} has the last write'; exit 0 ;; esac
         sleep 2
       done

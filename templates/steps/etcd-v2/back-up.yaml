@@ -60,7 +60,7 @@ run:
       copy=/var/backups/replank/{{ migration }}/etcd-v2
       rm -rf -- "$copy.part"
       {{ own_ctl | replace('timeout 30 ', 'timeout 300 ') }} backup --data-dir '{{ etcd.data_dir }}' --backup-dir "$copy.part"
-      curl --silent --show-error --fail --max-time 300 -H 'Accept: application/json' '{{ member.client_url }}/v2/keys/?recursive=true&sorted=true&quorum=true' > "$copy.part/keys.json"
+      curl --globoff --silent --show-error --fail --max-time 300 -H 'Accept: application/json' '{{ member.client_url }}/v2/keys/?recursive=true&sorted=true&quorum=true' > "$copy.part/keys.json"
       test -s "$copy.part/member/wal/0000000000000000-0000000000000000.wal" || find "$copy.part/member/wal" -name '*.wal' -size +0 | grep -q .
       tar -C "$copy.part" -czf "$copy.tar.gz.part" .
       mv -f "$copy.tar.gz.part" "$copy.tar.gz"

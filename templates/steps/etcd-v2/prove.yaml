@@ -29,7 +29,7 @@ verify:
       trap 'rm -rf -- "$folder"' EXIT
       # One key a line: what it is called, what it holds, and when it was written. A quote inside a value has a backslash before it.
       keys() {
-        curl --silent --show-error --fail --max-time 60 "$1/v2/keys/?recursive=true&sorted=true" |
+        curl --globoff --silent --show-error --fail --max-time 60 "$1/v2/keys/?recursive=true&sorted=true" |
           sed -e 's/,"expiration":"[^"]*","ttl":[0-9]*//g' -e 's/{"key":/\n&/g' | sed -n '/"value":/{ s/,"createdIndex":.*//; p; }' | sort
       }
       asked=0

@@ -22,7 +22,7 @@ preconditions:
       {% else %}
       {{ members.settled_besides(etcd.others, leaver) }}
       {% for m in etcd.others.list %}
-      curl --silent --fail --max-time 5 --output /dev/null '{{ m.client_url }}/v2/stats/self' || { echo '{{ m.name }} does not answer' >&2; exit 1; }
+      curl --globoff --silent --fail --max-time 5 --output /dev/null '{{ m.client_url }}/v2/stats/self' || { echo '{{ m.name }} does not answer' >&2; exit 1; }
       {% endfor %}
       {% endif %}
     expect: "{{ etcd.others.count }} {% if not has_failed %}other {% endif %}members, all voting and started"
@@ -35,7 +35,7 @@ run:
       set -euo pipefail
       install -d -m 0700 /var/backups/replank/{{ migration }}
       file=/var/backups/replank/{{ migration }}/etcd-before-{{ step | replace('/', '.') }}.json
-      (umask 077; curl --silent --show-error --fail --max-time 300 '{{ witness_url }}/v2/keys/?recursive=true&sorted=true&quorum=true' > "$file.part")
+      (umask 077; curl --globoff --silent --show-error --fail --max-time 300 '{{ witness_url }}/v2/keys/?recursive=true&sorted=true&quorum=true' > "$file.part")
       test -s "$file.part"
       mv -f "$file.part" "$file"
     timeoutSeconds: 600

@@ -36,7 +36,7 @@ preconditions:
     shell: |
       set -euo pipefail
       {{ shell.here(here) }}
-      curl --silent --show-error --cacert {{ kubeadm.certificates }}/ca.crt --max-time 5 {{ kubeadm.endpoint }}/readyz
+      curl --globoff --silent --show-error --cacert {{ kubeadm.certificates }}/ca.crt --max-time 5 {{ kubeadm.endpoint }}/readyz
     expect: ^ok
     timeoutSeconds: 60
     retryEverySeconds: 5

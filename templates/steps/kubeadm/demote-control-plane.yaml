@@ -18,7 +18,7 @@ preconditions:
       set -euo pipefail
       {{ shell.here(here) }}
       if systemctl is-active --quiet keepalived; then echo 'keepalived still runs here' >&2; exit 1; fi
-      curl --silent --cacert {{ kubeadm.certificates }}/ca.crt --max-time 5 {{ join_url }}/readyz
+      curl --globoff --silent --cacert {{ kubeadm.certificates }}/ca.crt --max-time 5 {{ join_url }}/readyz
     expect: ^ok
     timeoutSeconds: 60
     retryEverySeconds: 5

@@ -9,7 +9,7 @@ preconditions:
     shell: |
       set -euo pipefail
       {{ shell.here(here) }}
-      curl --silent --cacert {{ kubeadm.certificates }}/ca.crt --max-time 5 {{ join_url }}/readyz
+      curl --globoff --silent --cacert {{ kubeadm.certificates }}/ca.crt --max-time 5 {{ join_url }}/readyz
     expect: ^ok
     timeoutSeconds: 60
     retryEverySeconds: 5

@@ -8,7 +8,7 @@ preconditions:
     on: workstation
     shell: |
       set -euo pipefail
-      curl -fsS -o /dev/null --max-time 20 '{{ kubean.repository }}/minio/health/live' || echo '{{ kubean.repository }} does not answer as MinIO does: whether it serves packages is seen at the end' >&2
+      curl --globoff -fsS -o /dev/null --max-time 20 '{{ kubean.repository }}/minio/health/live' || echo '{{ kubean.repository }} does not answer as MinIO does: whether it serves packages is seen at the end' >&2
       command -v curl
       {% if import %}
       for file in '{{ import.os_packages }}' '{{ import.iso }}'; do

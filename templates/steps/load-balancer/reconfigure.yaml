@@ -10,7 +10,7 @@ preconditions:
     shell: |
       set -euo pipefail
       {{ shell.here(here) }}
-      curl --silent --show-error --fail --insecure --max-time 5 https://{{ item.host }}:{{ api.port }}/readyz
+      curl --globoff --silent --show-error --fail --insecure --max-time 5 https://{{ item.host }}:{{ api.port }}/readyz
     expect: ^ok
     timeoutSeconds: 60
     retryEverySeconds: 5
@@ -54,7 +54,7 @@ verify:
     shell: |
       set -euo pipefail
       {{ shell.here(here) }}
-      curl --silent --show-error --fail --insecure --max-time 5 {{ balancer.own_url }}/readyz
+      curl --globoff --silent --show-error --fail --insecure --max-time 5 {{ balancer.own_url }}/readyz
     expect: ^ok
     timeoutSeconds: 60
     retryEverySeconds: 5

@@ -29,7 +29,7 @@ preconditions:
       if {{ shell.made_in_this_run(migration, installed_by, files.unit) }}; then :; else echo '{{ files.unit }} is not the one that step {{ installed_by }} has put there' >&2; exit 1; fi
       {% endfor %}
       {% for m in etcd.voters.list %}
-      curl --silent --fail --max-time 10 --output /dev/null {{ m.client_url }}/version || { echo 'cannot reach {{ m.name }}' >&2; exit 1; }
+      curl --globoff --silent --fail --max-time 10 --output /dev/null {{ m.client_url }}/version || { echo 'cannot reach {{ m.name }}' >&2; exit 1; }
       {% endfor %}
       echo 'ready'
     expect: ^ready$
@@ -72,7 +72,7 @@ run:
       systemctl enable {{ systemd.api }}
       systemctl start --no-block {{ systemd.api }}
       for _ in $(seq 120); do
-        if [ "$(curl --silent --max-time 2 {{ to_url }}/healthz || true)" = ok ]; then echo 'the API server is ready'; exit 0; fi
+        if [ "$(curl --globoff --silent --max-time 2 {{ to_url }}/healthz || true)" = ok ]; then echo 'the API server is ready'; exit 0; fi
         sleep 1
       done
       journalctl --no-pager -u {{ systemd.api }} -n 40 >&2 || true
@@ -100,7 +100,7 @@ verify:
       {{ node }}
       {% endfor %}
       NODES
-      if curl --silent --max-time 5 --output /dev/null {{ from_url }}/healthz; then echo 'the old API server still answers' >&2; exit 1; fi
+      if curl --globoff --silent --max-time 5 --output /dev/null {{ from_url }}/healthz; then echo 'the old API server still answers' >&2; exit 1; fi
       echo 'one API server, {{ nodes | length }} nodes'
     expect: one API server
     timeoutSeconds: 120
@@ -143,10 +143,10 @@ rollback:
       {{ binary.bring_back(marks) }}
       bring_back {{ systemd.api }}
       for _ in $(seq 60); do
-        if [ "$(curl --silent --max-time 2 {{ from_url }}/healthz || true)" = ok ]; then break; fi
+        if [ "$(curl --globoff --silent --max-time 2 {{ from_url }}/healthz || true)" = ok ]; then break; fi
         sleep 2
       done
-      [ "$(curl --silent --max-time 5 {{ from_url }}/healthz || true)" = ok ] || { echo 'the old API server does not come back' >&2; exit 1; }
+      [ "$(curl --globoff --silent --max-time 5 {{ from_url }}/healthz || true)" = ok ] || { echo 'the old API server does not come back' >&2; exit 1; }
       {% if systemd.proxy %}
       bring_back {{ systemd.proxy }}
       {% endif %}

@@ -46,7 +46,7 @@ preconditions:
       set -euo pipefail
       {{ shell.here(here) }}
       {% for m in etcd.voters.list %}
-      curl --silent --fail --max-time 10 --output /dev/null {{ m.client_url }}/version || { echo 'cannot reach {{ m.name }}' >&2; exit 1; }
+      curl --globoff --silent --fail --max-time 10 --output /dev/null {{ m.client_url }}/version || { echo 'cannot reach {{ m.name }}' >&2; exit 1; }
       {% endfor %}
       echo 'reaches etcd'
     expect: reaches etcd

@@ -21,7 +21,7 @@ preconditions:
       set -euo pipefail
       {{ shell.here(here) }}
       for url in {{ datastore | replace(',', ' ') }}; do
-        curl --silent --fail --max-time 10 --output /dev/null "$url/version" || { echo "cannot reach $url" >&2; exit 1; }
+        curl --globoff --silent --fail --max-time 10 --output /dev/null "$url/version" || { echo "cannot reach $url" >&2; exit 1; }
       done
       echo 'reaches all'
     expect: reaches all
@@ -70,7 +70,7 @@ run:
       timeout 90 systemctl restart --job-mode=ignore-dependencies {{ systemd.flannel }}
       {% endif %}
       for _ in $(seq 120); do
-        if [ "$(curl --silent --max-time 2 {{ api.url }}/healthz || true)" = ok ]; then echo 'the API server is ready'; exit 0; fi
+        if [ "$(curl --globoff --silent --max-time 2 {{ api.url }}/healthz || true)" = ok ]; then echo 'the API server is ready'; exit 0; fi
         sleep 1
       done
       echo 'not ready within two minutes' >&2
@@ -114,7 +114,7 @@ rollback:
       timeout 90 systemctl restart --job-mode=ignore-dependencies {{ systemd.flannel }}
       {% endif %}
       for _ in $(seq 120); do
-        if [ "$(curl --silent --max-time 2 {{ api.url }}/healthz || true)" = ok ]; then
+        if [ "$(curl --globoff --silent --max-time 2 {{ api.url }}/healthz || true)" = ok ]; then
           {{ shell.brought_back('"$archive"') }}
           rm -f "$archive".*.enabled
           echo 'as before'

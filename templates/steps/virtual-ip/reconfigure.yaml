@@ -13,7 +13,7 @@ preconditions:
       set -euo pipefail
       {{ shell.here(here) }}
       systemctl is-active --quiet keepalived
-      curl --silent --show-error --fail --insecure --max-time 5 {{ virtual_ip.own_url }}/readyz
+      curl --globoff --silent --show-error --fail --insecure --max-time 5 {{ virtual_ip.own_url }}/readyz
     expect: ^ok
     timeoutSeconds: 60
     retryEverySeconds: 5

@@ -22,7 +22,7 @@ preconditions:
     shell: |
       set -euo pipefail
       {{ shell.here(here) }}
-      curl --silent --show-error --fail --insecure --max-time 5 {{ virtual_ip.own_url }}/readyz
+      curl --globoff --silent --show-error --fail --insecure --max-time 5 {{ virtual_ip.own_url }}/readyz
     expect: ^ok
     timeoutSeconds: 60
     retryEverySeconds: 5

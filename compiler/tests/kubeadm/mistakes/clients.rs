@@ -11,7 +11,7 @@ fn a_kubelet_is_sent_to_an_address_that_its_authority_vouches_for_and_reads_it()
     for node in ["node-1", "node-2"] {
         let id = format!("65-repoint-clients/{node}");
         assert!(plan.place("50-move-virtual-ip/hand-over") < plan.place(&id), "the certificates of the new ones cover the address");
-        let trusted = format!("curl --silent --cacert /etc/kubernetes/pki/ca.crt --max-time 5 {VIRTUAL_IP}/readyz");
+        let trusted = format!("curl --globoff --silent --cacert /etc/kubernetes/pki/ca.crt --max-time 5 {VIRTUAL_IP}/readyz");
         assert!(plan.part(&id, "preconditions").contains(&trusted));
         let run = plan.part(&id, "run");
         in_order(&run, &["/etc/kubernetes/kubelet.conf /etc/kubernetes/bootstrap-kubelet.conf; do", "systemctl restart"]);

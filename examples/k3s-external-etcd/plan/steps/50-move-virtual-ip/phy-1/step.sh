@@ -17,7 +17,7 @@ precondition on=phy-1 expect='^ok' within=60 every=5 \
   note='The API server of this machine responds' <<'COMMAND'
 set -euo pipefail
 ip -o addr show to '10.20.0.21' | grep -q . || { echo 'stop: this machine is not phy-1 (10.20.0.21)' >&2; exit 1; }
-curl --silent --show-error --fail --insecure --max-time 5 https://127.0.0.1:10443/readyz
+curl --globoff --silent --show-error --fail --insecure --max-time 5 https://127.0.0.1:10443/readyz
 COMMAND
 
 run on=phy-1 within=120 \

@@ -4,4 +4,4 @@
 # Without its password, keepalived would ignore the other candidates and hold the address at the same time as one of them.
 [ -s /etc/keepalived/auth.conf ] || exit 1
 # Only a machine whose API server responds is healthy: if it hangs or fails, the address moves to another candidate.
-exec curl --silent --fail --insecure --max-time 1 --output /dev/null https://127.0.0.1:6443/readyz
+exec curl --globoff --silent --fail --insecure --max-time 1 --output /dev/null https://127.0.0.1:6443/readyz

@@ -18,7 +18,7 @@ precondition on=node-2 expect='^ok' within=60 every=5 \
 set -euo pipefail
 ip -o addr show to '192.168.40.12' | grep -q . || { echo 'stop: this machine is not node-2 (192.168.40.12)' >&2; exit 1; }
 systemctl is-active --quiet keepalived
-curl --silent --show-error --fail --insecure --max-time 5 https://127.0.0.1:6443/readyz
+curl --globoff --silent --show-error --fail --insecure --max-time 5 https://127.0.0.1:6443/readyz
 COMMAND
 
 run on=node-2 within=120 \

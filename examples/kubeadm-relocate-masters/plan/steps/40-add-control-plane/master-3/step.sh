@@ -40,7 +40,7 @@ precondition on=master-3 expect='^ok' within=60 every=5 \
   note='It reaches the API at the virtual IP, and the certificate covers that address' <<'COMMAND'
 set -euo pipefail
 ip -o addr show to '10.200.20.103' | grep -q . || { echo 'stop: this machine is not master-3 (10.200.20.103)' >&2; exit 1; }
-curl --silent --show-error --cacert /etc/kubernetes/pki/ca.crt --max-time 5 https://10.200.20.241:443/readyz
+curl --globoff --silent --show-error --cacert /etc/kubernetes/pki/ca.crt --max-time 5 https://10.200.20.241:443/readyz
 COMMAND
 
 precondition on=workstation expect='pods move, and find room' within=60 \
@@ -150,7 +150,7 @@ for name in controller-manager scheduler; do
 done
 kubeadm init phase control-plane all --config "$config"
 for _ in $(seq 150); do
-  if [ "$(curl --silent --insecure --max-time 5 https://10.200.20.103:6443/readyz)" = ok ]; then echo 'the API server is ready'; exit 0; fi
+  if [ "$(curl --globoff --silent --insecure --max-time 5 https://10.200.20.103:6443/readyz)" = ok ]; then echo 'the API server is ready'; exit 0; fi
   sleep 2
 done
 for log in /var/log/pods/kube-system_kube-apiserver-*/kube-apiserver/*.log; do if [ -e "$log" ]; then tail -n 20 "$log" >&2; fi; done

@@ -17,21 +17,21 @@ precondition on=master-3 expect='^ok' within=60 every=5 \
   note='It can reach the API server of master-1' <<'COMMAND'
 set -euo pipefail
 ip -o addr show to '10.200.20.103' | grep -q . || { echo 'stop: this machine is not master-3 (10.200.20.103)' >&2; exit 1; }
-curl --silent --show-error --fail --insecure --max-time 5 https://10.200.20.101:6443/readyz
+curl --globoff --silent --show-error --fail --insecure --max-time 5 https://10.200.20.101:6443/readyz
 COMMAND
 
 precondition on=master-3 expect='^ok' within=60 every=5 \
   note='It can reach the API server of master-2' <<'COMMAND'
 set -euo pipefail
 ip -o addr show to '10.200.20.103' | grep -q . || { echo 'stop: this machine is not master-3 (10.200.20.103)' >&2; exit 1; }
-curl --silent --show-error --fail --insecure --max-time 5 https://10.200.20.102:6443/readyz
+curl --globoff --silent --show-error --fail --insecure --max-time 5 https://10.200.20.102:6443/readyz
 COMMAND
 
 precondition on=master-3 expect='^ok' within=60 every=5 \
   note='It can reach the API server of master-3' <<'COMMAND'
 set -euo pipefail
 ip -o addr show to '10.200.20.103' | grep -q . || { echo 'stop: this machine is not master-3 (10.200.20.103)' >&2; exit 1; }
-curl --silent --show-error --fail --insecure --max-time 5 https://10.200.20.103:6443/readyz
+curl --globoff --silent --show-error --fail --insecure --max-time 5 https://10.200.20.103:6443/readyz
 COMMAND
 
 run on=master-3 expect='ready for the new file' within=120 \
@@ -71,7 +71,7 @@ verify on=master-3 expect='^ok' within=60 every=5 \
   note='The API responds through this nginx' <<'COMMAND'
 set -euo pipefail
 ip -o addr show to '10.200.20.103' | grep -q . || { echo 'stop: this machine is not master-3 (10.200.20.103)' >&2; exit 1; }
-curl --silent --show-error --fail --insecure --max-time 5 https://127.0.0.1:443/readyz
+curl --globoff --silent --show-error --fail --insecure --max-time 5 https://127.0.0.1:443/readyz
 COMMAND
 
 verify on=master-3 expect='it routes to' within=120 \

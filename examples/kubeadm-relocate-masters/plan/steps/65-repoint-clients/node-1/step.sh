@@ -17,7 +17,7 @@ precondition on=node-1 expect='^ok' within=60 every=5 \
   note='It reaches the API at the new address, and the certificate is trusted' <<'COMMAND'
 set -euo pipefail
 ip -o addr show to '10.200.20.21' | grep -q . || { echo 'stop: this machine is not node-1 (10.200.20.21)' >&2; exit 1; }
-curl --silent --cacert /etc/kubernetes/pki/ca.crt --max-time 5 https://10.200.20.241:443/readyz
+curl --globoff --silent --cacert /etc/kubernetes/pki/ca.crt --max-time 5 https://10.200.20.241:443/readyz
 COMMAND
 
 run on=node-1 expect='the kubelet goes by' within=180 \

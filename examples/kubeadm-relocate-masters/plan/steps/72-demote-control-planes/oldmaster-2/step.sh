@@ -25,7 +25,7 @@ precondition on=oldmaster-2 expect='^ok' within=60 every=5 \
 set -euo pipefail
 ip -o addr show to '10.200.20.12' | grep -q . || { echo 'stop: this machine is not oldmaster-2 (10.200.20.12)' >&2; exit 1; }
 if systemctl is-active --quiet keepalived; then echo 'keepalived still runs here' >&2; exit 1; fi
-curl --silent --cacert /etc/kubernetes/pki/ca.crt --max-time 5 https://10.200.20.241:443/readyz
+curl --globoff --silent --cacert /etc/kubernetes/pki/ca.crt --max-time 5 https://10.200.20.241:443/readyz
 COMMAND
 
 run on=workstation expect='the current state is backed up' within=120 \
@@ -166,7 +166,7 @@ for _ in $(seq 60); do
 done
 [ "$(systemctl show -p ExecMainStartTimestampMonotonic kubelet)" != "$before" ] || { echo 'kubelet was not restarted within two minutes' >&2; exit 1; }
 for _ in $(seq 150); do
-  if [ "$(curl --silent --insecure --max-time 5 https://10.200.20.12:6443/readyz)" = ok ]; then echo 'the API server is ready'; exit 0; fi
+  if [ "$(curl --globoff --silent --insecure --max-time 5 https://10.200.20.12:6443/readyz)" = ok ]; then echo 'the API server is ready'; exit 0; fi
   sleep 2
 done
 for log in /var/log/pods/kube-system_kube-apiserver-*/kube-apiserver/*.log; do if [ -e "$log" ]; then tail -n 20 "$log" >&2; fi; done

@@ -15,7 +15,7 @@ title 'Import the packages of ubuntu-22.04 into http://10.6.0.5:9000'
 precondition on=workstation expect='everything to import is there' within=300 \
   note='The files to import and the import program are there' <<'COMMAND'
 set -euo pipefail
-curl -fsS -o /dev/null --max-time 20 'http://10.6.0.5:9000/minio/health/live' || echo 'http://10.6.0.5:9000 does not answer as MinIO does: whether it serves packages is seen at the end' >&2
+curl --globoff -fsS -o /dev/null --max-time 20 'http://10.6.0.5:9000/minio/health/live' || echo 'http://10.6.0.5:9000 does not answer as MinIO does: whether it serves packages is seen at the end' >&2
 command -v curl
 for file in '/home/airgap/os-pkgs-ubuntu2204-v0.16.0.tar.gz' '/home/iso/ubuntu-22.04.4-live-server-amd64.iso'; do
   test -s "$file" || { echo "missing: $file" >&2; exit 1; }
@@ -32,7 +32,7 @@ served() {
   while read -r urls; do
     found=
     for url in $urls; do
-      if curl -fsS -o /dev/null --max-time 20 "$url" 2>/dev/null; then found=$url; fi
+      if curl --globoff -fsS -o /dev/null --max-time 20 "$url" 2>/dev/null; then found=$url; fi
     done
     if [ -n "$found" ]; then echo "served: $found"; else echo "not served: $urls" >&2; missing=yes; fi
   done <<'INDEXES'
@@ -54,7 +54,7 @@ served() {
   while read -r urls; do
     found=
     for url in $urls; do
-      if curl -fsS -o /dev/null --max-time 20 "$url" 2>/dev/null; then found=$url; fi
+      if curl --globoff -fsS -o /dev/null --max-time 20 "$url" 2>/dev/null; then found=$url; fi
     done
     if [ -n "$found" ]; then echo "served: $found"; else echo "not served: $urls" >&2; missing=yes; fi
   done <<'INDEXES'

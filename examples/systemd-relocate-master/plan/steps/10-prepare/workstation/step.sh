@@ -153,7 +153,7 @@ COMMAND
 verify on=workstation expect='^ok' within=60 \
   note='The API responds' <<'COMMAND'
 set -euo pipefail
-curl --silent --show-error --fail --max-time 20 --write-out '\n' http://10.17.33.30:8080/healthz
+curl --globoff --silent --show-error --fail --max-time 20 --write-out '\n' http://10.17.33.30:8080/healthz
 COMMAND
 
 rollback on=workstation within=120 \

@@ -15,7 +15,7 @@ title 'Back up the units and files of the control plane'
 precondition on=workstation expect='^ok' within=60 \
   note='The API responds' <<'COMMAND'
 set -euo pipefail
-curl --silent --show-error --fail --max-time 20 --write-out '\n' http://10.17.33.30:8080/healthz
+curl --globoff --silent --show-error --fail --max-time 20 --write-out '\n' http://10.17.33.30:8080/healthz
 COMMAND
 
 run on=workstation within=300 \

@@ -230,7 +230,7 @@ install -d -m 0700 /var/backups/replank/relocate-master
 copy=/var/backups/replank/relocate-master/etcd-v2
 rm -rf -- "$copy.part"
 timeout 300 env -i ETCDCTL_API=2 /usr/sbin/domeos/etcd/current/etcdctl backup --data-dir '/var/lib/etcd' --backup-dir "$copy.part"
-curl --silent --show-error --fail --max-time 300 -H 'Accept: application/json' 'http://10.17.33.31:4012/v2/keys/?recursive=true&sorted=true&quorum=true' > "$copy.part/keys.json"
+curl --globoff --silent --show-error --fail --max-time 300 -H 'Accept: application/json' 'http://10.17.33.31:4012/v2/keys/?recursive=true&sorted=true&quorum=true' > "$copy.part/keys.json"
 test -s "$copy.part/member/wal/0000000000000000-0000000000000000.wal" || find "$copy.part/member/wal" -name '*.wal' -size +0 | grep -q .
 tar -C "$copy.part" -czf "$copy.tar.gz.part" .
 mv -f "$copy.tar.gz.part" "$copy.tar.gz"

@@ -123,7 +123,7 @@ set -euo pipefail
 etcdctl() { timeout 30 env -i ETCDCTL_API=2 /usr/sbin/domeos/etcd/current/etcdctl --peers='http://10.17.33.31:4012,http://10.17.33.32:4012,http://10.17.33.33:4012,http://10.17.33.21:4012' "$@"; }
 etcdctl set '/replank/relocate-master' '30-grow-etcd/etcd-new-1' > /dev/null
 for _ in $(seq 30); do
-  own=$(curl --silent --max-time 5 'http://10.17.33.21:4012/v2/keys/replank/relocate-master' || true)
+  own=$(curl --globoff --silent --max-time 5 'http://10.17.33.21:4012/v2/keys/replank/relocate-master' || true)
   case $own in *'"value":"30-grow-etcd/etcd-new-1"'*) echo 'domeosEtcd3 has the last write'; exit 0 ;; esac
   sleep 2
 done

@@ -18,7 +18,7 @@ reach master-old root@10.17.33.30 22
 precondition on=workstation expect='the old API serves|begun before' within=60 \
   note='The old API server responds, or this step was started before' <<'COMMAND'
 set -euo pipefail
-if [ "$(curl --silent --show-error --fail --max-time 20 --write-out '\n' http://10.17.33.30:8080/healthz 2>/dev/null || true)" = ok ]; then echo 'the old API serves'; exit 0; fi
+if [ "$(curl --globoff --silent --show-error --fail --max-time 20 --write-out '\n' http://10.17.33.30:8080/healthz 2>/dev/null || true)" = ok ]; then echo 'the old API serves'; exit 0; fi
 # The file of kube-controller is the first that is put aside.
 ssh -o BatchMode=yes -o ConnectTimeout=10 -o ServerAliveInterval=15 -p 22 root@10.17.33.30 "test -e '/var/backups/replank/relocate-master/52-hand-over-control-plane.master-new.kube-controller.service'" </dev/null || {
   echo 'the old API does not serve, and nothing has been put aside on master-old: find out why, this step has not begun' >&2
@@ -36,12 +36,12 @@ if grep -qs '^# Made by replank .* for step 40-add-control-plane/master-new\.$' 
 if grep -qs '^# Made by replank .* for step 40-add-control-plane/master-new\.$' /etc/systemd/system/kube-scheduler.service && [ ! /var/backups/replank/relocate-master/run -nt /etc/systemd/system/kube-scheduler.service ]; then :; else echo '/etc/systemd/system/kube-scheduler.service is not the one that step 40-add-control-plane/master-new has put there' >&2; exit 1; fi
 if grep -qs '^# Made by replank .* for step 40-add-control-plane/master-new\.$' /etc/systemd/system/kube-proxy.service && [ ! /var/backups/replank/relocate-master/run -nt /etc/systemd/system/kube-proxy.service ]; then :; else echo '/etc/systemd/system/kube-proxy.service is not the one that step 40-add-control-plane/master-new has put there' >&2; exit 1; fi
 if grep -qs '^# Made by replank .* for step 40-add-control-plane/master-new\.$' /etc/systemd/system/flanneld.service && [ ! /var/backups/replank/relocate-master/run -nt /etc/systemd/system/flanneld.service ]; then :; else echo '/etc/systemd/system/flanneld.service is not the one that step 40-add-control-plane/master-new has put there' >&2; exit 1; fi
-curl --silent --fail --max-time 10 --output /dev/null http://10.17.33.31:4012/version || { echo 'cannot reach domeosEtcd0' >&2; exit 1; }
-curl --silent --fail --max-time 10 --output /dev/null http://10.17.33.32:4012/version || { echo 'cannot reach domeosEtcd1' >&2; exit 1; }
-curl --silent --fail --max-time 10 --output /dev/null http://10.17.33.33:4012/version || { echo 'cannot reach domeosEtcd2' >&2; exit 1; }
-curl --silent --fail --max-time 10 --output /dev/null http://10.17.33.21:4012/version || { echo 'cannot reach domeosEtcd3' >&2; exit 1; }
-curl --silent --fail --max-time 10 --output /dev/null http://10.17.33.22:4012/version || { echo 'cannot reach domeosEtcd4' >&2; exit 1; }
-curl --silent --fail --max-time 10 --output /dev/null http://10.17.33.23:4012/version || { echo 'cannot reach domeosEtcd5' >&2; exit 1; }
+curl --globoff --silent --fail --max-time 10 --output /dev/null http://10.17.33.31:4012/version || { echo 'cannot reach domeosEtcd0' >&2; exit 1; }
+curl --globoff --silent --fail --max-time 10 --output /dev/null http://10.17.33.32:4012/version || { echo 'cannot reach domeosEtcd1' >&2; exit 1; }
+curl --globoff --silent --fail --max-time 10 --output /dev/null http://10.17.33.33:4012/version || { echo 'cannot reach domeosEtcd2' >&2; exit 1; }
+curl --globoff --silent --fail --max-time 10 --output /dev/null http://10.17.33.21:4012/version || { echo 'cannot reach domeosEtcd3' >&2; exit 1; }
+curl --globoff --silent --fail --max-time 10 --output /dev/null http://10.17.33.22:4012/version || { echo 'cannot reach domeosEtcd4' >&2; exit 1; }
+curl --globoff --silent --fail --max-time 10 --output /dev/null http://10.17.33.23:4012/version || { echo 'cannot reach domeosEtcd5' >&2; exit 1; }
 echo 'ready'
 COMMAND
 
@@ -116,7 +116,7 @@ systemctl start --no-block flanneld
 systemctl enable kube-apiserver
 systemctl start --no-block kube-apiserver
 for _ in $(seq 120); do
-  if [ "$(curl --silent --max-time 2 http://10.17.33.20:8080/healthz || true)" = ok ]; then echo 'the API server is ready'; exit 0; fi
+  if [ "$(curl --globoff --silent --max-time 2 http://10.17.33.20:8080/healthz || true)" = ok ]; then echo 'the API server is ready'; exit 0; fi
   sleep 1
 done
 journalctl --no-pager -u kube-apiserver -n 40 >&2 || true
@@ -142,7 +142,7 @@ l-33-39
 l-33-40
 l-33-41
 NODES
-if curl --silent --max-time 5 --output /dev/null http://10.17.33.30:8080/healthz; then echo 'the old API server still answers' >&2; exit 1; fi
+if curl --globoff --silent --max-time 5 --output /dev/null http://10.17.33.30:8080/healthz; then echo 'the old API server still answers' >&2; exit 1; fi
 echo 'one API server, 3 nodes'
 COMMAND
 
@@ -196,10 +196,10 @@ bring_back() {
 }
 bring_back kube-apiserver
 for _ in $(seq 60); do
-  if [ "$(curl --silent --max-time 2 http://10.17.33.30:8080/healthz || true)" = ok ]; then break; fi
+  if [ "$(curl --globoff --silent --max-time 2 http://10.17.33.30:8080/healthz || true)" = ok ]; then break; fi
   sleep 2
 done
-[ "$(curl --silent --max-time 5 http://10.17.33.30:8080/healthz || true)" = ok ] || { echo 'the old API server does not come back' >&2; exit 1; }
+[ "$(curl --globoff --silent --max-time 5 http://10.17.33.30:8080/healthz || true)" = ok ] || { echo 'the old API server does not come back' >&2; exit 1; }
 bring_back kube-proxy
 bring_back flanneld
 bring_back kube-controller

@@ -15,7 +15,7 @@ title 'Point l-33-39 and 1 more to the new addresses'
 precondition on=workstation expect='^ok' within=60 every=5 \
   note='The API responds' <<'COMMAND'
 set -euo pipefail
-curl --silent --show-error --fail --max-time 20 --write-out '\n' http://10.17.33.20:8080/healthz
+curl --globoff --silent --show-error --fail --max-time 20 --write-out '\n' http://10.17.33.20:8080/healthz
 COMMAND
 
 run on=workstation expect='^repointed: all 2 nodes$' within=510 \

@@ -85,8 +85,8 @@ subnet() { grep -hs '^FLANNEL_SUBNET=' /run/flannel/subnet.env || true; }
 case ${1:-} in
   apply)
     # Nothing is changed on a node that could not reach its new addresses.
-    [ "$(curl --silent --show-error --fail --max-time 20 --write-out '\n' http://10.17.33.20:8080/healthz || true)" = ok ] || { echo 'not changed: the API does not answer here'; exit 1; }
-    curl --silent --fail --max-time 10 --output /dev/null 'http://10.17.33.21:4012/version' || { echo 'not changed: etcd does not answer here'; exit 1; }
+    [ "$(curl --globoff --silent --show-error --fail --max-time 20 --write-out '\n' http://10.17.33.20:8080/healthz || true)" = ok ] || { echo 'not changed: the API does not answer here'; exit 1; }
+    curl --globoff --silent --fail --max-time 10 --output /dev/null 'http://10.17.33.21:4012/version' || { echo 'not changed: etcd does not answer here'; exit 1; }
     fits || { echo 'not changed: a file is not as the spec says'; exit 1; }
     before=$(subnet)
     keep || { echo 'not changed: nothing could be kept'; exit 1; }

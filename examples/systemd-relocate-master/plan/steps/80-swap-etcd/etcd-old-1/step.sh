@@ -24,11 +24,11 @@ etcdctl member list | awk -v own='peerURLs=http://10.17.33.31:4010' '
   { n++ }
   /unstarted/ || !/ clientURLs=http/ { bad = 1; print "not started: " $0 }
   END { print n + 0, "other members" (bad ? "" : ", all voting and started"); exit bad || n != 5 }'
-curl --silent --fail --max-time 5 --output /dev/null 'http://10.17.33.32:4012/v2/stats/self' || { echo 'domeosEtcd1 does not answer' >&2; exit 1; }
-curl --silent --fail --max-time 5 --output /dev/null 'http://10.17.33.33:4012/v2/stats/self' || { echo 'domeosEtcd2 does not answer' >&2; exit 1; }
-curl --silent --fail --max-time 5 --output /dev/null 'http://10.17.33.21:4012/v2/stats/self' || { echo 'domeosEtcd3 does not answer' >&2; exit 1; }
-curl --silent --fail --max-time 5 --output /dev/null 'http://10.17.33.22:4012/v2/stats/self' || { echo 'domeosEtcd4 does not answer' >&2; exit 1; }
-curl --silent --fail --max-time 5 --output /dev/null 'http://10.17.33.23:4012/v2/stats/self' || { echo 'domeosEtcd5 does not answer' >&2; exit 1; }
+curl --globoff --silent --fail --max-time 5 --output /dev/null 'http://10.17.33.32:4012/v2/stats/self' || { echo 'domeosEtcd1 does not answer' >&2; exit 1; }
+curl --globoff --silent --fail --max-time 5 --output /dev/null 'http://10.17.33.33:4012/v2/stats/self' || { echo 'domeosEtcd2 does not answer' >&2; exit 1; }
+curl --globoff --silent --fail --max-time 5 --output /dev/null 'http://10.17.33.21:4012/v2/stats/self' || { echo 'domeosEtcd3 does not answer' >&2; exit 1; }
+curl --globoff --silent --fail --max-time 5 --output /dev/null 'http://10.17.33.22:4012/v2/stats/self' || { echo 'domeosEtcd4 does not answer' >&2; exit 1; }
+curl --globoff --silent --fail --max-time 5 --output /dev/null 'http://10.17.33.23:4012/v2/stats/self' || { echo 'domeosEtcd5 does not answer' >&2; exit 1; }
 COMMAND
 
 run on=etcd-new-1 within=600 \
@@ -36,7 +36,7 @@ run on=etcd-new-1 within=600 \
 set -euo pipefail
 install -d -m 0700 /var/backups/replank/relocate-master
 file=/var/backups/replank/relocate-master/etcd-before-80-swap-etcd.etcd-old-1.json
-(umask 077; curl --silent --show-error --fail --max-time 300 'http://10.17.33.21:4012/v2/keys/?recursive=true&sorted=true&quorum=true' > "$file.part")
+(umask 077; curl --globoff --silent --show-error --fail --max-time 300 'http://10.17.33.21:4012/v2/keys/?recursive=true&sorted=true&quorum=true' > "$file.part")
 test -s "$file.part"
 mv -f "$file.part" "$file"
 COMMAND
@@ -48,7 +48,7 @@ ip -o addr show to '10.17.33.31' | grep -q . || { echo 'stop: this machine is no
 for _ in $(seq 6); do
   leader=
 for url in 'http://10.17.33.31:4012' 'http://10.17.33.32:4012' 'http://10.17.33.33:4012' 'http://10.17.33.21:4012' 'http://10.17.33.22:4012' 'http://10.17.33.23:4012'; do
-  case $(curl --silent --max-time 5 "$url/v2/stats/self" || true) in *'"state":"StateLeader"'*) leader=$url ;; esac
+  case $(curl --globoff --silent --max-time 5 "$url/v2/stats/self" || true) in *'"state":"StateLeader"'*) leader=$url ;; esac
 done
   if [ -n "$leader" ] && [ "$leader" != 'http://10.17.33.31:4012' ]; then echo "the leader is $leader"; exit 0; fi
   if [ -z "$leader" ] && ! systemctl is-active --quiet etcd; then sleep 5; continue; fi

@@ -24,9 +24,9 @@ etcdctl member list | awk -v own='peerURLs=http://10.17.33.33:4010' '
   { n++ }
   /unstarted/ || !/ clientURLs=http/ { bad = 1; print "not started: " $0 }
   END { print n + 0, "other members" (bad ? "" : ", all voting and started"); exit bad || n != 3 }'
-curl --silent --fail --max-time 5 --output /dev/null 'http://10.17.33.21:4012/v2/stats/self' || { echo 'domeosEtcd3 does not answer' >&2; exit 1; }
-curl --silent --fail --max-time 5 --output /dev/null 'http://10.17.33.22:4012/v2/stats/self' || { echo 'domeosEtcd4 does not answer' >&2; exit 1; }
-curl --silent --fail --max-time 5 --output /dev/null 'http://10.17.33.23:4012/v2/stats/self' || { echo 'domeosEtcd5 does not answer' >&2; exit 1; }
+curl --globoff --silent --fail --max-time 5 --output /dev/null 'http://10.17.33.21:4012/v2/stats/self' || { echo 'domeosEtcd3 does not answer' >&2; exit 1; }
+curl --globoff --silent --fail --max-time 5 --output /dev/null 'http://10.17.33.22:4012/v2/stats/self' || { echo 'domeosEtcd4 does not answer' >&2; exit 1; }
+curl --globoff --silent --fail --max-time 5 --output /dev/null 'http://10.17.33.23:4012/v2/stats/self' || { echo 'domeosEtcd5 does not answer' >&2; exit 1; }
 COMMAND
 
 run on=etcd-new-1 within=600 \
@@ -34,7 +34,7 @@ run on=etcd-new-1 within=600 \
 set -euo pipefail
 install -d -m 0700 /var/backups/replank/relocate-master
 file=/var/backups/replank/relocate-master/etcd-before-80-swap-etcd.etcd-old-3.json
-(umask 077; curl --silent --show-error --fail --max-time 300 'http://10.17.33.21:4012/v2/keys/?recursive=true&sorted=true&quorum=true' > "$file.part")
+(umask 077; curl --globoff --silent --show-error --fail --max-time 300 'http://10.17.33.21:4012/v2/keys/?recursive=true&sorted=true&quorum=true' > "$file.part")
 test -s "$file.part"
 mv -f "$file.part" "$file"
 COMMAND
@@ -46,7 +46,7 @@ ip -o addr show to '10.17.33.33' | grep -q . || { echo 'stop: this machine is no
 for _ in $(seq 6); do
   leader=
 for url in 'http://10.17.33.33:4012' 'http://10.17.33.21:4012' 'http://10.17.33.22:4012' 'http://10.17.33.23:4012'; do
-  case $(curl --silent --max-time 5 "$url/v2/stats/self" || true) in *'"state":"StateLeader"'*) leader=$url ;; esac
+  case $(curl --globoff --silent --max-time 5 "$url/v2/stats/self" || true) in *'"state":"StateLeader"'*) leader=$url ;; esac
 done
   if [ -n "$leader" ] && [ "$leader" != 'http://10.17.33.33:4012' ]; then echo "the leader is $leader"; exit 0; fi
   if [ -z "$leader" ] && ! systemctl is-active --quiet etcd; then sleep 5; continue; fi
