@@ -101,7 +101,7 @@ preconditions:
     expect: "other volumes in use: {{ others | length }}"
     timeoutSeconds: 300
     retryEverySeconds: 10
-  - {each: was_whole, note: {en: "The data of the application is complete before one of its volumes is deleted", zh: "删除其中一个卷之前，应用数据完整"}, on: workstation, shell: "if [ -e \"{{ kept }}.volume\" ]; then echo 'the step has begun before: it is healed at its end'; exit 0; fi\n{% if item.shell is not startingwith('set -euo pipefail') %}set -euo pipefail\n{% endif %}{{ item.shell }}", expect: "{% if item.expect %}({{ item.expect }})|it is healed at its end{% endif %}", timeout: "{{ item.timeout }}", retry: "{{ item.retry or '' }}"}
+  - {each: was_whole, note: {en: "The data of the application is complete before one of its volumes is deleted", zh: "删除其中一个卷之前，应用数据完整"}, on: workstation, shell: "if [ -e \"{{ kept }}.volume\" ]; then echo 'the step has begun before: it is healed at its end'; exit 0; fi\nset -euo pipefail\n# The workstation's own configuration may still name a machine that is gone.\nkubectl() { command {{ api.kubectl | replace(' --request-timeout=20s', '') }} \"$@\"; }\n{{ item.shell }}", expect: "{% if item.expect %}({{ item.expect }})|it is healed at its end{% endif %}", timeout: "{{ item.timeout }}", retry: "{{ item.retry or '' }}"}
 run:
   - note: {en: "Back up the objects of the PVC and its volume{% if not has_failed %}, and retain the old volume: it is deleted after the new one has been verified{% endif %}", zh: "备份 PVC 与卷的对象{% if not has_failed %}，并保留旧卷：确认新卷可用之后才删除{% endif %}"}
     on: workstation
