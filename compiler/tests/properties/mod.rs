@@ -11,6 +11,7 @@ mod ipv6;
 mod kubeadm;
 mod program;
 mod refusals;
+mod restarts;
 pub mod safety;
 mod simulate;
 pub mod spec;

@@ -1,10 +1,10 @@
 # Gives the API server of a control plane that stays other etcd members, and a certificate that covers the virtual IP.
 title: {en: "Point the API server of {{ here.name }} at the etcd members that stay", zh: "将 {{ here.name }} 的 API server 指向保留的 etcd 成员"}
 why:
-  en: "{{ here.name }} stays, but some of the etcd members that its API server uses leave. Before the first of them is removed, the API servers get only members that stay, one control plane at a time; the others serve meanwhile. This one gets {{ datastore }}. kubeadm writes its manifest again from the cluster's configuration. The first step of the plan has compared the two; a flag that someone has added to the manifest by hand since then is lost."
-  zh: "{{ here.name }} 会保留，但其 API server 所用的部分 etcd 成员即将下线。在移除第一个成员之前，逐台将 API server 改为只使用保留的成员；其间由其他控制平面节点提供服务。本机改为使用 {{ datastore }}。kubeadm 会按集群自身的配置重新生成静态 Pod 清单。计划的第一步已比较过两者；此后手工添加到清单中的参数会丢失。"
+  en: "{{ here.name }} stays, but some of the etcd members that its API server uses leave. Before the first of them is removed, the API servers get only members that stay, one control plane at a time; {% if api.machine.name == here.name %}there is no other, so the API is unavailable during the restart{% else %}the others serve meanwhile{% endif %}. This one gets {{ datastore }}. kubeadm writes its manifest again from the cluster's configuration. The first step of the plan has compared the two; a flag that someone has added to the manifest by hand since then is lost."
+  zh: "{{ here.name }} 会保留，但其 API server 所用的部分 etcd 成员即将下线。在移除第一个成员之前，逐台将 API server 改为只使用保留的成员；{% if api.machine.name == here.name %}没有其他 API server，其间 API 不可用{% else %}其间由其他控制平面节点提供服务{% endif %}。本机改为使用 {{ datastore }}。kubeadm 会按集群自身的配置重新生成静态 Pod 清单。计划的第一步已比较过两者；此后手工添加到清单中的参数会丢失。"
 preconditions:
-  - note: {en: "Another API server is available", zh: "另有 API server 可用"}
+  - note: {en: "{% if api.machine.name == here.name %}The API is available{% else %}Another API server is available{% endif %}", zh: "{% if api.machine.name == here.name %}API 可用{% else %}另有 API server 可用{% endif %}"}
     on: workstation
     shell: |
       set -euo pipefail
@@ -105,7 +105,7 @@ leaves:
   - "/var/backups/replank/{{ migration }}"
 trouble:
   - symptom: {en: "The API server does not become ready", zh: "API server 未就绪"}
-    action: {en: "Run the rollback, which takes seconds; the other API servers serve meanwhile. Then read `crictl logs` of the container that exited.", zh: "执行回滚（只需数秒，其间由其他控制平面节点提供服务），再用 `crictl logs` 查看已退出容器的日志。"}
+    action: {en: "Run the rollback, which takes seconds; {% if api.machine.name == here.name %}the API is unavailable until then{% else %}the other API servers serve meanwhile{% endif %}. Then read `crictl logs` of the container that exited.", zh: "执行回滚（只需数秒，{% if api.machine.name == here.name %}没有其他 API server，其间 API 不可用{% else %}其间由其他控制平面节点提供服务{% endif %}），再用 `crictl logs` 查看已退出容器的日志。"}
   - symptom: {en: "The step was interrupted", zh: "步骤中途中断"}
     action: {en: "Run this step again from its preconditions.", zh: "从前置检查开始重新执行本步骤。"}
 pause: {en: "Yes, after the verification.", zh: "可以，须在验证通过之后。"}

@@ -1,8 +1,8 @@
 # Gives a running load balancer a new list of API servers.
 title: {en: "Point nginx on {{ here.name }} to {% for m in upstreams %}{{ m.name }}{% if not loop.last %}, {% endif %}{% endfor %}", zh: "将 {{ here.name }} 上的 nginx 指向 {% for m in upstreams %}{{ m.name }}{% if not loop.last %}、{% endif %}{% endfor %}"}
 why:
-  en: "{{ here.name }} stays, but some of the API servers to which its nginx forwards will be removed. All API servers of the new list already run. Reloading nginx loses no request; connections to an API server that is no longer listed are closed within ten seconds, and their clients reconnect."
-  zh: "{{ here.name }} 保留，但其 nginx 所指向的部分 API server 即将下线。新列表中的 API server 均已提供服务。重新加载 nginx 不会丢失请求；到已移出列表的 API server 的连接会在十秒内断开，客户端随即重连。"
+  en: "{{ here.name }} stays, but the list of API servers to which its nginx forwards changes. All API servers of the new list already run. Reloading nginx loses no request; connections to an API server that is no longer listed are closed within ten seconds, and their clients reconnect."
+  zh: "{{ here.name }} 保留，但其 nginx 所指向的 API server 列表有变化。新列表中的 API server 均已提供服务。重新加载 nginx 不会丢失请求；到已移出列表的 API server 的连接会在十秒内断开，客户端随即重连。"
 preconditions:
   - each: upstreams
     note: {en: "It can reach the API server of {{ item.name }}", zh: "可连接 {{ item.name }} 的 API server"}
