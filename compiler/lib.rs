@@ -10,6 +10,7 @@ pub mod diff;
 pub mod ir;
 pub mod lower;
 pub mod model;
+pub mod page;
 pub mod plan;
 pub mod render;
 pub mod repository;

@@ -49,6 +49,7 @@ pub fn judge(source: &SourceFile) -> Result<Judged, Refusal> {
     let document = spec::read(source).map_err(Refusal::Spec)?;
     let (migration, mut warnings) = model::resolve(&document).map_err(Refusal::Spec)?;
     let plan = plan::plan(&migration).map_err(Refusal::Spec)?;
+    warnings.extend(plan::unused_estimates(&migration, &plan));
     let (ledger, found) = verify::judge(&migration, &plan);
     warnings.extend(found);
     let is_slip = |code| matches!(code, Code::V504 | Code::V505);

@@ -16,7 +16,7 @@ Exit codes:
    2  diff --exit-code: there are differences
    3  the spec is wrong; for diff, either of them
    4  the spec is valid, but there is no safe plan under its policy; for diff, of either
-   5  verify, rehearse: the plan is stale or was edited; diff: there is no plan to compare; continue: the plan is of another spec
+   5  verify, page, rehearse: the plan is stale or was edited; diff: there is no plan to compare; continue: the plan is of another spec
    6  rehearse: the plan failed its rehearsal
   64  wrong command line
   70  a bug in replank
@@ -59,6 +59,15 @@ Examples:
 
 With `--format json` and `--format sarif`, standard error always contains exactly one document.")]
     Check(CheckArguments),
+    /// Write a plan as one HTML page, to look at, print and sign
+    #[command(after_help = "\
+Examples:
+  replank page plan -o plan.html
+  replank page migration.yaml -o plan.html --lang zh
+  replank page plan -o plan.html --earlier-run ~/replank-backups/staging
+
+The page needs no network. Drop the record of a running migration or a rehearsal.json on it to see what is done.")]
+    Page(PageArguments),
     /// Show the differences between two plans: new risks first, then steps, then files
     #[command(after_help = "\
 Examples:
@@ -143,7 +152,9 @@ impl Command {
             Self::Continue(arguments) => &arguments.diagnostics,
             #[cfg(feature = "rehearse")]
             Self::Rehearse(_) => return render::Format::Human,
-            Self::Diff(_) | Self::Explain(_) | Self::Schema(_) | Self::Completions(_) | Self::Man(_) => return render::Format::Human,
+            Self::Page(_) | Self::Diff(_) | Self::Explain(_) | Self::Schema(_) | Self::Completions(_) | Self::Man(_) => {
+                return render::Format::Human;
+            }
         };
         match diagnostics.format {
             Format::Human => render::Format::Human,
@@ -179,6 +190,22 @@ pub struct CheckArguments {
     pub spec: PathBuf,
     #[command(flatten)]
     pub diagnostics: Diagnostics,
+}
+
+#[derive(Debug, Args)]
+pub struct PageArguments {
+    /// A plan directory, or a spec; `-` reads a spec from standard input
+    #[arg(value_name = "DIR|SPEC")]
+    pub plan: PathBuf,
+    /// The file for the page; `-` prints it
+    #[arg(short, long, value_name = "FILE")]
+    pub output: PathBuf,
+    /// The language in which the page opens; it has both
+    #[arg(long, value_enum, value_name = "LANGUAGE", default_value = "en")]
+    pub lang: Lang,
+    /// Take the duration of steps from the record of an earlier run: its folder, or its log. May be repeated
+    #[arg(long, value_name = "RECORD")]
+    pub earlier_run: Vec<PathBuf>,
 }
 
 #[derive(Debug, Args)]

@@ -10,7 +10,7 @@ use crate::source::SourceFile;
 use crate::write::{self, Force, Outcome, WriteError, Written};
 
 use super::arguments::CompileArguments;
-use super::{Exit, Output, input, progress, report, several, side};
+use super::{Exit, Output, input, progress, report, several, side, verify};
 
 pub fn run(arguments: &CompileArguments, output: &Output) -> Exit {
     match arguments.specs.as_slice() {
@@ -62,7 +62,7 @@ fn changes(outcome: &mut Outcome, directory: &str, file: &SourceFile, compiled: 
 fn summary(outcome: &Outcome, changes: Option<&str>, directory: &str, languages: &[Language]) -> String {
     let directory = directory.trim_end_matches('/');
     let review = if languages == [Language::Chinese] { Language::Chinese } else { Language::English }.page("REVIEW");
-    let first = format!("read first: {directory}/{review}");
+    let first = format!("read first: {directory}/{review}\nas one page: replank page {} -o plan.html", verify::quoted(directory));
     let written = match outcome {
         Outcome::Unchanged => return format!("unchanged: {directory} holds this plan already, nothing was written\n{first}"),
         Outcome::Written(written) => written,
@@ -115,7 +115,8 @@ mod tests {
             files: 2 added, 0 removed, 1 changed\n\
             kept: 1 path that replank did not write\n\
             overwritten: plan/REVIEW.md\n\
-            read first: plan/REVIEW.md";
+            read first: plan/REVIEW.md\n\
+            as one page: replank page plan -o plan.html";
         assert_eq!(summary(&Outcome::Written(written), Some("1 step added"), "plan/", &[Language::English]), expected);
     }
 

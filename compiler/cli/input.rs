@@ -1,6 +1,6 @@
 //! Reading the spec.
 //!
-//! The only place that reads a file which the user names as input. Says what is wrong with it as a file; what is wrong with its
+//! Says what is wrong with it as a file; what is wrong with its
 //! content is for others to say.
 
 #![allow(clippy::disallowed_methods, reason = "`cli` reads the spec")]
@@ -20,7 +20,7 @@ const LIMIT: u64 = 64 * 1024 * 1024;
 pub fn read(path: &Path, output: &Output) -> Result<SourceFile, Exit> {
     let is_standard_input = path == Path::new("-");
     let name = if is_standard_input { STANDARD_INPUT.to_owned() } else { path.display().to_string() };
-    let bytes = if is_standard_input { limited(io::stdin().lock()) } else { File::open(path).and_then(from_file) };
+    let bytes = if is_standard_input { limited(io::stdin().lock(), LIMIT, "a spec") } else { File::open(path).and_then(from_file) };
     let bytes = bytes.map_err(|error| {
         output.error(&format!("cannot read `{name}`: {error}"));
         Exit::Machine
@@ -40,14 +40,14 @@ fn from_file(file: File) -> io::Result<Vec<u8>> {
     if file.metadata()?.is_dir() {
         return Err(io::Error::other("it is a directory, and a spec is one file"));
     }
-    limited(file)
+    limited(file, LIMIT, "a spec")
 }
 
-fn limited(stream: impl Read) -> io::Result<Vec<u8>> {
+pub fn limited(stream: impl Read, limit: u64, what: &str) -> io::Result<Vec<u8>> {
     let mut bytes = Vec::new();
-    stream.take(LIMIT + 1).read_to_end(&mut bytes)?;
-    if bytes.len() as u64 > LIMIT {
-        return Err(io::Error::other(format!("it is larger than {} MiB, the limit for a spec", LIMIT >> 20)));
+    stream.take(limit + 1).read_to_end(&mut bytes)?;
+    if bytes.len() as u64 > limit {
+        return Err(io::Error::other(format!("it is larger than {} MiB, the limit for {what}", limit >> 20)));
     }
     Ok(bytes)
 }

@@ -10,10 +10,12 @@ mod completions;
 mod continuing;
 mod crash;
 mod diff;
+mod directory;
 mod exit;
 mod explain;
 mod input;
 mod output;
+mod page;
 mod pages;
 mod progress;
 #[cfg(feature = "rehearse")]
@@ -50,6 +52,7 @@ fn run(words: &[OsString]) -> Exit {
     let exit = match arguments.command {
         Command::Compile(arguments) => compile::run(&arguments, &output),
         Command::Check(arguments) => check::run(&arguments, &output),
+        Command::Page(arguments) => page::run(&arguments, &output),
         Command::Diff(arguments) => diff::run(&arguments, &output),
         Command::Verify(arguments) => verify::run(&arguments, &output),
         Command::Continue(arguments) => continuing::run(&arguments, &output),

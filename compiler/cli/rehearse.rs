@@ -2,21 +2,21 @@
 //!
 //! The only command that runs programs and takes minutes. It says what it does while it does it, on standard error.
 
-#![allow(clippy::disallowed_methods, reason = "reads `plan.json` of the directory that it was given, and says how long things take")]
+#![allow(clippy::disallowed_methods, reason = "says how long things take")]
 
 use std::path::Path;
 use std::time::Instant;
 
 use crate::rehearse::{self, Event, Extent, Hooks, Login, Options, Report};
-use crate::render::document::{FORMAT_VERSION, PlanDocument};
-use crate::write::{self, Condition};
+use crate::render::document::PlanDocument;
+use crate::write;
 
 use super::arguments::{Extent as Word, RehearseArguments, Through};
-use super::{Exit, Output, compile, report};
+use super::{Exit, Output, compile, directory, report};
 
 pub fn run(arguments: &RehearseArguments, output: &Output) -> Exit {
-    let plan = match read(&arguments.directory, output) {
-        Ok(plan) => plan,
+    let plan = match directory::read(&arguments.directory, output) {
+        Ok(plan) => plan.document,
         Err(exit) => return exit,
     };
     if plan.steps.is_empty() {
@@ -53,7 +53,7 @@ pub fn run(arguments: &RehearseArguments, output: &Output) -> Exit {
 fn hold(directory: &Path, plan: &PlanDocument, output: &Output) -> Exit {
     let introduction = match rehearse::introduction(plan) {
         Ok(introduction) => introduction,
-        Err(error) => return bug(&error, output),
+        Err(error) => return report::bug(&error, output),
     };
     output.notice(&described(&Event::Building { hosts: plan.machines.len() }));
     match rehearse::hold(directory, plan, &mut || output.notice(introduction.trim())) {
@@ -64,36 +64,6 @@ fn hold(directory: &Path, plan: &PlanDocument, output: &Output) -> Exit {
             Exit::Machine
         }
     }
-}
-
-/// The plan of a directory that nobody has edited.
-fn read(directory: &Path, output: &Output) -> Result<PlanDocument, Exit> {
-    let name = directory.display().to_string();
-    let found = write::read_existing(directory).map_err(|error| compile::failure(&error, output))?;
-    if !found.present {
-        output.error(&format!("there is no directory `{name}`"));
-        return Err(Exit::Machine);
-    }
-    if !found.is_plan() {
-        output.error(&format!("`{name}` is not a plan directory: it has no `SHA256SUMS` written by replank"));
-        return Err(Exit::Stale);
-    }
-    let differs: Vec<&str> =
-        [Condition::Edited, Condition::Missing].into_iter().flat_map(|condition| found.in_condition(condition)).collect();
-    if !differs.is_empty() {
-        differs.iter().for_each(|path| output.notice(&format!("edited or missing: {name}/{path}")));
-        output.error(&format!("`{name}` was changed after replank wrote it, and the plan's own first step would refuse it"));
-        return Err(Exit::Stale);
-    }
-    let text = std::fs::read_to_string(directory.join("plan.json")).map_err(|error| {
-        output.error(&format!("cannot read `{name}/plan.json`: {error}"));
-        Exit::Machine
-    })?;
-    serde_json::from_str(&text).map_err(|error| {
-        output.error(&format!("`{name}/plan.json` is not of format {FORMAT_VERSION}, which a rehearsal needs: {error}"));
-        output.notice("help: compile the plan again with this replank");
-        Exit::Stale
-    })
 }
 
 fn options(arguments: &RehearseArguments) -> Options {
@@ -131,8 +101,8 @@ fn described(event: &Event<'_>) -> String {
 fn put(report: &Report, directory: &Path, output: &Output) -> Exit {
     let (page, data) = match (rehearse::page(report), serde_json::to_string_pretty(report)) {
         (Ok(page), Ok(data)) => (page, data),
-        (Err(error), _) => return bug(&error.0, output),
-        (_, Err(error)) => return bug(&error.to_string(), output),
+        (Err(error), _) => return report::bug(&error.0, output),
+        (_, Err(error)) => return report::bug(&error.to_string(), output),
     };
     for finding in &report.findings {
         output.error(&format!("{finding}\n{}", finding.details));
@@ -145,11 +115,6 @@ fn put(report: &Report, directory: &Path, output: &Output) -> Exit {
     }
     output.result(&format!("written: {}", directory.join("rehearsal.md").display()));
     if report.passed { Exit::Done } else { Exit::Rehearsal }
-}
-
-fn bug(what: &str, output: &Output) -> Exit {
-    output.notice(&super::crash::text(what, &output.command));
-    Exit::Bug
 }
 
 fn summary(report: &Report) -> String {

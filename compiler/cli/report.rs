@@ -33,11 +33,13 @@ pub fn refusal(refusal: &Refusal, file: &SourceFile, output: &Output) -> Exit {
             findings(found, file, output);
             Exit::Unsafe
         }
-        Refusal::Bug(what) => {
-            output.notice(&crash::text(what, &output.command));
-            Exit::Bug
-        }
+        Refusal::Bug(what) => bug(what, output),
     }
+}
+
+pub fn bug(what: &str, output: &Output) -> Exit {
+    output.notice(&crash::text(what, &output.command));
+    Exit::Bug
 }
 
 /// The JSON Schema of what the subject names, or the reference of the spec.

@@ -211,6 +211,7 @@ codes! {
     M914 Error "ocboot-controllers" "ocboot makes every server run Cloudpods' services",
     // Hooks and steps.
     P101 Error "hook-stands-nowhere" "a hook's place does not exist in this plan",
+    P102 Warning "estimate-unused" "an estimate names no phase or step of this plan",
     // Who is reached, and by which address.
     V101 Error "address-outlives-machine" "a client would use the address of a removed machine",
     V102 Error "api-not-reachable" "the API would not be reachable",

@@ -27,6 +27,7 @@ pub(super) fn compare(before: &PlanDocument, after: &PlanDocument, renaming: &Re
         part("/policy", value(&before.policy), value(&after.policy));
     }
     part("/storage", value(&before.storage), value(&after.storage));
+    part("/schedule", value(&before.schedule), value(&after.schedule));
     facts
 }
 

@@ -11,7 +11,6 @@ use std::collections::{BTreeMap, BTreeSet};
 use crate::render::document::{PlanDocument, StepDocument};
 
 use super::document::{Readdressed, Renamed};
-use super::step;
 
 /// Old names and addresses, and new ones.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
@@ -105,7 +104,7 @@ impl Renaming {
     /// The identity with the new names of the machines that the step is about: `40-add-control-plane/vm-1`, `50-move-virtual-ip/vm-1.lower`. The rest
     /// of it is no machine, whatever machines are called.
     fn called(&self, step: &StepDocument) -> String {
-        let about: Vec<(&String, &String)> = step::machines(step).filter_map(|name| self.names.get_key_value(name)).collect();
+        let about: Vec<(&String, &String)> = step.objects().filter_map(|name| self.names.get_key_value(name)).collect();
         let part = |part: &str| {
             let begins = |name: &str| part.strip_prefix(name).filter(|rest| rest.is_empty() || rest.starts_with('.'));
             let found = about.iter().filter_map(|(old, new)| Some((old.len(), format!("{new}{}", begins(old)?))));

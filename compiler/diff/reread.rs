@@ -49,6 +49,9 @@ impl Renaming {
             machines: plan.machines.clone(),
             storage: plan.storage.clone(),
             policy: plan.policy.clone(),
+            schedule: plan.schedule.clone(),
+            phases: plan.phases.clone(),
+            nodes: self.names(&plan.nodes),
             before: self.frame(&plan.before),
             steps: plan.steps.iter().map(|step| self.row(step)).collect(),
             scripts: IndexMap::new(),
@@ -77,6 +80,8 @@ impl Renaming {
             no_way_back: no_way_back.map(|text| if by_replank { self.apply(text) } else { text.clone() }),
             after: self.frame(&step.after),
             during: step.during.as_ref().map(|during| self.exposure(during)),
+            // It follows from action, row, words and schedule, which are compared.
+            impact: None,
             words: Words::default(),
         }
     }

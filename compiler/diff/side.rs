@@ -147,8 +147,7 @@ fn is_sound(plan: &PlanDocument) -> Result<(), String> {
 
 /// Whether the format of a plan says which steps take something away, and under which policy it was made: since 1.5.
 pub(super) fn says_policy(plan: &PlanDocument) -> bool {
-    let minor = plan.format_version.split_once('.').and_then(|(_, minor)| minor.parse::<u32>().ok());
-    minor.is_some_and(|minor| minor >= 5)
+    plan.has_format(5)
 }
 
 /// Letters that the name of a step or of a machine has at most; those of specs are far shorter.

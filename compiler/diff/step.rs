@@ -14,12 +14,6 @@ use super::unified;
 use super::version::{Artifact, Version};
 use super::visible::visible;
 
-/// The machines that a step acts upon: `control-plane.hand-over(a, b)`.
-pub(super) fn machines(step: &StepDocument) -> impl Iterator<Item = &str> {
-    let inside = step.action.split_once('(').map(|(_, inside)| inside.trim_end_matches(')')).unwrap_or_default();
-    inside.split(", ")
-}
-
 /// What is not the same in two versions of a step.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub(super) struct Difference {

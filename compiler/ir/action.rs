@@ -158,6 +158,18 @@ impl Action {
         }
     }
 
+    /// All machines that it is about: the one that is acted upon, or several.
+    pub fn machines(&self) -> Vec<&MachineName> {
+        match self {
+            Action::ProveVirtualIp { candidates: machines, .. }
+            | Action::HandOverVirtualIp { leaving: machines }
+            | Action::RepointNodes { nodes: machines, .. } => machines.iter().collect(),
+            Action::HandOverControlPlane { from, to, .. } => vec![from, to],
+            Action::RecoverVolume { to, .. } => vec![to],
+            other => other.machine().into_iter().collect(),
+        }
+    }
+
     /// Whether it takes something away: a member, a node, a control plane, a volume, what is on a machine. A reviewer looks at these first. What a
     /// team's own step does is not known; a machine that is made ready may lose what an older installation left.
     pub fn is_destructive(&self) -> bool {

@@ -26,6 +26,20 @@ pub struct Row {
     pub after: Frame,
     /// The worst moment inside the step, where that is worse than before it and after it.
     pub during: Option<Exposure>,
+    /// What the step did to nodes. In the first row all nodes of the source join, by name.
+    pub nodes: Vec<(MachineName, NodeChange)>,
+    /// Whether scheduler and controllers run after the step.
+    pub controllers_run: bool,
+    /// The names of the risks that are accepted at the step.
+    pub risks: Vec<String>,
+}
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum NodeChange {
+    Joins,
+    Leaves,
+    Promoted,
+    Demoted,
 }
 
 /// The cluster at one moment.

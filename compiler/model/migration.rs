@@ -5,7 +5,7 @@
 use indexmap::IndexMap;
 
 use super::{
-    Application, Cluster, Expression, HookId, JoinAddress, Machine, MachineName, MachineState, MigrationName, Policy, Topology,
+    Application, Cluster, Expression, HookId, JoinAddress, Machine, MachineName, MachineState, MigrationName, Policy, Schedule, Topology,
     WorkerAccess,
 };
 use crate::source::{Located, Place};
@@ -29,6 +29,7 @@ pub struct Migration {
     pub storage: Vec<Application>,
     pub acceptances: Vec<Acceptance>,
     pub hooks: Vec<Hook>,
+    pub schedule: Schedule,
 }
 
 impl Migration {

@@ -11,7 +11,7 @@ use crate::ir::{Action, Phase, Plan, Standing, Step, StepId};
 use crate::model::{Hook, HookMoment, Migration};
 
 /// A suggestion looks at every step; thousands of hooks that stand nowhere have one cause, and need no suggestion each.
-const MOST_SUGGESTIONS: usize = 20;
+pub const MOST_SUGGESTIONS: usize = 20;
 
 /// Places every hook. A plan with nothing to do stays empty: a hook is part of a move, and there is none.
 pub fn place(migration: &Migration, (mut plan, end): (Plan, Arc<Standing>)) -> Result<Plan, Findings> {
@@ -23,7 +23,7 @@ pub fn place(migration: &Migration, (mut plan, end): (Plan, Arc<Standing>)) -> R
             Some((at, phase)) => insert(&mut plan, hook, at, phase, &end),
             None => {
                 let finding = unknown_anchor(hook);
-                findings.push(if findings.len() < MOST_SUGGESTIONS { advised(finding, &plan, hook) } else { finding });
+                findings.push(if findings.len() < MOST_SUGGESTIONS { advised(finding, &plan, &hook.anchor.value.0) } else { finding });
             }
         }
     }
@@ -76,9 +76,10 @@ fn unknown_anchor(hook: &Hook) -> Diagnostic {
     Diagnostic::new(Code::P101, hook.anchor.place.span, label)
 }
 
-fn advised(finding: Diagnostic, plan: &Plan, hook: &Hook) -> Diagnostic {
+/// With the phase or step that is nearest to what was written.
+pub fn advised(finding: Diagnostic, plan: &Plan, written: &str) -> Diagnostic {
     let phases = || Phase::ALL.iter().map(|phase| phase.kind());
-    match nearest(&hook.anchor.value.0, phases().chain(plan.steps.iter().map(|step| step.id.as_str()))) {
+    match nearest(written, phases().chain(plan.steps.iter().map(|step| step.id.as_str()))) {
         Some(near) => finding.help_copy("did you mean", near),
         None => finding.help(format!("phases are {}", phases().collect::<Vec<_>>().join(", "))),
     }

@@ -5,11 +5,14 @@
 
 mod change;
 mod draft;
+mod estimates;
 mod hooks;
 mod lying;
 mod rule;
 mod together;
 mod volumes;
+
+pub use estimates::unused_estimates;
 
 use crate::diag::Findings;
 use crate::ir::Plan;

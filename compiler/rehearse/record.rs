@@ -11,7 +11,7 @@ use super::world::WORKSTATION;
 /// What run.sh itself writes: the log, and how far each step of this plan has come.
 pub fn files(stage: &Stage<'_>) -> Result<[String; 2]> {
     let sums = stage.world.read(WORKSTATION, "/plan/SHA256SUMS")?;
-    let plan: String = digest::sha256(sums.as_bytes()).chars().take(12).collect();
+    let plan = digest::plan_id(sums.as_bytes());
     let record = folder(stage);
     Ok([format!("{record}/log"), format!("{record}/steps-{plan}")])
 }

@@ -171,6 +171,8 @@ impl World {
     pub fn shell(&self) -> Result<Child> {
         let mut command = self.beside(None);
         self.enter(&mut command, WORKSTATION)?;
+        // run.sh writes that into its record, so that nobody takes the times for those of real machines.
+        command.arg("REPLANK_REHEARSAL=yes");
         if std::io::stdin().is_terminal() {
             let terminal = std::env::var("TERM").unwrap_or_else(|_| "dumb".to_owned());
             command.args([&format!("TERM={terminal}"), r"PS1=\h:\w\$ ", "bash", "--norc", "-i"]);

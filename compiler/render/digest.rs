@@ -74,6 +74,11 @@ pub fn sums(files: &BTreeMap<String, String>) -> String {
     list(&of(files))
 }
 
+/// What `run.sh` calls a plan in its record, from the content of `SHA256SUMS`.
+pub fn plan_id(sums: &[u8]) -> String {
+    sha256(sums).chars().take(12).collect()
+}
+
 /// The digests that a `SHA256SUMS` lists for each path: one, or that of either side where git left the conflict of a merge in it.
 #[derive(Debug, Default, PartialEq, Eq)]
 pub struct Sums {

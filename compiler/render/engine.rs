@@ -29,6 +29,9 @@ const MACROS: &[(&str, &str)] = &[
     ("cloud", "steps/ocboot/_cloud.j2"),
 ];
 
+/// The folder of HTML and SVG, with the styles and scripts that they include.
+const MARKUP: &str = "page/";
+
 pub struct Engine {
     environment: Environment<'static>,
     pub steps: super::words::Templates,
@@ -85,8 +88,8 @@ impl Engine {
     fn new() -> Result<Self, RenderError> {
         let mut environment = Environment::new();
         environment.set_undefined_behavior(UndefinedBehavior::Strict);
-        // Templates say themselves how a text stands in them; the engine would go by their names.
-        environment.set_auto_escape_callback(|_| AutoEscape::None);
+        // Markup escapes every value. Other templates say themselves how a text stands in them; the engine would go by their endings.
+        environment.set_auto_escape_callback(|name| if name.starts_with(MARKUP) { AutoEscape::Html } else { AutoEscape::None });
         let mut syntax = SyntaxConfig::builder();
         syntax.trim_blocks(true).lstrip_blocks(true).keep_trailing_newline(true);
         environment.set_syntax(syntax.build().map_err(problem)?);
@@ -99,8 +102,9 @@ impl Engine {
         environment.add_filter("pattern", super::filters::pattern);
         environment.add_filter("anchor", super::filters::anchor);
         environment.add_filter("mermaid", super::filters::mermaid);
+        environment.add_filter("thousands", super::filters::thousands);
         for (path, text) in catalog::texts() {
-            if path.ends_with(".j2") {
+            if path.ends_with(".j2") || path.starts_with(MARKUP) {
                 environment.add_template_owned(path.to_owned(), text.to_owned()).map_err(problem)?;
             }
         }

@@ -96,7 +96,8 @@ impl Example {
         match self.part.of(&step, own)? {
             Some(text) => {
                 let no_way_back = self.words.no_way_back.as_ref().map(|text| Text { en: fill(&text.en), zh: fill(&text.zh) });
-                let outline = StepDocument { no_way_back: no_way_back.as_ref().map(|text| text.en.clone()), ..step };
+                let mut outline = StepDocument { no_way_back: no_way_back.as_ref().map(|text| text.en.clone()), ..step };
+                outline.add_impact_of(&self.words);
                 Ok(Written { outline: StepDocument { words: Words { no_way_back, ..Words::default() }, ..outline }, text, files })
             }
             None => Written::new(step, self.words.map(&fill), files),

@@ -71,6 +71,20 @@ pub fn delimiter(text: &str) -> String {
     word
 }
 
+/// `10,000`.
+pub fn thousands(number: usize) -> String {
+    if number < 1000 { number.to_string() } else { format!("{},{:03}", thousands(number / 1000), number % 1000) }
+}
+
+/// A name in at most so many letters. Most of them are of its end, where the names of machines differ.
+pub fn shortened(name: &str, letters: usize) -> String {
+    let (length, head) = (name.chars().count(), letters / 3);
+    if length <= letters {
+        return name.to_owned();
+    }
+    name.chars().take(head).chain(['…']).chain(name.chars().skip(length - letters + head + 1)).collect()
+}
+
 /// Our own words as one line of Markdown, which may hold code between backticks: nothing can open a tag, a table cell, a heading or a link.
 pub fn markdown(text: &str) -> String {
     around_code(text, own)

@@ -15,6 +15,8 @@ mod fleet;
 mod json;
 mod pages;
 mod pattern;
+mod phases;
+pub mod timetable;
 mod words;
 mod written;
 mod yaml;
@@ -29,6 +31,7 @@ use engine::{Context, Engine};
 use example::Marks;
 use fleet::Prepared;
 pub use pages::is_artifact;
+pub use phases::phase_titles;
 use written::Written;
 
 /// A plan directory in memory: path (with `/`, relative to the directory) to content. `SHA256SUMS` is one of the files.
@@ -77,6 +80,15 @@ impl Language {
         }
     }
 
+    /// The picture in its review.
+    #[must_use]
+    pub fn timetable(self) -> &'static str {
+        match self {
+            Self::English => "timetable.svg",
+            Self::Chinese => "timetable.zh.svg",
+        }
+    }
+
     /// The page of this name in this language, such as `RUNBOOK.zh.md`.
     #[must_use]
     pub fn page(self, name: &str) -> String {
@@ -87,7 +99,10 @@ impl Language {
 /// Whether a page of a plan is there for one of the languages only: a plan that was written in fewer languages lacks it, and is the same plan.
 #[must_use]
 pub fn belongs_to_a_language(path: &str) -> bool {
-    path.starts_with("RUNBOOK") || path.starts_with("runbook/") || path.ends_with(Language::Chinese.ending())
+    path.starts_with("RUNBOOK")
+        || path.starts_with("runbook/")
+        || path.ends_with(Language::Chinese.ending())
+        || path == Language::Chinese.timetable()
 }
 
 /// A template of ours is wrong. This is always a bug of replank, never of the spec.
@@ -104,7 +119,7 @@ const AT_ONCE: usize = 256;
 /// Only for a bug in our own templates.
 pub fn render(input: &Input<'_>) -> Result<Tree, RenderError> {
     let engine = Engine::shared()?;
-    let head = assemble::document(input);
+    let head = assemble::document(input)?;
     let Gathered { mut tree, plan_text, outlines } = steps(engine, input, json::PlanText::begin(&head)?)?;
     // One text of hundreds of megabytes: its digest takes as long as all that is found out about it meanwhile.
     let begun = plan_text.text().len();

@@ -6,9 +6,10 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use serde::Deserialize;
+use serde::de::DeserializeOwned;
 use serde_json::{Value, json};
 
-use super::document::{Command, StepWords, Text, Trouble};
+use super::document::{Command, Disruption, Pause, StepWords, Text, Trouble};
 use super::engine::{Context, Engine, Piece};
 use super::{RenderError, catalog, yaml};
 use crate::lower::artifact::{Artifact, Destination};
@@ -37,6 +38,12 @@ struct Written {
     #[serde(default)]
     trouble: Vec<WrittenTrouble>,
     pause: Option<Text>,
+    /// What `pause` comes to, where that is not a plain yes: `degraded` or `no`.
+    #[serde(default)]
+    may_pause: String,
+    /// What users notice of the commands and the ledger does not show: names of `Disruption`, separated by spaces.
+    #[serde(default)]
+    disruptions: String,
     /// What documents written by hand say instead, and why that fails.
     unlike: Option<Text>,
 }
@@ -83,6 +90,8 @@ struct Prepared {
     verify: Vec<PreparedCommand>,
     rollback: Vec<PreparedCommand>,
     leaves: Vec<Piece>,
+    may_pause: Piece,
+    disruptions: Piece,
     trouble: Vec<(Option<String>, PreparedText, PreparedText)>,
 }
 
@@ -152,7 +161,9 @@ fn prepare(engine: &mut Engine, path: &str, written: Written) -> Result<Prepared
         let action = prepare_text(engine, &format!("{path}#trouble.{index}.action"), entry.action)?;
         trouble.push((entry.when, symptom, action));
     }
-    Ok(Prepared { prose, preconditions, run, verify, rollback, leaves, trouble })
+    let may_pause = engine.piece(format!("{path}#mayPause"), &written.may_pause)?;
+    let disruptions = engine.piece(format!("{path}#disruptions"), &written.disruptions)?;
+    Ok(Prepared { prose, preconditions, run, verify, rollback, leaves, may_pause, disruptions, trouble })
 }
 
 fn prepare_text(engine: &mut Engine, name: &str, text: Text) -> Result<PreparedText, RenderError> {
@@ -222,6 +233,8 @@ pub fn evaluate(engine: &Engine, sheet: &Sheet, surroundings: &Context, step: &s
         no_way_back: one("noWayBack")?,
         trouble,
         pause: one("pause")?,
+        may_pause: evaluation.names(parts.iter().map(|part| &part.may_pause))?.into_iter().max().unwrap_or(Pause::Yes),
+        disruptions: evaluation.names::<Disruption>(parts.iter().map(|part| &part.disruptions))?,
         unlike: all("unlike")?,
     })
 }
@@ -236,6 +249,13 @@ struct Evaluation<'a> {
 impl Evaluation<'_> {
     fn text(&self, text: &PreparedText) -> Result<Text, RenderError> {
         Ok(Text { en: self.engine.render_piece(&text.en, &self.context)?, zh: self.engine.render_piece(&text.zh, &self.context)? })
+    }
+
+    /// The words that these pieces come to, as values of plan.json.
+    fn names<'p, T: DeserializeOwned>(&self, pieces: impl Iterator<Item = &'p Piece>) -> Result<Vec<T>, RenderError> {
+        let texts = pieces.map(|piece| self.engine.render_piece(piece, &self.context)).collect::<Result<Vec<_>, _>>()?;
+        let read = |word| serde_json::from_value(json!(word)).map_err(|error| self.problem(&error.to_string()));
+        texts.iter().flat_map(|text| text.split_whitespace()).map(read).collect()
     }
 
     fn commands(&self, prepared: &PreparedCommand, commands: &mut Vec<Command>) -> Result<(), RenderError> {

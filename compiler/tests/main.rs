@@ -33,6 +33,7 @@ mod kubean;
 mod login;
 mod needed;
 mod ocboot;
+mod page;
 mod proof;
 mod properties;
 mod readme;

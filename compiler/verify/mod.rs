@@ -43,7 +43,7 @@ pub fn judge(migration: &Migration, plan: &Plan) -> (Ledger, Findings) {
         let after = Scene { migration, baseline, index, step, state: &state, moment: Moment::After, exposed: &exposed };
         invariant::at_every_moment(&after, &mut report);
         invariant::after(&after, &mut report);
-        ledger.step(&step.id, &state, &exposed, worst, migration);
+        ledger.step(step, &state, &exposed, worst, migration);
     }
     invariant::of_the_whole(&Whole { migration, plan, end: &state }, &mut report);
     let (accepted, findings) = acceptance::settle(migration, plan, report);

@@ -33,6 +33,7 @@ mod operating_systems;
 mod paths;
 mod policy;
 mod ports;
+mod schedule;
 mod static_pods;
 mod storage;
 mod systemd;
@@ -90,6 +91,7 @@ fn resolve_parts(context: &mut Context<'_>) -> Option<Migration> {
     let policy = policy::resolve(context, cluster.as_ref());
     let acceptances = policy::acceptances(context);
     let hooks = hooks::resolve(context, &machines);
+    let schedule = schedule::resolve(context);
     let storage = storage::resolve(context, &machines);
     let (source, target) = (source.finish()?, target.finish()?);
     storage::check(context, &storage, &source);
@@ -97,5 +99,19 @@ fn resolve_parts(context: &mut Context<'_>) -> Option<Migration> {
     machines.sort_unstable_keys();
     let unsettled = written.spec.unsettled;
     let cluster = cluster?;
-    Some(Migration { name: name?, title, cluster, machines, source, target, temporary, unsettled, policy, storage, acceptances, hooks })
+    Some(Migration {
+        name: name?,
+        title,
+        cluster,
+        machines,
+        source,
+        target,
+        temporary,
+        unsettled,
+        policy,
+        storage,
+        acceptances,
+        hooks,
+        schedule,
+    })
 }

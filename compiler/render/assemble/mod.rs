@@ -3,6 +3,7 @@
 //! The only part of this module that looks at the model.
 
 mod cluster;
+mod impact;
 mod ocboot;
 mod storage;
 mod systemd;
@@ -15,8 +16,8 @@ use super::document::{
     StateDocument, StepDocument, TemporaryDocument, Text, TopologyDocument, TopologyPair, VerdictDocument, VirtualIpFrameDocument, Words,
 };
 use super::example::Own;
-use super::{Language, digest};
-use crate::ir::{Exposure, Frame, Ledger, Plan, VirtualIpFrame};
+use super::{Language, RenderError, digest, phase_titles};
+use crate::ir::{Exposure, Frame, Ledger, NodeChange, Plan, VirtualIpFrame};
 use crate::lower::Lowered;
 use crate::lower::artifact::{Artifact, Destination};
 use crate::lower::sheet::{LineMoment, Operation, Sheet};
@@ -37,7 +38,7 @@ pub struct Input<'a> {
 pub fn step(input: &Input<'_>, index: usize, sheet: &Sheet) -> Option<StepDocument> {
     let (step, row) = (input.plan.steps.get(index)?, input.ledger.rows.get(index + 1)?);
     let position = input.source.position(step.because.span);
-    Some(StepDocument {
+    let mut written = StepDocument {
         id: step.id.to_string(),
         phase: step.phase.folder().into(),
         action: step.action.to_string(),
@@ -55,8 +56,11 @@ pub fn step(input: &Input<'_>, index: usize, sheet: &Sheet) -> Option<StepDocume
         no_way_back: None,
         after: frame(&row.after),
         during: row.during.as_ref().map(exposure),
+        impact: None,
         words: Words::default(),
-    })
+    };
+    written.impact = Some(impact::impact(input, step, [input.ledger.rows.get(index)?, row], &written));
+    Some(written)
 }
 
 /// The words of a step that are its own: those of the machine that it acts upon. None where it acts upon none.
@@ -69,10 +73,10 @@ pub fn own(input: &Input<'_>, index: usize) -> Option<Own> {
 }
 
 /// The document without its steps.
-pub fn document(input: &Input<'_>) -> PlanDocument {
+pub fn document(input: &Input<'_>) -> Result<PlanDocument, RenderError> {
     let migration = input.migration;
     let machines = migration.machines.values().map(|each| (each.name.to_string(), machine(each)));
-    PlanDocument {
+    Ok(PlanDocument {
         format_version: FORMAT_VERSION.into(),
         generator: Generator { name: "replank".into(), version: env!("CARGO_PKG_VERSION").into() },
         migration: migration.name.to_string(),
@@ -88,10 +92,13 @@ pub fn document(input: &Input<'_>) -> PlanDocument {
         machines: machines.collect::<IndexMap<_, _>>(),
         storage: migration.storage.iter().map(storage::application).collect(),
         policy: Some(policy(&migration.policy)),
+        schedule: impact::schedule(&migration.schedule),
+        phases: phase_titles(&input.plan.steps.iter().map(|step| step.phase.folder()).collect())?,
+        nodes: input.ledger.rows.first().map(|row| impact::nodes(row, NodeChange::Joins)).unwrap_or_default(),
         before: input.ledger.rows.first().map(|row| frame(&row.after)).unwrap_or_default(),
         steps: Vec::new(),
         scripts: IndexMap::new(),
-    }
+    })
 }
 
 fn verdict(ledger: &Ledger) -> VerdictDocument {

@@ -26,6 +26,13 @@ pub struct FrameDocument {
     pub storage: Vec<StorageFrameDocument>,
 }
 
+impl FrameDocument {
+    /// The machines that may hold the virtual IP.
+    pub fn holders(&self) -> &[String] {
+        self.virtual_ip.as_ref().map_or(&[], |virtual_ip| &virtual_ip.possible_holders)
+    }
+}
+
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 pub struct EtcdFrame {
     pub voters: Vec<String>,

@@ -4,6 +4,7 @@
 //! counts unless the field's name carries a unit.
 
 mod cluster;
+mod impact;
 mod ledger;
 mod ocboot;
 mod step;
@@ -19,6 +20,7 @@ pub use cluster::{
     K3sDocument, KubeadmDocument, KubeanDocument, LoadBalancerDocument, RuntimeDocument, SecretDocument, StaticPodDocument,
     TakesPodsDocument, TlsDocument, VirtualIpDocument,
 };
+pub use impact::{ChangeWindowDocument, Disruption, Impact, Pause, ScheduleDocument};
 pub use ledger::{CandidateDocument, EtcdFrame, ExposureDocument, FrameDocument, VirtualIpFrameDocument};
 pub use ocboot::OcbootDocument;
 pub use step::{ArtifactDocument, Because, Command, OperationDocument, OperationLine, StepDocument, StepWords, Text, Trouble, Words};
@@ -30,8 +32,8 @@ pub use systemd::{ComponentDocument, DnsDocument, FlannelDocument, SettingDocume
 /// `kubeadm` and `systemd`, the load balancer, and etcd's `api`; 1.4 k3s with an embedded `datastore`, ocboot,
 /// and `storage`; 1.5 which steps are `destructive`, and the `policy`; 1.6 settings of single machines, and accepted
 /// risks in Chinese; 1.7 the `scripts` of the steps; 1.8 the command that says whether an application's
-/// volumes are `healed`.
-pub const FORMAT_VERSION: &str = "1.8";
+/// volumes are `healed`; 1.9 `schedule`, `phases`, `nodes`, and the `impact` of each step.
+pub const FORMAT_VERSION: &str = "1.9";
 
 /// A compiled migration plan.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
@@ -57,6 +59,15 @@ pub struct PlanDocument {
     /// What the plan had to keep to. Since 1.5.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub policy: Option<PolicyDocument>,
+    /// What the spec says about time. Since 1.9.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub schedule: Option<ScheduleDocument>,
+    /// The title of each phase that has steps, in their order. Since 1.9.
+    #[serde(default)]
+    pub phases: IndexMap<String, Text>,
+    /// The machines that are nodes before the first step, also those that have failed or take no pods. Since 1.9.
+    #[serde(default)]
+    pub nodes: Vec<String>,
     /// The cluster before the first step.
     pub before: FrameDocument,
     /// In the order in which they are done, one at a time.
@@ -64,6 +75,17 @@ pub struct PlanDocument {
     /// The file with the commands of each step, by the step's id; steps of a batch share one. Since 1.7.
     #[serde(default, skip_serializing_if = "IndexMap::is_empty")]
     pub scripts: IndexMap<String, String>,
+}
+
+impl PlanDocument {
+    pub fn change_window(&self) -> Option<&ChangeWindowDocument> {
+        self.schedule.as_ref()?.change_window.as_ref()
+    }
+
+    /// Whether the plan has the fields that came with format `1.<minor>`.
+    pub fn has_format(&self, minor: u32) -> bool {
+        self.format_version.split_once('.').and_then(|(_, own)| own.parse::<u32>().ok()).is_some_and(|own| own >= minor)
+    }
 }
 
 /// What the people who own a cluster insist on.

@@ -3,7 +3,7 @@
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use super::{ExposureDocument, FrameDocument};
+use super::{Disruption, ExposureDocument, FrameDocument, Impact, Pause};
 
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "camelCase")]
@@ -38,12 +38,39 @@ pub struct StepDocument {
     /// The worst moment inside the step, where it is worse than after it.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub during: Option<ExposureDocument>,
+    /// Since 1.9.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub impact: Option<Impact>,
     pub words: Words,
 }
 
 impl StepDocument {
+    /// `etcd.add` of the action `etcd.add(phy-1)`.
+    pub fn verb(&self) -> &str {
+        self.action.split('(').next().unwrap_or_default()
+    }
+
+    /// `a` and `b` of the action `control-plane.hand-over(a, b)`.
+    pub fn objects(&self) -> impl Iterator<Item = &str> {
+        self.action.split_once('(').map(|(_, inside)| inside.trim_end_matches(')')).unwrap_or_default().split(", ")
+    }
+
+    /// Empty where the format of the plan does not have it.
+    pub fn impact(&self) -> &Impact {
+        static NONE: Impact = Impact::NONE;
+        self.impact.as_ref().unwrap_or(&NONE)
+    }
+
+    /// Adds what the templates declare to what the ledger shows.
+    pub fn add_impact_of(&mut self, words: &StepWords) {
+        let impact = self.impact.get_or_insert(Impact::NONE);
+        impact.pause = impact.pause.max(words.may_pause);
+        impact.disruptions.extend(&words.disruptions);
+    }
+
     #[must_use]
     pub fn with_words(mut self, words: StepWords) -> Self {
+        self.add_impact_of(&words);
         self.title = words.title;
         self.preconditions = words.preconditions;
         self.run = words.run;
@@ -116,6 +143,8 @@ pub struct StepWords {
     pub no_way_back: Option<Text>,
     pub trouble: Vec<Trouble>,
     pub pause: Option<Text>,
+    pub may_pause: Pause,
+    pub disruptions: Vec<Disruption>,
     pub unlike: Vec<Text>,
 }
 
@@ -147,6 +176,8 @@ impl StepWords {
             no_way_back: self.no_way_back.as_ref().map(text),
             trouble: self.trouble.iter().map(trouble).collect(),
             pause: self.pause.as_ref().map(text),
+            may_pause: self.may_pause,
+            disruptions: self.disruptions.clone(),
             unlike: texts(&self.unlike),
         }
     }

@@ -67,3 +67,10 @@ pub struct StorageFrameDocument {
     /// Machines whose failure leaves it fewer than it needs.
     pub fatal_hosts: Vec<String>,
 }
+
+impl StorageFrameDocument {
+    /// Whether it has fewer volumes than it needs, or would have after the failure of one machine.
+    pub fn is_at_risk(&self) -> bool {
+        self.there.len() < self.needs || !self.fatal_hosts.is_empty()
+    }
+}

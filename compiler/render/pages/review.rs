@@ -13,6 +13,7 @@ use super::alike::NAME;
 use super::sections::{LEAST, stands_alike};
 use crate::render::document::{ArtifactDocument, ExposureDocument, FrameDocument, PlanDocument, StepDocument, Text};
 use crate::render::engine::{Context, Engine};
+use crate::render::timetable::{Chart, Timetable};
 use crate::render::{Language, RenderError};
 
 /// Consecutive steps after which the cluster stands alike.
@@ -30,7 +31,7 @@ struct Row<'a> {
     during: Option<&'a ExposureDocument>,
 }
 
-/// The review in each language, by path. `head` is the document without its steps, `steps` are without what they tell in words.
+/// The review and its timetable in each language, by path. `head` is the document without its steps, `steps` are without what they tell in words.
 pub fn render(
     engine: &Engine,
     head: &PlanDocument,
@@ -41,6 +42,7 @@ pub fn render(
     let own = json!({
         "count": steps.len(),
         "fatal": steps.iter().filter(|step| !step.after.survives_any_one_host).count(),
+        "safe_from": safe_from(head, steps),
         "final": steps.iter().filter(|step| step.no_way_back.is_some()).count(),
         "standstills": standstills(steps),
         "systems": systems(head),
@@ -50,11 +52,23 @@ pub fn render(
         "artifacts": by_host(head, steps),
     });
     let shared = Context::new(&own).over(&Context::named([("plan", Context::new(head))]));
-    let page = |language: &Language| {
-        let text = engine.render("review/review.md.j2", &Context::new(&json!({ "lang": language.code() })).over(&shared))?;
-        Ok((language.page("REVIEW"), text))
-    };
-    languages.iter().map(page).collect()
+    let chart = Context::new(&json!({ "chart": Chart::of(&Timetable::of(head, steps), &[]), "is_picture": true }));
+    let mut files = BTreeMap::new();
+    for language in languages {
+        let own = Context::new(&json!({ "lang": language.code(), "timetable": language.timetable() }));
+        files.insert(language.page("REVIEW"), engine.render("review/review.md.j2", &own.clone().over(&shared))?);
+        if !steps.is_empty() {
+            files.insert(language.timetable().to_owned(), engine.render("page/timetable.svg.j2", &own.over(&chart))?);
+        }
+    }
+    Ok(files)
+}
+
+/// The step from which on any one machine may fail, where that is not so today.
+fn safe_from<'a>(head: &PlanDocument, steps: &'a [StepDocument]) -> Option<&'a str> {
+    let mut later = steps.iter().skip_while(|step| !step.after.survives_any_one_host);
+    let first = later.next().filter(|_| !head.before.survives_any_one_host)?;
+    later.all(|step| step.after.survives_any_one_host).then_some(&first.id)
 }
 
 /// Divides items into runs of those that are like the first of their run; short runs into single ones.

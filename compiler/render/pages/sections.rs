@@ -59,9 +59,7 @@ pub fn divide(steps: &[Said<'_>], before: &FrameDocument) -> Vec<Section> {
 fn alike(first: &Said<'_>, before: &FrameDocument, later: &[Said<'_>]) -> usize {
     let is_at = |step: &StepDocument| step.phase == first.outline.phase;
     // Most steps are like no other: the text of the next one tells before anything is searched.
-    let is_lonely = later
-        .get(LEAST - 2)
-        .is_none_or(|said| !is_at(said.outline) || said.outline.action.split('(').next() != first.outline.action.split('(').next());
+    let is_lonely = later.get(LEAST - 2).is_none_or(|said| !is_at(said.outline) || said.outline.verb() != first.outline.verb());
     if is_lonely || !stands_alike(before, &first.outline.after) {
         return 1;
     }

@@ -9,6 +9,7 @@ mod kubeadm;
 mod kubean;
 mod ocboot;
 mod policy;
+mod schedule;
 mod storage;
 mod systemd;
 mod topology;
@@ -25,6 +26,7 @@ pub use kubeadm::{Balancer, BalancerConfiguration, Calico, Kubeadm, Monitoring, 
 pub use kubean::{Around, EtcdDeployment, HookMoment, HookScope, Import, ImportTool, Kubean, LoadBalancer, Offline, PlaybookHook};
 pub use ocboot::{Database, Network, Ocboot, Stack};
 pub use policy::{Accept, Command, EtcdJoin, EtcdPolicy, Hook, HookAt, HookTitle, Order, Policy};
+pub use schedule::{ChangeWindow, Schedule};
 pub use storage::{Application, Data, Operated, Operator, Owner, Volume};
 pub use systemd::{Component, Dns, Flannel, Setting, Systemd};
 pub use topology::{End, Leftovers, Machine, MachineOs, Pods, Rebuilt, Ssh, State, Temporary};
@@ -100,11 +102,17 @@ pub struct Spec {
     /// Risks that you accept. `replank check` refuses a plan with a risk, and prints the entry that accepts it.
     #[serde(default)]
     pub accept: Vec<Accept>,
+    /// The change window, and your estimates of how long steps take. `replank page` shows them; they change no step.
+    pub schedule: Option<Schedule>,
 }
 
-/// A map from machine to something. Written out, because the derived form would hide the key's own message.
 fn by_machine<T: JsonSchema>(generator: &mut schemars::SchemaGenerator) -> schemars::Schema {
-    let names = generator.subschema_for::<word::MachineName>();
+    by_key::<word::MachineName, T>(generator)
+}
+
+/// A map, written out, because the derived form would hide the key's own message.
+fn by_key<Key: JsonSchema, T: JsonSchema>(generator: &mut schemars::SchemaGenerator) -> schemars::Schema {
+    let names = generator.subschema_for::<Key>();
     let values = generator.subschema_for::<T>();
     schemars::json_schema!({"type": "object", "propertyNames": names, "additionalProperties": values})
 }

@@ -89,6 +89,8 @@ words! {
         instead "write `user` and `port` beside `address`, under `ssh`";
     /// A step or phase of the plan.
     StepPath 256 "^[a-z0-9]([a-z0-9.-]*[a-z0-9])?(/[a-z0-9]([a-z0-9.-]*[a-z0-9])?)*$" "expected a phase or a step of the plan, such as 30-grow-etcd/phy-1";
+    /// A duration such as `90s`, `5m` or `1h30m`.
+    Duration 20 "^([0-9]{1,4}h)?([0-9]{1,5}m)?([0-9]{1,6}s)?$" "expected a duration in whole hours, minutes and seconds, such as 90s, 5m or 1h30m";
     /// Free text.
     Prose 500 "\\S" "expected a text";
 }

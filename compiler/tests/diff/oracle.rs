@@ -14,6 +14,8 @@ fn written(side: &Side) -> BTreeMap<String, String> {
         for key in ["because", "needs", "after", "during"] {
             value.as_object_mut().unwrap().remove(key);
         }
+        // These follow from the rows around the step, which are shown as the ledger, and from its words.
+        value["impact"].as_object_mut().unwrap().retain(|key, _| key != "disruptions" && key != "pause");
         let prefix = format!("steps/{}/", step.id);
         let mine = side.artifacts.iter().filter(|(path, _)| path.starts_with(&prefix));
         let mut text = value.to_string();

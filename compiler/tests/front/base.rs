@@ -61,7 +61,13 @@ pub fn changed(base: &str, edits: &[(&str, &str)]) -> String {
 /// What is found before a plan is judged.
 pub fn findings(text: &str) -> Findings {
     match resolve(text) {
-        Ok((migration, warnings)) => replank::plan::plan(&migration).err().unwrap_or(warnings),
+        Ok((migration, mut warnings)) => match replank::plan::plan(&migration) {
+            Ok(plan) => {
+                warnings.extend(replank::plan::unused_estimates(&migration, &plan));
+                warnings
+            }
+            Err(findings) => findings,
+        },
         Err(findings) => findings,
     }
 }

@@ -228,5 +228,6 @@ fn hooks() -> Vec<Case> {
         ),
         edit("M505", &[("expect: \"^$\"", "expect: \"(done\"")]),
         edit("P101", &[("before: grow-etcd", "before: grow-etc")]),
+        edit("P102", &[("  hooks:", "  schedule: {estimates: {grow-etc: 5m}}\n  hooks:")]),
     ]
 }

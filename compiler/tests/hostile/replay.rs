@@ -5,7 +5,7 @@ use std::panic::{AssertUnwindSafe, catch_unwind};
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
-use super::drivers::{plan_directory, spec_structure, spec_text};
+use super::drivers::{plan_directory, record, spec_structure, spec_text};
 
 /// The files of a target: what reaches much, and what once broke something.
 fn found(target: &str) -> Vec<PathBuf> {
@@ -31,6 +31,11 @@ fn replay(target: &str, drive: impl Fn(&[u8])) {
 #[test]
 fn texts_are_answered() {
     replay("spec_text", spec_text::run);
+}
+
+#[test]
+fn records_are_answered() {
+    replay("record", record::run);
 }
 
 #[test]

@@ -15,7 +15,7 @@ fn each_source_file_opens_with_its_responsibility() {
 
 #[test]
 fn each_template_opens_with_a_comment() {
-    let marks = ["{#", "#", "//", "<!--", ";"];
+    let marks = ["{#", "#", "//", "/*", "<!--", ";"];
     let is_commented = |text: &str| marks.iter().any(|mark| text.trim_start().starts_with(mark));
     let without = files("templates").into_iter().filter(|(_, text)| !is_commented(text));
     let findings: Vec<_> = without.map(|(path, _)| path).collect();

@@ -27,6 +27,8 @@ fn the_scripts_are_accepted_by_shellcheck() {
             "release/check",
             "benches/run",
             "benches/diff.sh",
+            "benches/page.sh",
+            "docs/make-picture",
             "fuzz/build",
             "fuzz/run",
             "fuzz/keep",

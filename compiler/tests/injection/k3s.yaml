@@ -22,3 +22,6 @@ spec:
     agent-1: {address: 10.30.0.21, ssh: {address: agent-1.example.org}}
   source: {controlPlane: [server-1, server-2, server-3], workers: [agent-1], joinAddress: server-3}
   target: {controlPlane: [server-1, server-2, server-4], workers: [agent-1]}
+  schedule:
+    changeWindow: {begins: Saturday night, duration: 6h}
+    estimates: {prepare: 2m}

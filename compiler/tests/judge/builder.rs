@@ -65,6 +65,7 @@ impl Story {
             storage: Vec::new(),
             acceptances: Vec::new(),
             hooks: Vec::new(),
+            schedule: Schedule::default(),
         };
         Self { migration, text: book.0 }
     }

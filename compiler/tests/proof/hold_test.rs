@@ -25,6 +25,7 @@ interrupt $playbook -e last=10-prepare/virtual-ip
 rm -f ~/replank-backups/*.lock
 bash run.sh next > /tmp/played || cat /tmp/played
 bash run.sh | grep -o '.* steps are done'
+bash run.sh log | tail -n 1 | grep -o 'in a rehearsal$'
 machine off node-2
 ssh -n node-2 true 2> /dev/null || echo "node-2 is off: $?"
 machine on node-2
@@ -36,6 +37,7 @@ exit 7
 const SAID: &str = "10-prepare/workstation was begun and is not done
 1 of 2 steps are done
 2 of 2 steps are done
+in a rehearsal
 node-2 is off: 255
 node-2
 stop: the plan has no machine called \"nobody\"

@@ -2,67 +2,11 @@
 
 use std::fmt::Write;
 
-use proptest::strategy::{Strategy, ValueTree};
-use proptest::test_runner::{Config, RngAlgorithm, TestRng, TestRunner};
 use rayon::prelude::*;
-use replank::pipeline::compile;
 use replank::rehearse::{Options, Report, page, rehearse};
-use replank::render::document::{DistributionDocument, PlanDocument};
-use replank::source::SourceFile;
-use serde_json::json;
 
-use super::kubean::generate;
 use super::rehearsing::{Plan, QUICK, SAMPLED, able};
-use crate::properties::{embedded, generate::spec, safety::accepting, spec::Spec, systemd};
-
-/// What is drawn: k3s with an etcd of its own or inside its servers, kubeadm, binaries, kubean.
-const KINDS: [&str; 5] = ["k3s, external", "k3s, embedded", "kubeadm", "systemd", "kubean"];
-
-/// A rehearsal of more takes long, and shows nothing else.
-const MACHINES: usize = 12;
-
-fn kind(plan: &PlanDocument) -> &'static str {
-    match &plan.cluster.distribution {
-        DistributionDocument::K3s(_) => KINDS[0],
-        DistributionDocument::Kubeadm(_) => KINDS[2],
-        DistributionDocument::Systemd(_) => KINDS[3],
-        DistributionDocument::Kubean(_) => KINDS[4],
-    }
-}
-
-/// The spec that a number stands for, always the same, and its plan: of its kind, with at most so many steps.
-fn drawn(number: usize, most: usize) -> (String, Plan) {
-    let wanted = KINDS[number % KINDS.len()];
-    let mut seed = [7; 32];
-    seed[..8].copy_from_slice(&(number as u64).to_le_bytes());
-    let mut runner = TestRunner::new_with_rng(Config::default(), TestRng::from_seed(RngAlgorithm::ChaCha, &seed));
-    loop {
-        let text = match wanted {
-            "kubean" => generate::spec((0..1000_usize).new_tree(&mut runner).unwrap().current()),
-            "k3s, embedded" => embedded::draw().new_tree(&mut runner).unwrap().current().accepting(),
-            _ => {
-                let drawn = if wanted == "systemd" { binaries(&mut runner) } else { spec().new_tree(&mut runner).unwrap().current() };
-                let Some(spec) = accepting(&drawn) else { continue };
-                spec.text()
-            }
-        };
-        let Ok(compiled) = compile(&SourceFile::new("migration.yaml", &text), &[]) else { continue };
-        if (3..=most).contains(&compiled.plan.steps.len()) {
-            let plan = Plan::compiled(&compiled);
-            if plan.document.machines.len() <= MACHINES && (wanted == KINDS[1] || kind(&plan.document) == wanted) {
-                return (text, plan);
-            }
-        }
-    }
-}
-
-/// Such a cluster uses etcd's v2 API, which the etcd of this machine serves only when it is told to.
-fn binaries(runner: &mut TestRunner) -> Spec {
-    let (spec, drawn) = (spec(), systemd::drawn()).new_tree(runner).unwrap().current();
-    let mut spec = systemd::of_binaries(spec, &drawn);
-    spec.flags = vec![("enable-v2", json!(true))];
-    spec
-}
+use crate::properties::any::{KINDS, drawn};
 
 /// A row: what was moved, how long it took, and what was found.
 fn row(number: usize, plan: &Plan, report: &Report) -> String {
@@ -96,7 +40,8 @@ fn keep(name: &str, text: &str) {
 
 /// Whether it passed, and its row.
 fn played(number: usize, most: usize, options: &Options) -> (bool, String) {
-    let (spec, plan) = drawn(number, most);
+    let (spec, compiled) = drawn(number, most);
+    let plan = Plan::compiled(&compiled);
     keep(&format!("{number}.yaml"), &spec);
     if !able(&plan.document) {
         return (true, String::new());

@@ -30,6 +30,7 @@ fn every_program_accepts_plans_that_make_volumes_anew() {
 fn a_volume_is_made_anew_on_the_new_worker_and_the_report_says_what_was_not_checked() {
     let Some(report) = spec_plays_as_promised("volume_moves.yaml", &QUICK) else { return };
     assert!(replank::rehearse::page(&report).unwrap().contains("Not run: the check `healed` of store."));
+    crate::page::progress::shows_as_passed(include_str!("volume_moves.yaml"), &serde_json::to_string_pretty(&report).unwrap());
 }
 
 #[test]

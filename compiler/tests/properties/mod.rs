@@ -2,6 +2,7 @@
 //!
 //! `REPLANK_PROPERTY_CASES` asks for more cases than the usual few.
 
+pub mod any;
 mod bytes;
 mod difference;
 pub mod embedded;

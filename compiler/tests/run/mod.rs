@@ -2,5 +2,5 @@
 
 mod carried_out;
 mod playbook;
-mod site;
+pub mod site;
 mod written;

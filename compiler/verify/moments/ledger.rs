@@ -2,36 +2,64 @@
 //!
 //! Does not judge: a row of an unsafe step is written like any other.
 
+use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use indexmap::IndexSet;
 
-use crate::ir::{AcceptedRisk, Exposure, Frame, Ledger, Row, StepId, StorageFrame, VirtualIpFrame};
+use crate::ir::{AcceptedRisk, Exposure, Frame, Ledger, NodeChange, Row, Step, StepId, StorageFrame, VirtualIpFrame};
 use crate::model::{Label, MachineName, Migration};
 use crate::verify::moments::{Exposed, Worst};
-use crate::verify::state::{State, StoredApplication};
+use crate::verify::state::{NodeRole, State, StoredApplication};
 
 #[derive(Debug, Clone, Default)]
 pub struct LedgerWriter {
     rows: Vec<Row>,
+    /// The nodes after the last row.
+    nodes: BTreeMap<MachineName, NodeRole>,
 }
 
 impl LedgerWriter {
     /// The source before the first step.
     pub fn source(state: &State, exposed: &Exposed, migration: &Migration) -> Self {
-        Self { rows: vec![Row { step: None, after: frame(state, exposed, migration), during: None }] }
+        let joined = state.nodes.iter().map(|(name, _)| (name.clone(), NodeChange::Joins)).collect();
+        let row = Row {
+            step: None,
+            after: frame(state, exposed, migration),
+            during: None,
+            nodes: joined,
+            controllers_run: true,
+            risks: Vec::new(),
+        };
+        let nodes: BTreeMap<_, _> = state.nodes.iter().map(|(name, node)| (name.clone(), node.role)).collect();
+        Self { rows: vec![row], nodes }
     }
 
-    pub fn step(&mut self, step: &StepId, state: &State, exposed: &Exposed, worst: Worst, migration: &Migration) {
+    pub fn step(&mut self, step: &Step, state: &State, exposed: &Exposed, worst: Worst, migration: &Migration) {
         let after = frame(state, exposed, migration);
         let during = worst.into_exposure().filter(|during| {
             let before = self.rows.last().map(|row| &row.after);
             is_worse(during, &after) && before.is_none_or(|before| is_worse(during, before))
         });
-        self.rows.push(Row { step: Some(step.clone()), after, during });
+        let nodes = step.action.machines().into_iter().filter_map(|name| Some((name.clone(), self.follow_node(name, state)?))).collect();
+        let controllers_run = state.writers.as_ref().is_none_or(|writers| writers.controllers.is_some());
+        self.rows.push(Row { step: Some(step.id.clone()), after, during, nodes, controllers_run, risks: Vec::new() });
     }
 
-    pub fn finish(self, accepted: Vec<AcceptedRisk>) -> Ledger {
+    fn follow_node(&mut self, machine: &MachineName, state: &State) -> Option<NodeChange> {
+        let Some(node) = state.nodes.get(machine) else { return self.nodes.remove(machine).map(|_| NodeChange::Leaves) };
+        match (self.nodes.insert(machine.clone(), node.role), node.role) {
+            (None, _) => Some(NodeChange::Joins),
+            (Some(NodeRole::Worker), NodeRole::ControlPlane) => Some(NodeChange::Promoted),
+            (Some(NodeRole::ControlPlane), NodeRole::Worker) => Some(NodeChange::Demoted),
+            (Some(NodeRole::Worker), NodeRole::Worker) | (Some(NodeRole::ControlPlane), NodeRole::ControlPlane) => None,
+        }
+    }
+
+    pub fn finish(mut self, accepted: Vec<AcceptedRisk>) -> Ledger {
+        let mut risks = BTreeMap::<&StepId, Vec<String>>::new();
+        accepted.iter().for_each(|risk| risks.entry(&risk.step).or_default().push(risk.risk.clone()));
+        self.rows.iter_mut().for_each(|row| row.risks = row.step.as_ref().and_then(|step| risks.remove(step)).unwrap_or_default());
         let lowest = self.rows.iter().map(lowest_in).min().unwrap_or(0);
         let survives = self.rows.iter().all(|row| row.after.survives_any_one_host);
         let lowest_at = self.rows.iter().zip(self.rows.iter().skip(1)).filter_map(|(before, row)| reaches(lowest, before, row)).collect();

@@ -175,6 +175,7 @@ trouble:
   - symptom: {en: "The step was interrupted", zh: "步骤中途中断"}
     action: {en: "Run it again from its preconditions. If k3s on {{ here.name }} keeps restarting, run the rollback first, then the step again.", zh: "从前置检查开始重新执行。若 {{ here.name }} 上的 k3s 反复重启，请先执行回滚，再重做本步骤。"}
 pause: {en: "{% if joined.count == 2 %}No. Add the next server at once.{% else %}Yes, after the verification.{% endif %}", zh: "{% if joined.count == 2 %}不可以，请立即加入下一台。{% else %}可以，须在验证通过之后。{% endif %}"}
+mayPause: "{% if joined.count == 2 %}no{% endif %}"
 unlike:
   en: "Going on as soon as the node appears in the cluster. Its etcd member may still be a learner, which does not count for quorum."
   zh: "节点一出现在集群中就继续后面的操作。此时它的 etcd 成员可能仍是 learner，不计入法定人数。"

@@ -179,6 +179,7 @@ trouble:
   - symptom: {en: "The step was interrupted", zh: "步骤中途中断"}
     action: {en: "Run it again: what is already drained, removed or deleted is skipped.", zh: "重新执行即可：已排空、已移除或已删除的部分会被跳过。"}
 pause: {en: "{% if after.count == 2 %}Yes, for as long as you accept that etcd has only two members, neither of which may fail.{% else %}Yes, after the verification.{% endif %}", zh: "{% if after.count == 2 %}可以短暂暂停：期间 etcd 只有两个成员，任何一个都不能故障，时间以你们能接受这一风险为限。{% else %}可以，须在验证通过之后。{% endif %}"}
+mayPause: "{% if after.count == 2 %}degraded{% endif %}"
 unlike:
   en: "Uninstalling k3s first. That does not remove the etcd member, which still counts for quorum, and etcd may lose its quorum."
   zh: "先卸载 k3s。这不会移除 etcd 成员，该成员仍计入法定人数，etcd 可能因此失去多数。"

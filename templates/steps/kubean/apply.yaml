@@ -104,6 +104,7 @@ trouble:
   - symptom: {en: "The step was interrupted", zh: "步骤中途中断"}
     action: {en: "The operation continues without the workstation. Run this step again: it waits for the operation that is running and does not start another one.", zh: "操作不依赖操作机，会继续执行。重新执行本步骤即可：它会等待正在执行的操作，不会重复发起。"}
 pause: {en: "Yes, after the verification.", zh: "可以，须在验证通过之后。"}
+disruptions: apiInterrupted
 unlike:
   en: "Changing the inventory without applying it to the machines that stay. The proxies on the workers then keep sending requests to a control plane that has been removed."
   zh: "只修改主机清单，却不应用到保留的机器。工作节点上的代理会继续把请求发往已移除的控制平面节点。"

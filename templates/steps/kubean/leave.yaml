@@ -288,6 +288,7 @@ trouble:
     symptom: {en: "A process still listens on port {{ etcd.client_port }} there", zh: "该机器上仍有进程监听端口 {{ etcd.client_port }}"}
     action: {en: "etcd still runs there, but is no longer a member. Stop it on {{ here.name }} with `systemctl disable --now etcd`, then run the verification again.", zh: "etcd 仍在该机器上运行，但已不是成员。请在 {{ here.name }} 上执行 `systemctl disable --now etcd` 停止它，再重新执行验证。"}
 pause: {en: "{% if comes_back and is_member %}Yes, for a short time: etcd has only {{ after.count }} members meanwhile. Pause only for as long as you accept that risk.{% else %}Yes, after the verification.{% endif %}", zh: "{% if comes_back and is_member %}可以短暂暂停：期间 etcd 只有 {{ after.count }} 个成员，时间以你们能接受这一风险为限。{% else %}可以，须在验证通过之后。{% endif %}"}
+mayPause: "{% if comes_back and is_member %}degraded{% endif %}"
 unlike:
   en: "{% if is_member %}Removing an etcd member without checking that the others are healthy. If another member is down, etcd may lose quorum.{% else %}Removing the next machine before this operation has finished. Pods then move to a node that is about to leave as well.{% endif %}"
   zh: "{% if is_member %}未确认其余成员健康就移除 etcd 成员。若此时另有成员故障，etcd 可能失去多数。{% else %}本次操作尚未完成就移除下一台机器。Pod 会迁移到同样即将下线的节点上。{% endif %}"

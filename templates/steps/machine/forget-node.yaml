@@ -119,6 +119,7 @@ trouble:
   - symptom: {en: "The step was interrupted", zh: "步骤中途中断"}
     action: {en: "Run it again: deleting something twice changes nothing.", zh: "重新执行即可：重复删除不会有影响。"}
 pause: {en: "{% if carries_member %}Yes, for as long as you accept that etcd has only {{ after.count }} members.{% else %}Yes.{% endif %}", zh: "{% if carries_member %}可以短暂暂停：期间 etcd 只有 {{ after.count }} 个成员，时间以你们能接受这一风险为限。{% else %}可以。{% endif %}"}
+mayPause: "{% if carries_member %}degraded{% endif %}"
 unlike:
   en: "Draining a node whose machine has failed. The drain never finishes, because its kubelet cannot confirm that the pods have stopped."
   zh: "对已故障机器的节点执行 drain。kubelet 无法确认 Pod 已停止，因此 drain 永远不会结束。"

@@ -73,6 +73,7 @@ trouble:
   - symptom: {en: "The step was interrupted", zh: "步骤中途中断"}
     action: {en: "Run it again from its preconditions.", zh: "从前置检查开始重新执行。"}
 pause: {en: "{% if is_anew and was_member %}Yes, for as long as you accept that etcd has only {{ etcd.voters.count }} members.{% elif is_anew %}Yes, for as long as the other nodes have enough room.{% else %}Yes, for as long as you like.{% endif %}", zh: "{% if is_anew and was_member %}可以短暂暂停：期间 etcd 只有 {{ etcd.voters.count }} 个成员，时间以你们能接受这一风险为限。{% elif is_anew %}可以，只要其余节点容量足够。{% else %}可以，时间不限。{% endif %}"}
+mayPause: "{% if is_anew and was_member %}degraded{% endif %}"
 unlike:
   en: "Appending names to /etc/hosts and looking addresses up in it with `grep`. A search for node-1 also finds node-10, and old lines stay in force."
   zh: "向 /etc/hosts 追加主机名，再用 `grep` 从中查找地址。查找 node-1 时也会匹配 node-10，而且旧的行仍然有效。"

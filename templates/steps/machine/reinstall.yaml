@@ -92,3 +92,4 @@ trouble:
   - symptom: {en: "The machine cannot be reinstalled", zh: "机器无法重装"}
     action: {en: "The cluster keeps running without it{% if was_member %}, with {{ etcd.voters.count }} etcd members{% endif %}. Use another machine with the same name and address, or stop here and compile a plan whose target does not contain {{ here.name }}.", zh: "没有它，集群仍可继续运行{% if was_member %}（etcd 有 {{ etcd.voters.count }} 个成员）{% endif %}。可换用名称与地址相同的另一台机器；或就此停止，并以不含 {{ here.name }} 的 target 重新生成计划。"}
 pause: {en: "{% if was_member %}Yes, for as long as you accept that etcd has only {{ etcd.voters.count }} members.{% else %}Yes, for as long as the other nodes have enough room.{% endif %}", zh: "{% if was_member %}可以短暂暂停：期间 etcd 只有 {{ etcd.voters.count }} 个成员，时间以你们能接受这一风险为限。{% else %}可以，只要其余节点容量足够。{% endif %}"}
+mayPause: "{% if was_member %}degraded{% endif %}"

@@ -582,6 +582,7 @@ trouble:
   - symptom: {en: "The step was interrupted", zh: "步骤中途中断"}
     action: {en: "Run it again from its preconditions. ocboot can run twice, and the backups from before its first run are not overwritten.", zh: "从前置检查重新执行：ocboot 可重复运行，首次运行前的备份不会被覆盖。"}
 pause: {en: "Yes, after the verification.", zh: "可以，须在验证通过之后。"}
+disruptions: networkInterrupted
 unlike:
   en: "Listing only the new server under `master_nodes`: ocboot then skips it without an error. Other mistakes are to leave the database password in the configuration file of ocboot, and to set a version of Cloudpods without checking which one runs."
   zh: "`master_nodes` 下只写新 server：ocboot 会直接跳过它，也不报错。其他常见错误：把数据库密码留在 ocboot 的配置文件中；未核对正在运行的版本就填写 Cloudpods 版本。"

@@ -291,6 +291,7 @@ trouble:
   - symptom: {en: "The step was interrupted", zh: "步骤中途中断"}
     action: {en: "Run it again from its preconditions: it continues where it stopped, and uncordons the nodes that it has cordoned. To leave the step for now, run the rollback, which uncordons them as well.", zh: "从前置检查开始重做：它会从中断处继续，并将本步骤设为禁止调度的节点恢复为可调度。若暂时搁置，请执行回滚，同样会恢复这些节点。"}
 pause: {en: "Yes, after the verification.", zh: "可以，须在验证通过之后。"}
+disruptions: "{% if data != 'replicated' %}dataDiscarded{% endif %}"
 unlike:
   en: "Deleting the PVC and waiting for it, which never ends while its pod exists. Or continuing as soon as the new pod runs: that does not mean that the volume has healed."
   zh: "删除 PVC 后一直等待它消失：只要 Pod 还在，就永远等不到。或者一见新 Pod 运行就继续：这并不表示该卷已经自愈。"

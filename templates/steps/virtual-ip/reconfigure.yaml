@@ -68,3 +68,4 @@ trouble:
   - symptom: {en: "The address moved, or two machines hold it", zh: "虚拟 IP 发生漂移，或两台机器同时持有"}
     action: {en: "If it moved once, and one candidate holds it whose API server responds, continue. If two machines hold it, run the rollback at once.", zh: "若只漂移了一次，且由一个 API server 正常响应的候选节点持有，可以继续；若两台机器同时持有，请立即执行回滚。"}
 pause: {en: "Yes, after the verification.", zh: "可以，须在验证通过之后。"}
+disruptions: apiInterrupted

@@ -8,6 +8,7 @@ mod choices;
 mod directory;
 mod mutate;
 pub mod plan_directory;
+pub mod record;
 pub mod seeds;
 pub mod spec_structure;
 pub mod spec_text;

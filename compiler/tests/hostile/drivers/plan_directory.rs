@@ -1,4 +1,4 @@
-//! A plan directory to which something happened, as `replank verify` and `replank diff` meet it.
+//! A plan directory to which something happened, as `replank verify`, `diff` and `page` meet it.
 //!
 //! `verify` runs in this process, from the words of the command line to the exit code. It prints what it has to say, and sets the hook for
 //! panics: whoever calls this wants a process for it alone.
@@ -10,10 +10,10 @@ use std::sync::LazyLock;
 
 use replank::diff::show::markdown;
 use replank::diff::{self, DiffDocument, Files, Side};
-use replank::pipeline;
 use replank::render::{Language, Tree};
 use replank::source::SourceFile;
 use replank::write::{self, Listed};
+use replank::{page, pipeline};
 use tempfile::TempDir;
 
 use super::choices::Choices;
@@ -74,6 +74,11 @@ pub fn run(bytes: &[u8]) {
     show(&diff::compare(&whole, &mangled, &|_| None));
     show(&diff::compare(&mangled, &whole, &|_| None));
     assert!(diff::compare(&mangled, &mangled, &|_| None).is_nothing(), "a plan differs from itself");
+    if mangled.plan != whole.plan {
+        let mut plan = mangled.plan;
+        page::upgrade(&mut plan).expect("any plan can be upgraded");
+        page::page(&page::Input { plan: &plan, plan_id: "", language: Language::English, earlier_runs: &[] }).expect("any plan has a page");
+    }
 }
 
 /// A plan directory as `diff` fetches it, before it compares; none where it says that there is nothing to compare. The command itself gives

@@ -1,0 +1,43 @@
+//! The plan of a directory that nobody has edited.
+
+use std::path::Path;
+
+use crate::render::document::{FORMAT_VERSION, PlanDocument};
+use crate::render::{PLAN, digest};
+use crate::write::{self, Condition};
+
+use super::{Exit, Output, compile};
+
+pub struct Plan {
+    pub document: PlanDocument,
+    /// What the record of a run calls it.
+    pub id: String,
+}
+
+/// What is wrong has been said when this fails.
+pub fn read(directory: &Path, output: &Output) -> Result<Plan, Exit> {
+    let name = directory.display().to_string();
+    let found = write::read_existing(directory).map_err(|error| compile::failure(&error, output))?;
+    if !found.present {
+        output.error(&format!("there is no directory `{name}`"));
+        return Err(Exit::Machine);
+    }
+    if !found.is_plan() {
+        output.error(&format!("`{name}` is not a plan directory: it has no `SHA256SUMS` written by replank"));
+        return Err(Exit::Stale);
+    }
+    let differs: Vec<&str> =
+        [Condition::Edited, Condition::Missing].into_iter().flat_map(|condition| found.in_condition(condition)).collect();
+    if !differs.is_empty() {
+        differs.iter().for_each(|path| output.notice(&format!("edited or missing: {name}/{path}")));
+        output.error(&format!("`{name}` was changed after replank wrote it, and the plan's own first step would refuse it"));
+        return Err(Exit::Stale);
+    }
+    let content = |path: &str| found.ours.get(path).map_or(&[][..], |ours| &ours.content);
+    let document = serde_json::from_slice(content(PLAN)).map_err(|error| {
+        output.error(&format!("`{name}/{PLAN}` is not of format {FORMAT_VERSION}: {error}"));
+        output.notice("help: compile the plan again with this replank");
+        Exit::Stale
+    })?;
+    Ok(Plan { document, id: digest::plan_id(content(digest::SUMS)) })
+}

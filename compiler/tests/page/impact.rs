@@ -1,0 +1,57 @@
+//! `nodes`, `phases` and `impact` of plan.json, held against the spec, the commands and the sentences of the same plan.
+
+use std::collections::BTreeSet;
+
+use replank::page::upgrade;
+use replank::render::document::{Disruption, DistributionDocument, Pause, TopologyDocument};
+
+use super::PLANS;
+
+#[test]
+fn joins_and_leaves_lead_from_the_nodes_of_the_source_to_those_of_the_target() {
+    for plan in PLANS.iter() {
+        let has_kubelet = !matches!(plan.cluster.distribution, DistributionDocument::Systemd(_));
+        let at = |end: &TopologyDocument| end.control_plane.iter().filter(|_| has_kubelet).chain(&end.workers).cloned().collect();
+        let mut nodes = BTreeSet::from_iter(plan.nodes.clone());
+        assert_eq!(nodes, at(&plan.topology.source));
+        for step in &plan.steps {
+            assert!(
+                step.impact().leaves.iter().all(|node| nodes.remove(node))
+                    && step.impact().joins.iter().all(|node| nodes.insert(node.clone()))
+            );
+        }
+        assert_eq!(nodes, at(&plan.topology.target));
+    }
+}
+
+#[test]
+fn pods_are_evicted_where_a_command_drains_a_node() {
+    // kubespray drains inside of its playbook.
+    for step in PLANS.iter().flat_map(|plan| &plan.steps).filter(|step| step.operation.is_none()) {
+        let drains = step.run.iter().any(|command| command.shell.contains(" drain '"));
+        assert_eq!(step.impact().disruptions.contains(&Disruption::PodsEvicted), drains, "{}", step.id);
+    }
+}
+
+#[test]
+fn a_plan_of_an_older_format_gets_the_same_fields_from_its_verbs_and_sentences() {
+    for plan in PLANS.iter() {
+        let mut older = plan.clone();
+        (older.format_version, older.nodes, older.phases) = ("1.5".into(), Vec::new(), Default::default());
+        older.steps.iter_mut().for_each(|step| step.impact = None);
+        upgrade(&mut older).unwrap();
+        assert_eq!((&older.nodes, &older.phases), (&plan.nodes, &plan.phases));
+        older.steps.iter().zip(&plan.steps).for_each(|(older, step)| assert_eq!(older.impact, step.impact, "{}", step.id));
+    }
+    let impacts = || PLANS.iter().flat_map(|plan| &plan.steps).map(|step| step.impact());
+    assert!(BTreeSet::from_iter(impacts().map(|impact| impact.pause)).into_iter().eq([Pause::Yes, Pause::Degraded, Pause::No]));
+    let seen = BTreeSet::from_iter(impacts().flat_map(|impact| &impact.disruptions));
+    assert!(seen.len() >= 7 && !seen.contains(&Disruption::Other), "{seen:?}");
+}
+
+#[test]
+fn a_pause_is_degraded_after_every_step_between_the_leaving_of_a_member_and_its_return() {
+    for step in super::plan(&super::spec("kubean-os-in-place")).steps {
+        assert_eq!(step.impact().pause == Pause::Degraded, step.after.etcd.voters.len() < 3, "{}", step.id);
+    }
+}

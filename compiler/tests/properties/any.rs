@@ -1,0 +1,60 @@
+//! A random plan of any distribution, by its number.
+
+use proptest::strategy::{Strategy, ValueTree};
+use proptest::test_runner::{Config, RngAlgorithm, TestRng, TestRunner};
+use replank::pipeline::{Compiled, compile};
+use replank::render::document::{DistributionDocument, PlanDocument};
+use replank::source::SourceFile;
+use serde_json::json;
+
+use super::{embedded, generate::spec, safety::accepting, spec::Spec, systemd};
+use crate::proof::kubean::generate;
+
+/// What is drawn: k3s with an etcd of its own or inside its servers, kubeadm, binaries, kubean.
+pub const KINDS: [&str; 5] = ["k3s, external", "k3s, embedded", "kubeadm", "systemd", "kubean"];
+
+/// A rehearsal of more takes long, and shows nothing else.
+const MACHINES: usize = 12;
+
+fn kind(plan: &PlanDocument) -> &'static str {
+    match &plan.cluster.distribution {
+        DistributionDocument::K3s(_) => KINDS[0],
+        DistributionDocument::Kubeadm(_) => KINDS[2],
+        DistributionDocument::Systemd(_) => KINDS[3],
+        DistributionDocument::Kubean(_) => KINDS[4],
+    }
+}
+
+/// The spec that a number stands for, always the same, and its plan: of its kind, with at most so many steps.
+pub fn drawn(number: usize, most: usize) -> (String, Compiled) {
+    let wanted = KINDS[number % KINDS.len()];
+    let mut seed = [7; 32];
+    seed[..8].copy_from_slice(&(number as u64).to_le_bytes());
+    let mut runner = TestRunner::new_with_rng(Config::default(), TestRng::from_seed(RngAlgorithm::ChaCha, &seed));
+    loop {
+        let text = match wanted {
+            "kubean" => generate::spec((0..1000_usize).new_tree(&mut runner).unwrap().current()),
+            "k3s, embedded" => embedded::draw().new_tree(&mut runner).unwrap().current().accepting(),
+            _ => {
+                let drawn = if wanted == "systemd" { binaries(&mut runner) } else { spec().new_tree(&mut runner).unwrap().current() };
+                let Some(spec) = accepting(&drawn) else { continue };
+                spec.text()
+            }
+        };
+        let Ok(compiled) = compile(&SourceFile::new("migration.yaml", &text), &[]) else { continue };
+        if (3..=most).contains(&compiled.plan.steps.len()) {
+            let plan = compiled.tree.document().unwrap();
+            if plan.machines.len() <= MACHINES && (wanted == KINDS[1] || kind(&plan) == wanted) {
+                return (text, compiled);
+            }
+        }
+    }
+}
+
+/// Such a cluster uses etcd's v2 API, which the etcd of this machine serves only when it is told to.
+fn binaries(runner: &mut TestRunner) -> Spec {
+    let (spec, drawn) = (spec(), systemd::drawn()).new_tree(runner).unwrap().current();
+    let mut spec = systemd::of_binaries(spec, &drawn);
+    spec.flags = vec![("enable-v2", json!(true))];
+    spec
+}
