@@ -167,3 +167,13 @@ fn a_plan_that_takes_the_place_of_another_one_asks_first_and_keeps_the_log() {
     site.run(&["log"]).says(0, &[&format!("{SECOND}: done")]);
     assert_eq!(site.run(&["log"]).out.matches(&format!("{SECOND}: done")).count(), 2);
 }
+
+#[test]
+fn a_process_that_outlives_its_command_takes_nothing_from_the_input_of_the_next() {
+    let site = Site::new("outlived", |steps| steps[1].run = vec![steps[1].run[0].clone(); 2]);
+    let reader = "for _ in {1..20}; do cat <&3; sleep 0.1; done > /dev/null 2>&1 &";
+    fs::write(site.path("bin/ssh"), format!("#!/bin/bash\nsleep 1\ntimeout 30 bash -c \"${{!#}}\" || exit\nexec 3<&0\n{reader}\n"))
+        .unwrap();
+    site.run(&["until", SECOND]).says(0, &[]);
+    assert_eq!(site.read("work"), "done\ndone\n");
+}

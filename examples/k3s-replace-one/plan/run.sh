@@ -184,6 +184,9 @@ one_command() {
   printf -v label '  %5s  %-13s %s' "$1" "$on" "$note"
   if [ -n "$locked" ]; then renew_lock "$step" "$within"; fi
   : > "$work/output"
+  # A pipe of its own: a process of the command before may still read from the old one.
+  rm -f "$work/input"
+  mkfifo "$work/input" || stop "cannot write to $work"
   # The command ends when descriptor 7, the other end of its input, is closed, whatever ends this script. Opened in this order, neither end waits.
   exec 7<> "$work/input"
   exec 5< "$work/input"
@@ -336,7 +339,7 @@ show() {
 main() {
   local words=() word
   yes='' locked='' logged=yes lock_pid=$$ lock_seconds=300 here=$(uname -n)
-  who="$(id -un) on $here"
+  who="$(id -un) on $here${REPLANK_REHEARSAL:+ in a rehearsal}"
   for word in "$@"; do
     case $word in
       --yes) yes=yes ;;
@@ -357,7 +360,7 @@ main() {
   work=$(mktemp -d) || exit 1
   trap 'drop_lock; rm -rf "$work"' EXIT
   trap 'exec 7>&-; printf "\ninterrupted: the command was ended with it. The step can be begun again\n" >&2; exit 130' INT TERM HUP
-  mkfifo "$work/input" "$work/ticks"
+  mkfifo "$work/ticks"
   exec 6<> "$work/ticks"
   # The ticks outlast a signal: one that comes just before a `read` is acted on only after it.
   { trap '' INT TERM HUP; while sleep 1 && [ -d "$work" ] && kill -0 "$$"; do echo >&6; done; } < /dev/null > /dev/null 2>&1 &
