@@ -4,7 +4,8 @@
 #   comment.sh BASE HEAD SPEC PLAN
 #
 # Copy it to scripts/replank-comment.sh, where the recipes call it. BASE and HEAD are ids of commits: where the branch began, and its head. SPEC and
-# PLAN are paths from the top of the repository. REPLANK_BUDGET is how many bytes the difference may have.
+# PLAN are paths from the top of the repository. REPLANK_BUDGET is how many bytes the difference may have. REPLANK_PAGE_URL is where the
+# page of the plan was uploaded.
 #
 # It prints a whole comment or nothing: what it cannot tell for sure fails. It writes nothing into the work tree, where a branch may have put a link
 # in the place of any file.
@@ -152,6 +153,7 @@ checked=0
     file-absent) printf '### The migration is removed\n\n%s is gone with this branch.\n' "$(code "$spec")" ;;
     absent-absent) printf '### No migration\n\nThere is no %s, neither before nor with this branch.\n' "$(code "$spec")" ;;
   esac
+  if [ -n "${REPLANK_PAGE_URL:-}" ]; then printf '\n[The whole plan as one page](<%s>)\n' "$REPLANK_PAGE_URL"; fi
   printf '\n<sub>At %s.</sub>\n' "$head"
 } > "$scratch/body"
 warned > "$scratch/warning"

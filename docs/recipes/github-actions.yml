@@ -74,10 +74,32 @@ jobs:
           fi
           replank verify "$PLAN" --spec "$SPEC" --format github
 
+      # Only for a plan that has passed: nobody should sign the page of a stale one.
+      - name: Write the plan as one page
+        id: page
+        run: |
+          if [ -e "$PLAN" ]; then
+            replank page "$PLAN" -o "$RUNNER_TEMP/plan.html"
+            echo written=yes >> "$GITHUB_OUTPUT"
+          fi
+
+      # Inputs and `artifact-url` are those of action.yml in actions/upload-artifact. Where the upload fails, the comment has no link.
+      - name: Upload the page
+        id: upload
+        if: steps.page.outputs.written == 'yes'
+        continue-on-error: true
+        uses: actions/upload-artifact@v4
+        with:
+          name: replank-page
+          path: ${{ runner.temp }}/plan.html
+          overwrite: true
+
       # What is checked out is the pull request merged into its base. Compared is the branch, the second parent, with where it began: what happened
       # in its base meanwhile is in neither, and both are commits that every clone has.
       - name: Say what changed
         if: success() || failure()
+        env:
+          REPLANK_PAGE_URL: ${{ steps.upload.outputs.artifact-url }}
         run: |
           head=$(git rev-parse HEAD^2)
           base=$(git merge-base HEAD^1 HEAD^2)

@@ -27,6 +27,9 @@ replank:
       else
         replank check "$SPEC" || failed=$?
         if [ "$failed" = 0 ]; then replank verify "$PLAN" --spec "$SPEC" || failed=$?; fi
+        # Only for a plan that has passed: nobody should sign the page of a stale one.
+        if [ "$failed" = 0 ]; then replank page "$PLAN" -o "$results/plan.html" || failed=$?; fi
+        if [ "$failed" = 0 ]; then export REPLANK_PAGE_URL="$CI_JOB_URL/artifacts/file/replank-review/plan.html"; fi
         replank check "$SPEC" --format sarif 2> "$results/replank.sarif" || true
       fi
     - |

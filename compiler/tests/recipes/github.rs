@@ -9,43 +9,56 @@ use super::scratch::{Scratch, recipe};
 use crate::cli::Ran;
 
 const EDIT: (&str, &str) = ("10.20.0.25", "10.20.0.35");
+const ARTIFACT: &str = "https://git.example.org/team/cluster/actions/runs/1/artifacts/2";
 
 /// What the runner knows of a pull request.
-fn expression(text: &str) -> &'static str {
+fn expression(text: &str, is_uploaded: bool) -> &'static str {
     match text {
         "github.event.pull_request.number" => "7",
         "github.token" => "a-token",
+        "steps.upload.outputs.artifact-url" if is_uploaded => ARTIFACT,
+        "steps.upload.outputs.artifact-url" => "",
         other => panic!("the recipe uses `{other}`, which this test does not know"),
     }
 }
 
-fn environment(value: Option<&Value>) -> BTreeMap<String, String> {
+fn environment(value: Option<&Value>, is_uploaded: bool) -> BTreeMap<String, String> {
     let Some(Value::Mapping(map)) = value else { return BTreeMap::new() };
     let resolved = |text: &str| match text.strip_prefix("${{ ").and_then(|text| text.strip_suffix(" }}")) {
-        Some(inner) => expression(inner).to_owned(),
+        Some(inner) => expression(inner, is_uploaded).to_owned(),
         None => text.to_owned(),
     };
     map.iter().map(|(key, value)| (key.as_str().unwrap().to_owned(), resolved(value.as_str().unwrap()))).collect()
 }
 
-/// Every step that runs a script, by its name, in order, whether or not one before it failed: so say the conditions of the recipe.
+/// Every step that runs a script, by its name, in order. All but that of the page also run after one has failed.
 fn steps(scratch: &Scratch) -> Vec<(String, Ran)> {
     let workflow: Value = serde_yaml::from_str(&recipe("github-actions.yml")).unwrap();
     let job = &workflow["jobs"]["review"];
     assert_eq!(job["defaults"]["run"]["shell"], "bash", "with `bash` named, a script stops at the first error of a pipe");
-    let all = environment(workflow.get("env"));
+    let all = environment(workflow.get("env"), false);
     let inside = |name: &str| scratch.temporary().join(name).display().to_string();
     let (temporary, summary, output) = (scratch.temporary().display().to_string(), inside("summary.md"), inside("output"));
-    for old in ["summary.md", "output", "comment.md", "replank.sarif"] {
+    for old in ["summary.md", "output", "comment.md", "replank.sarif", "plan.html"] {
         let _ = fs::remove_file(scratch.temporary().join(old));
     }
     let mut ran: Vec<(String, Ran)> = Vec::new();
+    let mut is_uploaded = false;
     for step in job["steps"].as_sequence().unwrap() {
+        if step["id"] == "upload" {
+            is_uploaded = fs::exists(step["with"]["path"].as_str().unwrap().replace("${{ runner.temp }}", &temporary)).unwrap();
+        }
         let Some(script) = step.get("run").and_then(Value::as_str) else { continue };
         assert!(!script.contains("${{"), "an expression in a script is replaced before the shell reads it: {script}");
         let condition = step.get("if").and_then(Value::as_str).unwrap_or_default();
-        assert!(ran.is_empty() || condition.trim_start_matches('(').starts_with("success() || failure()"), "{condition}");
-        let own = environment(step.get("env"));
+        if condition.is_empty() && !failed(&ran).is_empty() {
+            continue;
+        }
+        assert!(
+            ran.is_empty() || step["id"] == "page" || condition.trim_start_matches('(').starts_with("success() || failure()"),
+            "{condition}"
+        );
+        let own = environment(step.get("env"), is_uploaded);
         let fixed = [
             ("GITHUB_STEP_SUMMARY", summary.as_str()),
             ("GITHUB_OUTPUT", output.as_str()),
@@ -86,6 +99,7 @@ fn a_pull_request_gets_one_comment_that_is_kept_up_to_date() {
         comment.contains("10.20.0.36") && !comment.contains("routerId"),
         "what main did meanwhile is no change of the branch: {comment}"
     );
+    assert!(comment.contains(&format!("as one page](<{ARTIFACT}>)")), "{comment}");
     let command = format!("replank diff git:{}:migration.yaml git:{head}:migration.yaml", scratch.base);
     assert!(comment.contains(&format!("`{command}`")), "whoever reads it can run the command: {comment}");
     assert!(scratch.done(&command).contains("10.20.0.36"));
@@ -127,6 +141,7 @@ fn a_runbook_edited_by_hand_fails_its_step_alone_and_is_the_first_that_the_comme
         Mend it with `replank compile migration.yaml -o plan --force`**";
     assert_eq!(comment.lines().nth(1), Some(first), "{comment}");
     assert!(comment.contains("nothing changed"), "the two specs are the same: {comment}");
+    assert!(!comment.contains(ARTIFACT), "a stale plan has no page: {comment}");
 }
 
 #[test]

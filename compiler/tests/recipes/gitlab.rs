@@ -21,6 +21,7 @@ fn job(scratch: &Scratch, token: Option<&str>) -> Ran {
         ("CI_MERGE_REQUEST_SOURCE_BRANCH_SHA", ""),
         ("CI_COMMIT_SHA", head.as_str()),
         ("CI_API_V4_URL", "https://git.example.org/api/v4"),
+        ("CI_JOB_URL", "https://git.example.org/team/cluster/-/jobs/9"),
         ("TMPDIR", temporary.to_str().unwrap()),
     ];
     let given: Vec<_> = variables.chain(known).chain(token.map(|token| ("REPLANK_TOKEN", token))).collect();
@@ -37,6 +38,8 @@ fn a_merge_request_gets_one_note_that_is_kept_up_to_date() {
     scratch.comment_of_a_person("<!-- replank: migration.yaml -->\nnot the job's");
     let ran = job(&scratch, Some("a-token"));
     assert_eq!(ran.exit, 0, "{ran:?}");
+    assert!(scratch.comments()[1].contains("/-/jobs/9/artifacts/file/replank-review/plan.html>)"));
+    assert!(artifact(&scratch, "plan.html").starts_with(replank::page::BEGINNING));
     scratch.commit("sed -i s/10.20.0.36/10.20.0.46/ migration.yaml");
     let stale = job(&scratch, Some("a-token"));
     assert_eq!(stale.exit, 5, "{stale:?}");
@@ -44,7 +47,7 @@ fn a_merge_request_gets_one_note_that_is_kept_up_to_date() {
     assert_eq!(notes.len(), 2, "{notes:#?}");
     assert_eq!(notes[0], "<!-- replank: migration.yaml -->\nnot the job's");
     assert!(notes[1].contains("10.20.0.46") && !notes[1].contains("routerId"), "the note is written before the job fails: {}", notes[1]);
-    assert!(notes[1].contains("files differ. Mend it with `"), "{}", notes[1]);
+    assert!(notes[1].contains("files differ. Mend it with `") && !notes[1].contains("plan.html"), "{}", notes[1]);
 }
 
 #[test]
