@@ -21,7 +21,7 @@ const PRIORITIES: &str = "/spec/cluster/virtualIp/sourcePriorities";
 pub fn roles(document: &Document, original: &Migration, reached: &Reached<'_>) -> Vec<Change> {
     let roles = reached.roles();
     let mut changes = Vec::new();
-    let is_embedded = original.cluster.distribution.api_server_uses_its_own_member();
+    let is_embedded = original.facts().api_server_uses_its_own_member;
     let lists =
         [("controlPlane", &roles.control_plane), ("workers", &roles.workers), ("etcd", &roles.etcd), ("virtualIp", &roles.virtual_ip)];
     for (key, machines) in lists {
@@ -43,7 +43,7 @@ pub fn roles(document: &Document, original: &Migration, reached: &Reached<'_>) -
     changes.extend(volumes(document, reached));
     changes.extend(dns(original, reached));
     changes.extend(published(original, reached));
-    if original.cluster.distribution.pods_on_control_planes() == PodsOnControlPlanes::Source {
+    if original.facts().pods_on_control_planes == PodsOnControlPlanes::Source {
         let tainted: Vec<_> = roles.control_plane.iter().filter(|name| !reached.takes_pods(name)).cloned().collect();
         let is_known = tainted.is_empty() && !document.has(TAINTED);
         changes.extend((!is_known).then(|| Change::set(TAINTED, names(&tainted)).behind("controlPlaneTakesPods")));

@@ -45,7 +45,8 @@ pub enum ArtifactKind {
     K3sConfig,
     ClusterOperation,
     ConfigMap,
-    NginxConf,
+    /// With the name that its program gives this kind.
+    BalancerConf(&'static str),
     KubeadmConfig,
     KubernetesObject,
     EnvironmentFile,
@@ -67,7 +68,7 @@ impl ArtifactKind {
             ArtifactKind::K3sConfig => "k3s-config",
             ArtifactKind::ClusterOperation => "cluster-operation",
             ArtifactKind::ConfigMap => "config-map",
-            ArtifactKind::NginxConf => "nginx-conf",
+            ArtifactKind::BalancerConf(kind) => kind,
             ArtifactKind::KubeadmConfig => "kubeadm-config",
             ArtifactKind::KubernetesObject => "kubernetes-object",
             ArtifactKind::EnvironmentFile => "environment-file",

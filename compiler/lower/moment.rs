@@ -8,7 +8,7 @@ use serde_json::{Map, Value, json};
 
 use super::shared;
 use crate::ir::{Row, Step};
-use crate::model::{Distribution, EtcdApi, JoinAddress, Machine, MachineName, Migration, Port, SshAddress};
+use crate::model::{EtcdApi, Host, JoinAddress, Machine, MachineName, Migration, Port, SshAddress};
 
 pub struct Moment<'a> {
     pub migration: &'a Migration,
@@ -83,12 +83,12 @@ impl Moment<'_> {
     pub fn api_url(&self, name: &MachineName) -> String {
         let host = self.address(name).map(bracketed).unwrap_or_default();
         let distribution = &self.migration.cluster.distribution;
-        format!("{}://{host}:{}", distribution.api_scheme(), distribution.api_port())
+        format!("{}://{host}:{}", distribution.facts().api_scheme, distribution.facts().api_port)
     }
 
     /// `https://host:port` of the address that clients are given.
     pub fn join_url(&self, join: &JoinAddress) -> String {
-        let (port, published) = (self.migration.cluster.distribution.api_port(), self.migration.cluster.endpoint_port());
+        let (port, published) = (self.migration.facts().api_port, self.migration.cluster.endpoint_port());
         match (join, &self.migration.cluster.virtual_ip) {
             (JoinAddress::VirtualIp, Some(virtual_ip)) => format!("https://{}:{published}", bracketed(virtual_ip.address.value.address)),
             (JoinAddress::VirtualIp, None) => String::new(),
@@ -117,16 +117,12 @@ impl Moment<'_> {
             JoinAddress::VirtualIp => Some(self.migration.cluster.endpoint_port()),
             JoinAddress::Machine(_) | JoinAddress::OwnProxy => None,
         }
-        .unwrap_or(self.migration.cluster.distribution.api_port())
+        .unwrap_or(self.migration.facts().api_port)
     }
 
     /// The address in front of the API that the plan does not manage, as a URL has it, and its port.
     pub fn load_balancer(&self) -> Option<(String, Port)> {
-        match &self.migration.cluster.distribution {
-            Distribution::Kubeadm(_) | Distribution::Systemd(_) => None,
-            Distribution::K3s(k3s) => k3s.load_balancer.as_ref().map(|balancer| (balancer.address.as_str().to_owned(), balancer.port)),
-            Distribution::Kubean(kubean) => kubean.load_balancer.as_ref().map(|balancer| (bracketed(balancer.address), balancer.port)),
-        }
+        self.migration.facts().unmanaged_endpoint.map(|(host, port)| (host.to_string(), port))
     }
 
     pub fn client_url(&self, name: &MachineName) -> String {
@@ -152,7 +148,7 @@ impl Moment<'_> {
         json!({
             "machine": self.machine(server),
             "url": url,
-            "port": self.migration.cluster.distribution.api_port(),
+            "port": self.migration.facts().api_port,
             "kubectl": self.kubectl(&url),
             "ready": self.ready(&url),
         })
@@ -160,23 +156,19 @@ impl Moment<'_> {
 
     /// kubectl with its server, and never waiting for ever: old ones know no limit of their own (`--request-timeout` came with v1.5).
     pub fn kubectl(&self, url: &str) -> String {
-        match &self.migration.cluster.distribution {
-            Distribution::K3s(_) | Distribution::Kubean(_) | Distribution::Kubeadm(_) => {
-                format!("kubectl --server={url} --request-timeout=20s")
-            }
-            Distribution::Systemd(_) => format!("timeout 60 kubectl --server={url}"),
+        if self.migration.facts().takes_a_kubectl_of_today {
+            format!("kubectl --server={url} --request-timeout=20s")
+        } else {
+            format!("timeout 60 kubectl --server={url}")
         }
     }
 
     /// A command that prints `ok` when the API at an address serves.
     pub fn ready(&self, url: &str) -> String {
-        match &self.migration.cluster.distribution {
-            Distribution::K3s(_) | Distribution::Kubean(_) | Distribution::Kubeadm(_) => {
-                format!("{} get --raw=/readyz", self.kubectl(url))
-            }
-            Distribution::Systemd(_) => {
-                format!("curl --globoff --silent --show-error --fail --max-time 20 --write-out '\\n' {url}/healthz")
-            }
+        if self.migration.facts().takes_a_kubectl_of_today {
+            format!("{} get --raw=/readyz", self.kubectl(url))
+        } else {
+            format!("curl --globoff --silent --show-error --fail --max-time 20 --write-out '\\n' {url}/healthz")
         }
     }
 
@@ -284,8 +276,5 @@ fn machine_value(machine: &Machine) -> Value {
 
 /// An address as URLs and scp want it: IPv6 in brackets.
 pub fn bracketed(address: IpAddr) -> String {
-    match address {
-        IpAddr::V4(address) => address.to_string(),
-        IpAddr::V6(address) => format!("[{address}]"),
-    }
+    Host::Address(address).to_string()
 }

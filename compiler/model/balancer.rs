@@ -7,6 +7,7 @@ use crate::source::Place;
 
 #[derive(Debug, Clone)]
 pub struct Balancer {
+    pub program: &'static BalancerProgram,
     /// Where clients reach the API through it.
     pub port: Port,
     pub configuration: BalancerConfiguration,
@@ -21,4 +22,31 @@ pub enum BalancerConfiguration {
     Whole,
     /// One file that the existing configuration includes.
     Included,
+}
+
+/// A program that passes connections on. Its own commands and sentences are the macros of `templates/steps/load-balancer/_<service>.j2`.
+#[derive(Debug, PartialEq, Eq)]
+pub struct BalancerProgram {
+    /// As people call it.
+    pub name: &'static str,
+    /// The unit of its packages.
+    pub service: &'static str,
+    /// The name of its configuration in the folder of a step and, with `.j2`, in `templates/files`; and its kind in plan.json.
+    pub artifact: &'static str,
+    pub artifact_kind: &'static str,
+    /// Where that configuration lies unless the spec says otherwise.
+    pub whole_file: &'static str,
+    pub included_file: &'static str,
+}
+
+impl BalancerProgram {
+    /// Its stop is gentle for 5 s, and then it ends what is left.
+    pub const NGINX: Self = Self {
+        name: "nginx",
+        service: "nginx",
+        artifact: "nginx.conf",
+        artifact_kind: "nginx-conf",
+        whole_file: "/etc/nginx/nginx.conf",
+        included_file: "/etc/nginx/stream.d/kube-apiserver.conf",
+    };
 }

@@ -4,10 +4,9 @@
 
 use indexmap::IndexMap;
 
-use super::keepalived_pod::{self, GivenPriorities};
 use super::{
-    AbsolutePath, Balancer, Cidr, ClusterName, Datastore, EtcdDeployment, EtcdProcess, FlagName, FlagValue, InterfaceName, K3s, Kubeadm,
-    Kubean, MachineName, MachinePath, MemberName, OperatingSystem, Port, RouterId, SecretReference, Systemd, Token, UserName,
+    AbsolutePath, Balancer, Cidr, ClusterName, EtcdProcess, Facts, FlagName, FlagValue, InterfaceName, K3s, Kubeadm, Kubean, MachineName,
+    MachinePath, MemberName, Port, RouterId, SecretReference, Systemd, Token, UserName,
 };
 use crate::source::{Located, Place};
 
@@ -24,7 +23,7 @@ pub struct Cluster {
 impl Cluster {
     /// The port at which clients reach the API on a control plane, or at the virtual IP: through the load balancer, where there is one.
     pub fn endpoint_port(&self) -> Port {
-        self.balancer.as_ref().map_or(self.distribution.api_port(), |balancer| balancer.port)
+        self.balancer.as_ref().map_or(self.distribution.facts().api_port, |balancer| balancer.port)
     }
 }
 
@@ -36,215 +35,13 @@ pub enum Distribution {
     Systemd(Box<Systemd>),
 }
 
-/// Which control planes take pods of everybody.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum PodsOnControlPlanes {
-    Never,
-    /// On those of the source, and not on those that join.
-    Source,
-    Always,
-}
-
-/// How a machine's roles come and go. Planning and judging ask this, never which distribution it is.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum RoleTravel {
-    /// Each role by itself: etcd is not the distribution's business.
-    Apart,
-    /// All at once: an installer with an inventory adds and removes a machine with everything that it is.
-    Together,
-    /// All at once, and nobody keeps a list: a server that joins is a member of etcd, and is none any more when its node is deleted.
-    WithTheServer,
-}
-
-/// How workers reach the API.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum WorkerAccess {
-    /// At the join address of the spec.
-    JoinAddress,
-    /// Through a proxy of their own, which is told of control planes when the whole inventory is applied.
-    OwnProxy,
-    /// Through an address that the plan does not manage.
-    LoadBalancer,
-}
-
 impl Distribution {
-    /// The port on which every API server listens.
-    pub fn api_port(&self) -> Port {
+    pub fn facts(&self) -> Facts<'_> {
         match self {
-            Distribution::K3s(k3s) => k3s.https_listen_port,
-            Distribution::Kubean(_) => Port::KUBERNETES,
-            Distribution::Kubeadm(kubeadm) => kubeadm.api_server_port,
-            Distribution::Systemd(systemd) => systemd.api_server_port,
-        }
-    }
-
-    /// How API servers are spoken to: `http` or `https`.
-    pub fn api_scheme(&self) -> &'static str {
-        match self {
-            Distribution::K3s(_) | Distribution::Kubean(_) | Distribution::Kubeadm(_) => "https",
-            Distribution::Systemd(_) => "http",
-        }
-    }
-
-    /// Whether a control plane is a node of the cluster as well.
-    pub fn control_planes_are_nodes(&self) -> bool {
-        match self {
-            Distribution::K3s(_) | Distribution::Kubean(_) | Distribution::Kubeadm(_) => true,
-            Distribution::Systemd(_) => false,
-        }
-    }
-
-    /// Whether the workstation's kubectl may be of any release of the last years, and not of the cluster's own age.
-    pub fn takes_a_kubectl_of_today(&self) -> bool {
-        match self {
-            Distribution::K3s(_) | Distribution::Kubean(_) | Distribution::Kubeadm(_) => true,
-            Distribution::Systemd(_) => false,
-        }
-    }
-
-    /// Whether one API server writes at a time: the old one has stopped before the new one starts, and what decides about nodes waits
-    /// until all of them have found it.
-    pub fn one_api_server_writes(&self) -> bool {
-        match self {
-            Distribution::K3s(_) | Distribution::Kubean(_) | Distribution::Kubeadm(_) => false,
-            Distribution::Systemd(_) => true,
-        }
-    }
-
-    /// How many nodes that stay are told of a move in one step: at least one.
-    pub fn nodes_in_a_step(&self) -> usize {
-        match self {
-            Distribution::K3s(_) | Distribution::Kubean(_) | Distribution::Kubeadm(_) => 1,
-            Distribution::Systemd(systemd) => systemd.in_batches_of.max(1),
-        }
-    }
-
-    /// Whether the cluster's DNS keeps its records in the cluster's etcd, and so must be told of both ends' machines.
-    pub fn dns_is_in_etcd(&self) -> bool {
-        match self {
-            Distribution::K3s(_) | Distribution::Kubean(_) | Distribution::Kubeadm(_) => false,
-            Distribution::Systemd(systemd) => systemd.dns.is_some(),
-        }
-    }
-
-    pub fn role_travel(&self) -> RoleTravel {
-        match self {
-            Distribution::K3s(k3s) => match k3s.datastore {
-                Datastore::External => RoleTravel::Apart,
-                Datastore::Embedded => RoleTravel::WithTheServer,
-            },
-            Distribution::Kubeadm(_) | Distribution::Systemd(_) => RoleTravel::Apart,
-            Distribution::Kubean(_) => RoleTravel::Together,
-        }
-    }
-
-    /// The priorities of candidates for the virtual IP, where whoever installs servers makes every one of them a candidate. Then the
-    /// address moves with them, and is not the plan's to move.
-    pub fn priorities_of_servers(&self) -> Option<GivenPriorities> {
-        match self {
-            Distribution::K3s(k3s) => k3s.ocboot.as_ref().map(|_| keepalived_pod::PRIORITIES),
-            Distribution::Kubean(_) | Distribution::Kubeadm(_) | Distribution::Systemd(_) => None,
-        }
-    }
-
-    /// Whether a server is a candidate for the virtual IP from the moment when it joins until it leaves.
-    pub fn virtual_ip_comes_with_servers(&self) -> bool {
-        self.priorities_of_servers().is_some()
-    }
-
-    /// Whether an installer's list of machines says who belongs to the cluster.
-    pub fn has_inventory(&self) -> bool {
-        match self.role_travel() {
-            RoleTravel::Apart | RoleTravel::WithTheServer => false,
-            RoleTravel::Together => true,
-        }
-    }
-
-    pub fn worker_access(&self) -> WorkerAccess {
-        match self {
-            Distribution::K3s(_) | Distribution::Kubeadm(_) | Distribution::Systemd(_) => WorkerAccess::JoinAddress,
-            Distribution::Kubean(kubean) if kubean.load_balancer.is_some() => WorkerAccess::LoadBalancer,
-            Distribution::Kubean(_) => WorkerAccess::OwnProxy,
-        }
-    }
-
-    /// Whether pods of everybody are scheduled to control planes.
-    pub fn pods_on_control_planes(&self) -> PodsOnControlPlanes {
-        match self {
-            Distribution::K3s(_) => PodsOnControlPlanes::Always,
-            Distribution::Kubean(kubean) if kubean.control_plane_takes_pods => PodsOnControlPlanes::Always,
-            Distribution::Kubean(_) => PodsOnControlPlanes::Never,
-            Distribution::Kubeadm(kubeadm) => kubeadm.takes_pods,
-            Distribution::Systemd(_) => PodsOnControlPlanes::Never,
-        }
-    }
-
-    /// Whether a control plane of the source takes no pods of everybody although the others do.
-    pub fn is_tainted(&self, machine: &MachineName) -> bool {
-        match self {
-            Distribution::Kubeadm(kubeadm) => kubeadm.tainted.contains(machine),
-            Distribution::K3s(_) | Distribution::Kubean(_) | Distribution::Systemd(_) => false,
-        }
-    }
-
-    /// Whether a node can become a control plane, and a control plane a mere node, without leaving the cluster.
-    pub fn nodes_change_roles(&self) -> bool {
-        match self {
-            Distribution::K3s(_) | Distribution::Kubean(_) | Distribution::Systemd(_) => false,
-            Distribution::Kubeadm(_) => true,
-        }
-    }
-
-    /// Whether the pod network keeps its data in the cluster's etcd, beside the API servers.
-    pub fn network_is_in_etcd(&self) -> bool {
-        match self {
-            Distribution::K3s(_) | Distribution::Kubean(_) => false,
-            Distribution::Kubeadm(kubeadm) => kubeadm.calico.is_some(),
-            Distribution::Systemd(systemd) => systemd.flannel.is_some(),
-        }
-    }
-
-    /// Whether the kubelet of a control plane goes by the address that workers are given, and not by its own API server (kubeadm v1.15 to
-    /// v1.30: `controlPlaneEndpoint`).
-    pub fn control_planes_have_an_address(&self) -> bool {
-        match self {
-            Distribution::K3s(_) | Distribution::Kubean(_) | Distribution::Systemd(_) => false,
-            Distribution::Kubeadm(_) => true,
-        }
-    }
-
-    /// Whether objects of the cluster say where its API servers and its etcd are, for machines that join later and for whoever watches.
-    pub fn publishes_its_control_plane(&self) -> bool {
-        match self {
-            Distribution::K3s(_) | Distribution::Kubean(_) | Distribution::Systemd(_) => false,
-            Distribution::Kubeadm(_) => true,
-        }
-    }
-
-    /// Whether an API server keeps its data on the etcd member of its own machine, and asks no other.
-    pub fn api_server_uses_its_own_member(&self) -> bool {
-        match self {
-            Distribution::K3s(k3s) => k3s.datastore == Datastore::Embedded,
-            Distribution::Kubeadm(_) | Distribution::Systemd(_) => false,
-            Distribution::Kubean(kubean) => kubean.etcd_deployment == EtcdDeployment::Kubeadm,
-        }
-    }
-
-    /// Whether packages of an operating system must be brought to where machines find them.
-    pub fn imports_packages_of(&self, os: &OperatingSystem) -> bool {
-        match self {
-            Distribution::K3s(_) | Distribution::Kubeadm(_) | Distribution::Systemd(_) => false,
-            Distribution::Kubean(kubean) => {
-                kubean.offline.as_ref().is_some_and(|offline| offline.imports.iter().any(|(imported, _)| imported == os))
-            }
-        }
-    }
-
-    /// How many of `members` etcd members are restarted at once when the members' configuration changes; 0 where a step never does so.
-    pub fn etcd_restarts_at_once(&self, members: usize) -> usize {
-        match self {
-            Distribution::K3s(_) | Distribution::Kubeadm(_) | Distribution::Systemd(_) => 0,
-            Distribution::Kubean(kubean) => kubean.etcd_restarts_at_once(members),
+            Distribution::K3s(k3s) => k3s.facts(),
+            Distribution::Kubean(kubean) => kubean.facts(),
+            Distribution::Kubeadm(kubeadm) => kubeadm.facts(),
+            Distribution::Systemd(systemd) => systemd.facts(),
         }
     }
 }

@@ -6,7 +6,10 @@ use std::fmt;
 
 use indexmap::IndexMap;
 
-use super::{AbsolutePath, HostName, MachineName, NameError, Ocboot, Port, SecretReference};
+use super::{
+    AbsolutePath, EtcdRestarts, Facts, Host, HostName, MachineName, NameError, Ocboot, PodsOnControlPlanes, Port, RoleTravel,
+    SecretReference, WorkerAccess,
+};
 use crate::source::Located;
 
 /// Keys of `/etc/rancher/k3s/config.yaml` with their values.
@@ -42,6 +45,35 @@ pub struct K3sLoadBalancer {
 }
 
 impl K3s {
+    pub fn facts(&self) -> Facts<'_> {
+        Facts {
+            api_port: self.https_listen_port,
+            api_scheme: "https",
+            control_planes_are_nodes: true,
+            takes_a_kubectl_of_today: true,
+            one_api_server_writes: false,
+            nodes_in_a_step: 1,
+            dns_is_in_etcd: false,
+            role_travel: match self.datastore {
+                Datastore::External => RoleTravel::Apart,
+                Datastore::Embedded => RoleTravel::WithTheServer,
+            },
+            priorities_of_servers: self.ocboot.as_ref().map(|_| super::keepalived_pod::PRIORITIES),
+            worker_access: WorkerAccess::JoinAddress,
+            unmanaged_endpoint: self.load_balancer.as_ref().map(|balancer| (Host::of(balancer.address.as_str()), balancer.port)),
+            pods_on_control_planes: PodsOnControlPlanes::Always,
+            tainted: None,
+            nodes_change_roles: false,
+            nodes_have_passwords: true,
+            network_is_in_etcd: false,
+            control_planes_have_an_address: false,
+            publishes_its_control_plane: false,
+            api_server_uses_its_own_member: self.datastore == Datastore::Embedded,
+            imports: &[],
+            etcd_restarts: EtcdRestarts::Never,
+        }
+    }
+
     /// Further keys of one server.
     pub fn config_of_server(&self, machine: &MachineName) -> ConfigKeys {
         self.config_of(machine, &self.server_config)

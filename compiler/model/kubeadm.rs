@@ -6,7 +6,7 @@ use std::collections::BTreeSet;
 
 use serde_json::Value;
 
-use super::{Label, MachineName, PodsOnControlPlanes, Port, Release};
+use super::{EtcdRestarts, Facts, Label, MachineName, PodsOnControlPlanes, Port, Release, RoleTravel, WorkerAccess};
 use crate::source::Located;
 
 /// A cluster that kubeadm set up, over an external etcd.
@@ -46,6 +46,32 @@ pub struct Monitoring {
 const NO_EXTERNAL_LOAD_BALANCER: &str = "node.kubernetes.io/exclude-from-external-load-balancers";
 
 impl Kubeadm {
+    pub fn facts(&self) -> Facts<'_> {
+        Facts {
+            api_port: self.api_server_port,
+            api_scheme: "https",
+            control_planes_are_nodes: true,
+            takes_a_kubectl_of_today: true,
+            one_api_server_writes: false,
+            nodes_in_a_step: 1,
+            dns_is_in_etcd: false,
+            role_travel: RoleTravel::Apart,
+            priorities_of_servers: None,
+            worker_access: WorkerAccess::JoinAddress,
+            unmanaged_endpoint: None,
+            pods_on_control_planes: self.takes_pods,
+            tainted: Some(&self.tainted),
+            nodes_change_roles: true,
+            nodes_have_passwords: false,
+            network_is_in_etcd: self.calico.is_some(),
+            control_planes_have_an_address: true,
+            publishes_its_control_plane: true,
+            api_server_uses_its_own_member: false,
+            imports: &[],
+            etcd_restarts: EtcdRestarts::Never,
+        }
+    }
+
     /// The labels of a control plane. Of the two that name the role, kubeadm gives `master` alone before v1.20, both up to v1.23, and
     /// `control-plane` alone from v1.24 on (kubernetes/enhancements, KEP 2067).
     pub fn labels(&self) -> &'static [&'static str] {

@@ -8,7 +8,9 @@ use std::net::IpAddr;
 
 use indexmap::IndexMap;
 
-use super::{AbsolutePath, Label, NameError, OperatingSystem, Port};
+use super::{
+    AbsolutePath, EtcdRestarts, Facts, Host, Label, NameError, OperatingSystem, PodsOnControlPlanes, Port, RoleTravel, WorkerAccess,
+};
 use crate::source::{Located, Place};
 
 /// A cluster that kubean's operator manages with kubespray, from another cluster.
@@ -244,6 +246,32 @@ pub enum HookScope {
 }
 
 impl Kubean {
+    pub fn facts(&self) -> Facts<'_> {
+        Facts {
+            api_port: Port::KUBERNETES,
+            api_scheme: "https",
+            control_planes_are_nodes: true,
+            takes_a_kubectl_of_today: true,
+            one_api_server_writes: false,
+            nodes_in_a_step: 1,
+            dns_is_in_etcd: false,
+            role_travel: RoleTravel::Together,
+            priorities_of_servers: None,
+            worker_access: if self.load_balancer.is_some() { WorkerAccess::LoadBalancer } else { WorkerAccess::OwnProxy },
+            unmanaged_endpoint: self.load_balancer.as_ref().map(|balancer| (Host::Address(balancer.address), balancer.port)),
+            pods_on_control_planes: if self.control_plane_takes_pods { PodsOnControlPlanes::Always } else { PodsOnControlPlanes::Never },
+            tainted: None,
+            nodes_change_roles: false,
+            nodes_have_passwords: false,
+            network_is_in_etcd: false,
+            control_planes_have_an_address: false,
+            publishes_its_control_plane: false,
+            api_server_uses_its_own_member: self.etcd_deployment == EtcdDeployment::Kubeadm,
+            imports: self.offline.as_ref().map_or(&[], |offline| &offline.imports),
+            etcd_restarts: self.etcd_restarts(),
+        }
+    }
+
     /// Whether `remove-node.yml` leaves the removed machine's static pods running, its API server among them (kubespray issue 11627;
     /// mended in v2.25.1, v2.26.1 and v2.27.0). An image built after v2.26.0 may have the fault or not: then it is assumed.
     pub fn leaves_static_pods(&self) -> bool {
@@ -263,11 +291,11 @@ impl Kubean {
 
     /// How many of `members` the etcd role restarts at once when their configuration changes: all of them, and since v2.27.0 half of
     /// them, rounded down (kubespray #11677). Static pods are no business of that role.
-    pub fn etcd_restarts_at_once(&self, members: usize) -> usize {
+    fn etcd_restarts(&self) -> EtcdRestarts {
         match self.etcd_deployment {
-            EtcdDeployment::Kubeadm => 0,
-            EtcdDeployment::Host if self.kubespray.value < Release::new(2, 27, 0) => members,
-            EtcdDeployment::Host => members / 2,
+            EtcdDeployment::Kubeadm => EtcdRestarts::Never,
+            EtcdDeployment::Host if self.kubespray.value < Release::new(2, 27, 0) => EtcdRestarts::All,
+            EtcdDeployment::Host => EtcdRestarts::Half,
         }
     }
 

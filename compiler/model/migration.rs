@@ -5,8 +5,8 @@
 use indexmap::IndexMap;
 
 use super::{
-    Application, Cluster, Expression, HookId, JoinAddress, Machine, MachineName, MachineState, MigrationName, Policy, Schedule, Topology,
-    WorkerAccess,
+    Application, Cluster, Expression, Facts, HookId, JoinAddress, Machine, MachineName, MachineState, MigrationName, Policy, Schedule,
+    Topology, WorkerAccess,
 };
 use crate::source::{Located, Place};
 
@@ -33,12 +33,16 @@ pub struct Migration {
 }
 
 impl Migration {
+    pub fn facts(&self) -> Facts<'_> {
+        self.cluster.distribution.facts()
+    }
+
     /// The spec names another address for clients than they have, and they are told of one by one. Who has the virtual IP keeps it.
     pub fn names_another_join_address(&self) -> bool {
         let (source, target) = (&self.source.join_address, &self.target.join_address);
         let is_written = target.place.pointer.ends_with("/joinAddress");
         let distribution = &self.cluster.distribution;
-        let are_told = distribution.worker_access() == WorkerAccess::JoinAddress && !distribution.one_api_server_writes();
+        let are_told = distribution.facts().worker_access == WorkerAccess::JoinAddress && !distribution.facts().one_api_server_writes;
         are_told && is_written && source.value != target.value && source.value != JoinAddress::VirtualIp
     }
 
@@ -66,7 +70,7 @@ impl Migration {
 
     /// Whether the machine is a control plane of the source that takes pods, where those of the source do.
     pub fn source_takes_pods(&self, machine: &MachineName) -> bool {
-        self.source.is_control_plane(machine) && !self.cluster.distribution.is_tainted(machine)
+        self.source.is_control_plane(machine) && !self.facts().is_tainted(machine)
     }
 
     /// Whether the machine has a role at both ends, under another operating system, or after it has failed.

@@ -8,6 +8,7 @@ mod balancer;
 mod cluster;
 mod etcd_process;
 mod expression;
+mod facts;
 mod k3s;
 pub mod k3s_releases;
 pub mod keepalived_pod;
@@ -26,13 +27,12 @@ mod storage;
 mod systemd;
 mod topology;
 
-pub use address::{Cidr, Port};
-pub use balancer::{Balancer, BalancerConfiguration};
-pub use cluster::{
-    Cluster, Distribution, EtcdApi, EtcdSettings, EtcdTls, PodsOnControlPlanes, RoleTravel, TlsFiles, VirtualIp, WorkerAccess,
-};
+pub use address::{Cidr, Host, Port};
+pub use balancer::{Balancer, BalancerConfiguration, BalancerProgram};
+pub use cluster::{Cluster, Distribution, EtcdApi, EtcdSettings, EtcdTls, TlsFiles, VirtualIp};
 pub use etcd_process::{EtcdProcess, StaticPod};
 pub use expression::Expression;
+pub use facts::{EtcdRestarts, Facts, PodsOnControlPlanes, RoleTravel, WorkerAccess};
 pub use k3s::{ConfigKeys, Datastore, K3s, K3sLoadBalancer, K3sVersion, Runtime};
 pub use kubeadm::{Calico, Kubeadm, Monitoring};
 pub use kubean::{

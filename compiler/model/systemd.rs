@@ -6,7 +6,10 @@ use std::net::IpAddr;
 
 use indexmap::IndexMap;
 
-use super::{AbsolutePath, EnvironmentName, FlagName, FlagValue, Image, Label, Port, Release, Token};
+use super::{
+    AbsolutePath, EnvironmentName, EtcdRestarts, Facts, FlagName, FlagValue, Image, Label, PodsOnControlPlanes, Port, Release, RoleTravel,
+    Token, WorkerAccess,
+};
 use crate::source::Located;
 
 #[derive(Debug, Clone)]
@@ -97,6 +100,32 @@ const GRACE: &str = "40s";
 const EVICTION: &str = "5m0s";
 
 impl Systemd {
+    pub fn facts(&self) -> Facts<'_> {
+        Facts {
+            api_port: self.api_server_port,
+            api_scheme: "http",
+            control_planes_are_nodes: false,
+            takes_a_kubectl_of_today: false,
+            one_api_server_writes: true,
+            nodes_in_a_step: self.in_batches_of.max(1),
+            dns_is_in_etcd: self.dns.is_some(),
+            role_travel: RoleTravel::Apart,
+            priorities_of_servers: None,
+            worker_access: WorkerAccess::JoinAddress,
+            unmanaged_endpoint: None,
+            pods_on_control_planes: PodsOnControlPlanes::Never,
+            tainted: None,
+            nodes_change_roles: false,
+            nodes_have_passwords: false,
+            network_is_in_etcd: self.flannel.is_some(),
+            control_planes_have_an_address: false,
+            publishes_its_control_plane: false,
+            api_server_uses_its_own_member: false,
+            imports: &[],
+            etcd_restarts: EtcdRestarts::Never,
+        }
+    }
+
     /// How long a node may be silent until it is unready, and how long it is unready until its pods are evicted: as the flags have it.
     pub fn eviction(&self) -> (&str, &str) {
         let of = |flag: &str| {

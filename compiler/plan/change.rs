@@ -77,7 +77,7 @@ impl<'m> Change<'m> {
         virtual_ip.joining.extend::<Vec<&Role>>(back);
         let mut control_plane = between([&source.control_plane, &target.control_plane, &temporary.control_plane]);
         let mut etcd = between([&source.etcd, &target.etcd, &temporary.etcd]);
-        if migration.cluster.distribution.has_inventory() {
+        if migration.facts().has_inventory() {
             // Who is rebuilt leaves and comes back with all its roles, whatever they are then.
             for role in [&mut control_plane, &mut workers, &mut etcd] {
                 role.joining.retain(|role| !migration.is_rebuilt(&role.value));
@@ -146,7 +146,7 @@ impl<'m> Change<'m> {
         let (source, target) = (&self.migration.source, &self.migration.target);
         let order = |roles: &'m [Role]| roles.iter().map(|role| &role.value).collect::<Vec<_>>();
         let differs = order(&source.control_plane) != order(&target.control_plane) || order(&source.etcd) != order(&target.etcd);
-        self.migration.cluster.distribution.has_inventory() && differs
+        self.migration.facts().has_inventory() && differs
     }
 
     /// The virtual IP exists at the target and not at the source.

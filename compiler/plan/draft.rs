@@ -47,7 +47,7 @@ impl Draft {
         let names = |roles: &[Located<MachineName>]| roles.iter().map(|role| role.value.clone()).collect::<Vec<_>>();
         let alive = |roles: &[Located<MachineName>]| names(roles).into_iter().filter(|name| !migration.is_failed(name)).collect();
         let source = &migration.source;
-        let inventory = match migration.cluster.distribution.role_travel() {
+        let inventory = match migration.facts().role_travel {
             RoleTravel::Apart | RoleTravel::WithTheServer => Inventory::default(),
             RoleTravel::Together => {
                 Inventory { control_plane: names(&source.control_plane), workers: names(&source.workers), etcd: names(&source.etcd) }
@@ -55,7 +55,7 @@ impl Draft {
         };
         let standing =
             Standing { etcd: alive(&source.etcd), api: alive(&source.control_plane), virtual_ip: alive(&source.virtual_ip), inventory };
-        let bootstrap = match migration.cluster.distribution.worker_access() {
+        let bootstrap = match migration.facts().worker_access {
             WorkerAccess::OwnProxy => source.control_plane.first().map(|role| role.value.clone()),
             WorkerAccess::JoinAddress | WorkerAccess::LoadBalancer => None,
         };
@@ -67,10 +67,10 @@ impl Draft {
             bootstrap,
             workers: workstation.clone(),
             workstation,
-            has_inventory: migration.cluster.distribution.has_inventory(),
-            virtual_ip_comes_with_servers: migration.cluster.distribution.virtual_ip_comes_with_servers(),
+            has_inventory: migration.facts().has_inventory(),
+            virtual_ip_comes_with_servers: migration.facts().virtual_ip_comes_with_servers(),
             gone: Vec::new(),
-            is_applied: !migration.unsettled || !migration.cluster.distribution.has_inventory(),
+            is_applied: !migration.unsettled || !migration.facts().has_inventory(),
             told: names(&source.control_plane),
             lying: Lying::at_source(migration),
             nodes: source.nodes().map(|role| (role.value.clone(), !migration.is_failed(&role.value))).collect(),

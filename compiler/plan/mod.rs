@@ -116,8 +116,8 @@ const WHERE_SERVERS_ARE_MEMBERS: &[Rule] = &[
 pub fn plan(migration: &Migration) -> Result<Plan, Findings> {
     let change = Change::between(migration);
     let mut draft = Draft::at_source(migration);
-    let rules = match migration.cluster.distribution.role_travel() {
-        RoleTravel::Apart if migration.cluster.distribution.one_api_server_writes() => WHERE_ONE_API_SERVER_WRITES,
+    let rules = match migration.facts().role_travel {
+        RoleTravel::Apart if migration.facts().one_api_server_writes => WHERE_ONE_API_SERVER_WRITES,
         RoleTravel::Apart => WHERE_ROLES_TRAVEL_APART,
         RoleTravel::Together => WHERE_ROLES_TRAVEL_TOGETHER,
         RoleTravel::WithTheServer => WHERE_SERVERS_ARE_MEMBERS,

@@ -73,7 +73,7 @@ pub fn come_back(change: &Change<'_>, draft: &mut Draft, phase: Phase, role: &Lo
     let Some(os) = change.migration.machines.get(machine).and_then(|machine| machine.os.target.clone()) else { return };
     draft.then(phase, &format!("{machine}/reinstall"), Action::ReinstallMachine { machine: machine.clone(), os }, &role.place);
     // An installer looks at a machine by itself when it joins.
-    if !change.migration.cluster.distribution.has_inventory() {
+    if !change.migration.facts().has_inventory() {
         draft.then(phase, &format!("{machine}/prepare"), Action::PrepareMachine { machine: machine.clone() }, &role.place);
     }
     if roles(change, machine).contains(&MachineRole::ControlPlane) {
@@ -92,7 +92,7 @@ fn remove(change: &Change<'_>, draft: &mut Draft, phase: Phase, step: &str, role
     let gone: Vec<MachineName> = draft.gone().iter().chain([machine]).cloned().collect();
     let rest = inventory.etcd.iter().filter(|name| !gone.contains(name)).count();
     let unlisted = match next {
-        _ if !change.migration.cluster.distribution.has_inventory() => Vec::new(),
+        _ if !change.migration.facts().has_inventory() => Vec::new(),
         Next::SameMachine => Vec::new(),
         Next::AnotherMemberLeaves if rest % 2 == 0 && is_member => Vec::new(),
         Next::AnotherMemberLeaves | Next::SomethingElse => gone,
@@ -107,7 +107,7 @@ fn remove(change: &Change<'_>, draft: &mut Draft, phase: Phase, step: &str, role
 fn those_that_leave_too(change: &Change<'_>, draft: &Draft, role: &Located<MachineName>) -> Vec<MachineName> {
     let migration = change.migration;
     let is_drained = |name: &MachineName| !migration.is_failed(name) && migration.source.is_node(name) && !migration.is_rebuilt(name);
-    if migration.cluster.distribution.has_inventory() || migration.is_failed(&role.value) {
+    if migration.facts().has_inventory() || migration.is_failed(&role.value) {
         return Vec::new();
     }
     if !is_drained(&role.value) {
@@ -180,7 +180,7 @@ fn workers_that_are_there<'m>(change: &Change<'m>, draft: &Draft) -> Vec<&'m Loc
 
 /// Whether workers reach the API at this address: those that were there before, or those that have joined.
 fn goes_by(change: &Change<'_>, draft: &Draft, address: &JoinAddress) -> bool {
-    match change.migration.cluster.distribution.worker_access() {
+    match change.migration.facts().worker_access {
         WorkerAccess::JoinAddress => draft.workers() == address || change.migration.target.join_address.value == *address,
         WorkerAccess::OwnProxy | WorkerAccess::LoadBalancer => false,
     }
@@ -200,7 +200,7 @@ fn first_by_name(draft: &Draft, besides: &MachineName) -> Option<MachineName> {
 
 /// Lists `asked` first and `aside` last, and tells every machine.
 fn lead_with(change: &Change<'_>, draft: &mut Draft, phase: Phase, aside: &MachineName, asked: Option<MachineName>, because: &Place) {
-    if !change.migration.cluster.distribution.has_inventory() {
+    if !change.migration.facts().has_inventory() {
         return;
     }
     let inventory = &draft.standing().inventory;
@@ -243,7 +243,7 @@ fn reordered(group: &[MachineName], first: Option<&MachineName>, last: &MachineN
 
 /// Machines that join were sent to the one that has left: from now on they are sent to the first of the list.
 fn repoint_bootstrap(change: &Change<'_>, draft: &mut Draft, phase: Phase, step: &str, role: &Located<MachineName>) {
-    let named = match change.migration.cluster.distribution.worker_access() {
+    let named = match change.migration.facts().worker_access {
         WorkerAccess::OwnProxy => draft.bootstrap() == Some(&role.value),
         WorkerAccess::JoinAddress | WorkerAccess::LoadBalancer => false,
     };

@@ -113,14 +113,16 @@ impl Engine {
         Ok(engine)
     }
 
-    /// Keeps a piece of a step template for rendering. Macros are at hand by the names of `MACROS`.
+    /// Keeps a piece of a step template for rendering. Macros are at hand by the names of `MACROS`, and those of the step's load balancer as
+    /// `balancer_program`.
     pub fn piece(&mut self, name: String, text: &str) -> Result<Piece, RenderError> {
         if !text.contains("{{") && !text.contains("{%") {
             return Ok(Piece::Plain(text.to_owned()));
         }
         let used = MACROS.iter().filter(|(name, _)| text.contains(&format!("{name}.")));
         let imports: String = used.map(|(name, path)| format!("{{% import '{path}' as {name} %}}")).collect();
-        let text = imports + text;
+        let program = if text.contains("balancer_program.") { "{% import balancer.macros as balancer_program %}" } else { "" };
+        let text = imports + program + text;
         self.environment.add_template_owned(name.clone(), text).map_err(problem)?;
         Ok(Piece::Template(name))
     }

@@ -103,7 +103,7 @@ struct PreparedText {
 struct PreparedCommand {
     when: Option<String>,
     each: Option<String>,
-    ship: Option<String>,
+    ship: Option<Piece>,
     note: Option<PreparedText>,
     on: Piece,
     shell: Piece,
@@ -175,13 +175,13 @@ fn prepare_text(engine: &mut Engine, name: &str, text: Text) -> Result<PreparedT
 
 fn prepare_command(engine: &mut Engine, name: &str, command: WrittenCommand) -> Result<PreparedCommand, RenderError> {
     let mut optional = |part: &str, text: Option<String>| text.map(|text| engine.piece(format!("{name}.{part}"), &text)).transpose();
-    let expect = optional("expect", command.expect)?;
+    let (ship, expect) = (optional("ship", command.ship)?, optional("expect", command.expect)?);
     let (timeout, retry) = (optional("timeout", command.timeout)?, optional("retry", command.retry)?);
     let note = command.note.map(|text| prepare_text(engine, &format!("{name}.note"), text)).transpose()?;
     Ok(PreparedCommand {
         when: command.when,
         each: command.each,
-        ship: command.ship,
+        ship,
         note,
         on: engine.piece(format!("{name}.on"), command.on.as_deref().unwrap_or("workstation"))?,
         shell: engine.piece(format!("{name}.shell"), command.shell.as_deref().unwrap_or(""))?,
@@ -263,7 +263,7 @@ impl Evaluation<'_> {
             return Ok(());
         }
         if let Some(name) = &prepared.ship {
-            return self.ship(name, commands);
+            return self.ship(&self.engine.render_piece(name, &self.context)?, commands);
         }
         match &prepared.each {
             None => commands.push(self.command(prepared, &self.context)?),

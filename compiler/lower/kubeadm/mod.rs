@@ -37,7 +37,9 @@ pub fn lower(moment: &Moment<'_>, kubeadm: &Kubeadm) -> Option<Sheet> {
         Action::ProveVirtualIp { candidates, below } => shared::virtual_ip::prove(moment, candidates, *below),
         Action::StartVirtualIp { machine, priority } => shared::virtual_ip::start(moment, machine, *priority),
         Action::ReconfigureVirtualIp { machine, priority } => shared::virtual_ip::reconfigure(moment, machine, *priority),
-        Action::HandOverVirtualIp { leaving } => shared::virtual_ip::hand_over(moment, leaving, shared::load_balancer::SERVICE),
+        Action::HandOverVirtualIp { leaving } => {
+            shared::virtual_ip::hand_over(moment, leaving, moment.migration.cluster.balancer.as_ref()?.program.service)
+        }
         Action::StartLoadBalancer { machine, upstreams } => shared::load_balancer::start(moment, machine, upstreams),
         Action::ReconfigureLoadBalancer { machine, upstreams } => shared::load_balancer::reconfigure(moment, machine, upstreams),
         Action::PrepareWorkstation => prepare_workstation(moment, kubeadm),

@@ -76,7 +76,7 @@ impl Roles {
         let mut roles = Self::default();
         let servers = source.control_plane.iter().map(|role| &role.value);
         let workers = source.workers.iter().map(|role| &role.value);
-        let nodes = servers.clone().filter(|_| distribution.control_planes_are_nodes()).chain(workers);
+        let nodes = servers.clone().filter(|_| distribution.facts().control_planes_are_nodes).chain(workers);
         let balancers = servers.clone().filter(|_| migration.cluster.balancer.is_some());
         source.etcd.iter().for_each(|role| roles.give(&role.value, Role::EtcdMember));
         source.virtual_ip.iter().for_each(|role| roles.give(&role.value, Role::VirtualIp));
@@ -124,7 +124,7 @@ impl Roles {
             }
             Action::JoinCluster { machine, roles, .. } => {
                 roles.iter().for_each(|role| self.join(machine, *role));
-                if distribution.virtual_ip_comes_with_servers() && roles.contains(&MachineRole::ControlPlane) {
+                if distribution.facts().virtual_ip_comes_with_servers() && roles.contains(&MachineRole::ControlPlane) {
                     self.give(machine, Role::VirtualIp);
                 }
             }

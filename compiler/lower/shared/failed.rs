@@ -8,7 +8,7 @@ use serde_json::{Map, Value, json};
 use super::storage;
 use crate::lower::moment::Moment;
 use crate::lower::sheet::Sheet;
-use crate::model::{Distribution, MachineName, RoleTravel};
+use crate::model::{MachineName, RoleTravel};
 
 /// A person makes sure that it is off, and stays off.
 pub fn fence(moment: &Moment<'_>, machine: &MachineName) -> Sheet {
@@ -37,11 +37,8 @@ fn forgotten(moment: &Moment<'_>, machine: &MachineName) -> Map<String, Value> {
     let (source, distribution) = (&moment.migration.source, &moment.migration.cluster.distribution);
     let is_server = source.is_control_plane(machine);
     // Its member of etcd goes with its node.
-    let carries_member = is_server && distribution.role_travel() == RoleTravel::WithTheServer;
-    let has_password = match distribution {
-        Distribution::K3s(_) => true,
-        Distribution::Kubean(_) | Distribution::Kubeadm(_) | Distribution::Systemd(_) => false,
-    };
+    let carries_member = is_server && distribution.facts().role_travel == RoleTravel::WithTheServer;
+    let has_password = distribution.facts().nodes_have_passwords;
     let others = moment.step.standing.etcd.iter().filter(|name| *name != machine);
     let mut context = moment.context();
     context.insert("is_server".into(), json!(is_server));

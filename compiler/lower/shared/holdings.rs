@@ -1,5 +1,5 @@
 //! What the roles need, and what their steps take away, that are the same in every distribution: members of etcd outside the distribution,
-//! keepalived, nginx.
+//! keepalived, a load balancer.
 //!
 //! Does not know what a node needs.
 
@@ -35,7 +35,7 @@ pub fn candidate() -> Vec<Item> {
 }
 
 pub fn load_balancer(balancer: Option<&Balancer>) -> Vec<Item> {
-    balancer.map_or(Vec::new(), |balancer| vec![Item::unit(super::load_balancer::SERVICE), Item::path(balancer.file.as_str())])
+    balancer.map_or(Vec::new(), |balancer| vec![Item::unit(balancer.program.service), Item::path(balancer.file.as_str())])
 }
 
 /// What steps take away that are the same everywhere; `None` for a step that is not.
@@ -102,10 +102,10 @@ fn retired_member(etcd: &EtcdSettings) -> Vec<Item> {
     }
 }
 
-/// Where nginx serves others as well, only its part for the API goes.
+/// Where its program serves others as well, only its part for the API goes.
 pub fn ended_balancer(balancer: Option<&Balancer>) -> Vec<Item> {
     balancer.map_or(Vec::new(), |balancer| match balancer.configuration {
-        BalancerConfiguration::Whole => vec![Item::unit(super::load_balancer::SERVICE)],
+        BalancerConfiguration::Whole => vec![Item::unit(balancer.program.service)],
         BalancerConfiguration::Included => vec![Item::path(balancer.file.as_str())],
     })
 }

@@ -1,6 +1,6 @@
-//! nginx on control planes, which passes connections on to API servers.
+//! A load balancer on control planes, which passes connections on to API servers.
 //!
-//! Connections are passed on as they are (`stream`): a balancer that ended TLS would lose the client certificates of kubelets. Does not
+//! Connections are passed on as they are: a balancer that ended TLS would lose the client certificates of kubelets. Does not
 //! decide whom it leads to.
 
 use serde_json::{Map, Value, json};
@@ -11,9 +11,6 @@ use crate::lower::artifact::{Artifact, ArtifactKind, Body, Destination};
 use crate::lower::moment::{Moment, bracketed};
 use crate::lower::sheet::Sheet;
 use crate::model::{Balancer, BalancerConfiguration, MachineName};
-
-/// The unit of nginx's packages. Its stop is gentle for 5 s, and then it ends what is left.
-pub const SERVICE: &str = "nginx";
 
 pub fn start(moment: &Moment<'_>, machine: &MachineName, upstreams: &[MachineName]) -> Sheet {
     configured("load-balancer/start", moment, machine, upstreams)
@@ -60,7 +57,10 @@ pub fn value(moment: &Moment<'_>) -> Value {
         "is_whole": is_whole(balancer),
         // Whether an earlier step has looked at what else nginx serves.
         "is_proved": moment.before.iter().any(looks),
-        "service": SERVICE,
+        "name": balancer.program.name,
+        "service": balancer.program.service,
+        "artifact": balancer.program.artifact,
+        "macros": format!("steps/load-balancer/_{}.j2", balancer.program.service),
     })
 }
 
@@ -92,15 +92,15 @@ fn configured(words: &'static str, moment: &Moment<'_>, machine: &MachineName, u
 }
 
 fn configuration(moment: &Moment<'_>, balancer: &Balancer, machine: &MachineName, upstreams: &[MachineName]) -> Artifact {
-    let port = moment.migration.cluster.distribution.api_port();
+    let port = moment.migration.facts().api_port;
     let place = |name: &MachineName| moment.address(name).map(|address| format!("{}:{port}", bracketed(address)));
     let places: Vec<String> = upstreams.iter().filter_map(place).collect();
     let is_ipv6 = moment.address(machine).is_some_and(|address| address.is_ipv6());
     let context = json!({ "port": balancer.port, "upstreams": places, "is_whole": is_whole(balancer), "is_ipv6": is_ipv6 });
     Artifact {
-        name: "nginx.conf",
-        kind: ArtifactKind::NginxConf,
+        name: balancer.program.artifact,
+        kind: ArtifactKind::BalancerConf(balancer.program.artifact_kind),
         destination: Destination::OnMachine { host: machine.clone(), path: balancer.file.to_string(), owner: "root:root", mode: "0644" },
-        body: Body::Template { template: "nginx.conf", context: object(context) },
+        body: Body::Template { template: balancer.program.artifact, context: object(context) },
     }
 }

@@ -24,13 +24,13 @@ pub fn prepare(moment: &Moment<'_>, machine: &MachineName) -> Sheet {
     context.insert("is_new".into(), json!(is_anew || !source.has_role(machine)));
     // Everywhere else a node's own configuration says what it is called: k3s' `node-name`, kubeadm's `nodeRegistration.name` (which it hands to the
     // kubelet, cmd/kubeadm/app/phases/kubelet/flags.go). Machines installed by ocboot are called by their host names.
-    context.insert("is_named_by_host".into(), json!(moment.migration.cluster.distribution.virtual_ip_comes_with_servers()));
+    context.insert("is_named_by_host".into(), json!(moment.migration.facts().virtual_ip_comes_with_servers()));
     let mut sheet = Sheet::new("machine/prepare", context).with(hosts(moment, machine));
-    let etcd_is_apart = moment.migration.cluster.distribution.role_travel() == RoleTravel::Apart;
+    let etcd_is_apart = moment.migration.facts().role_travel == RoleTravel::Apart;
     if etcd_is_apart && target.is_etcd_member(machine) && !source.is_etcd_member(machine) {
         sheet = sheet.join(etcd::prepare(moment, machine));
     }
-    let moves = !moment.migration.cluster.distribution.virtual_ip_comes_with_servers();
+    let moves = !moment.migration.facts().virtual_ip_comes_with_servers();
     let was_candidate = source.is_virtual_ip_candidate(machine) && !moment.migration.is_failed(machine);
     if moves && target.is_virtual_ip_candidate(machine) && !was_candidate {
         sheet = sheet.join(virtual_ip::prepare(moment, machine));
@@ -61,7 +61,7 @@ pub fn system(os: &OperatingSystem) -> Value {
 pub fn clean_up(moment: &Moment<'_>) -> Sheet {
     let mut context = moment.context();
     // A keepalived in a pod goes with its server; one that runs beside it is somebody else's.
-    let moves = !moment.migration.cluster.distribution.virtual_ip_comes_with_servers();
+    let moves = !moment.migration.facts().virtual_ip_comes_with_servers();
     let address = moment.migration.cluster.virtual_ip.as_ref().filter(|_| moves).map(|vip| vip.address.value.address.to_string());
     context.insert("virtual_ip_address".into(), json!(address));
     Sheet::new("machine/clean-up", context)

@@ -20,8 +20,7 @@ pub fn prepare(moment: &Moment<'_>) -> Sheet {
         (migration.source.has_role(name) || migration.target.has_role(name) || helps(name)) && !migration.is_failed(name)
     };
     let taking_part: Vec<&Machine> = migration.machines.values().filter(takes_part).collect();
-    let is_node =
-        |name: &&MachineName| migration.cluster.distribution.control_planes_are_nodes() || !migration.source.is_control_plane(name);
+    let is_node = |name: &&MachineName| migration.facts().control_planes_are_nodes || !migration.source.is_control_plane(name);
     let nodes = migration.source.nodes().map(|role| &role.value).filter(is_node);
     let (failed, running): (Vec<_>, Vec<_>) = nodes.partition(|name| migration.is_failed(name));
     // As kubectl shows them.
@@ -33,7 +32,7 @@ pub fn prepare(moment: &Moment<'_>) -> Sheet {
     context.insert("count_of_machines".into(), json!(taking_part.len()));
     context.insert("count_of_nodes".into(), json!(nodes.len()));
     context.insert("at_once".into(), json!(ASKED_AT_ONCE));
-    context.insert("kubectl_is_of_today".into(), json!(migration.cluster.distribution.takes_a_kubectl_of_today()));
+    context.insert("kubectl_is_of_today".into(), json!(migration.facts().takes_a_kubectl_of_today));
     Sheet::new("workstation/prepare", context).with(machines(taking_part)).with(list("nodes", ArtifactKind::NodeList, &nodes))
 }
 

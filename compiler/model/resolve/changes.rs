@@ -75,7 +75,7 @@ fn check_leftovers(context: &mut Context<'_>, machines: &Machines) {
 
 /// What distributions whose roles come and go one by one cannot do yet.
 pub(super) fn check_supported(context: &mut Context<'_>, cluster: &Cluster, machines: &Machines, ends: [&Roles; 2], temporary: &Temporary) {
-    match cluster.distribution.role_travel() {
+    match cluster.distribution.facts().role_travel {
         RoleTravel::Together => return check_leftovers(context, machines),
         RoleTravel::WithTheServer => return,
         RoleTravel::Apart => {}

@@ -6,7 +6,7 @@ use super::context::Context;
 use super::etcd_flags;
 use crate::diag::{Code, Diagnostic};
 use crate::model::{
-    AbsolutePath, Datastore, Distribution, EtcdApi, EtcdProcess, EtcdSettings, EtcdTls, MachineName, MachinePath, Port, TlsFiles, Token,
+    AbsolutePath, Distribution, EtcdApi, EtcdProcess, EtcdSettings, EtcdTls, MachineName, MachinePath, Port, RoleTravel, TlsFiles, Token,
     UserName,
 };
 use crate::source::Located;
@@ -21,10 +21,7 @@ const FREE: &str = "binaryDirectory";
 const SET_BY_K3S: &[&str] = &["api", "runs", "clientPort", "peerPort", "dataDir", "clusterToken", "user", "tls", "memberNames", "flags"];
 
 pub(super) fn is_embedded(distribution: &Distribution) -> bool {
-    match distribution {
-        Distribution::K3s(k3s) => k3s.datastore == Datastore::Embedded,
-        Distribution::Kubean(_) | Distribution::Kubeadm(_) | Distribution::Systemd(_) => false,
-    }
+    distribution.facts().role_travel == RoleTravel::WithTheServer
 }
 
 /// The same of a spec whose distribution is not resolved yet.

@@ -21,12 +21,9 @@ pub(super) fn check(context: &mut Context<'_>, cluster: &Cluster, machines: &Mac
             refuse_only_writer(context, systemd, machine);
         }
     }
-    match &cluster.distribution {
-        // Its only control plane has been asked about.
-        Distribution::Systemd(_) => {}
-        Distribution::K3s(_) | Distribution::Kubeadm(_) | Distribution::Kubean(_) => {
-            check_somebody_serves(context, cluster, machines, source)
-        }
+    // The only control plane that writes has been asked about.
+    if !cluster.distribution.facts().one_api_server_writes {
+        check_somebody_serves(context, cluster, machines, source);
     }
 }
 

@@ -8,7 +8,7 @@ use super::context::{Context, Machines};
 use super::kubeadm::{CONFIGURATION, KUBEADM, contradiction, text};
 use super::topology::Roles;
 use crate::diag::{Code, Diagnostic};
-use crate::model::{AbsolutePath, Balancer, BalancerConfiguration, Cluster, Kubeadm, NameError, Port};
+use crate::model::{AbsolutePath, Balancer, BalancerConfiguration, BalancerProgram, Cluster, Kubeadm, NameError, Port};
 use crate::source::Place;
 use crate::spec::v1alpha1 as spec;
 
@@ -16,12 +16,14 @@ const BALANCER: &str = "/spec/cluster/loadBalancer";
 
 /// nginx on every control plane.
 pub(super) fn balancer(context: &mut Context<'_>, written: &spec::Balancer) -> Option<Balancer> {
+    let program = &BalancerProgram::NGINX;
     let (configuration, default) = match written.configuration {
-        spec::BalancerConfiguration::Whole => (BalancerConfiguration::Whole, "/etc/nginx/nginx.conf"),
-        spec::BalancerConfiguration::Included => (BalancerConfiguration::Included, "/etc/nginx/stream.d/kube-apiserver.conf"),
+        spec::BalancerConfiguration::Whole => (BalancerConfiguration::Whole, program.whole_file),
+        spec::BalancerConfiguration::Included => (BalancerConfiguration::Included, program.included_file),
     };
     let file = written.file.as_ref().map_or(default, |file| file.0.as_str());
     Some(Balancer {
+        program,
         port: Port::new(u64::from(written.port)).ok()?,
         configuration,
         file: context.parse(&format!("{BALANCER}/file"), file, configuration_file)?,

@@ -31,7 +31,7 @@ pub fn members_first(change: &Change<'_>) -> usize {
     }
     let all = joining + change.migration.source.etcd.len();
     let distribution = &change.migration.cluster.distribution;
-    if (distribution.network_is_in_etcd() || distribution.dns_is_in_etcd()) && all <= MOST_VOTERS {
+    if (distribution.facts().network_is_in_etcd || distribution.facts().dns_is_in_etcd) && all <= MOST_VOTERS {
         return joining;
     }
     let wanted = match change.migration.policy.order.value {

@@ -30,7 +30,7 @@ const MOST_VOTERS: usize = 7;
 /// serve, and then nobody of the old ones may hold it any more.
 fn all_at_first(change: &Change<'_>) -> bool {
     let voters = change.migration.source.etcd.len() + change.etcd.joining.len();
-    let stays = change.virtual_ip.is_nothing() || change.migration.cluster.distribution.virtual_ip_comes_with_servers();
+    let stays = change.virtual_ip.is_nothing() || change.migration.facts().virtual_ip_comes_with_servers();
     match (change.migration.policy.order.value, stays) {
         (Order::RemoveThenAdd, _) | (Order::AddThenRemove, true) => false,
         (Order::AddThenRemove, false) => voters <= MOST_VOTERS,
@@ -46,7 +46,7 @@ fn is_needed_by_workers(change: &Change<'_>, draft: &Draft, role: &Located<Machi
 /// Whether the target is reached at this machine, where nobody keeps a list.
 fn is_asked(change: &Change<'_>, role: &Located<MachineName>) -> bool {
     let migration = change.migration;
-    !migration.cluster.distribution.has_inventory() && migration.target.join_address.value == JoinAddress::Machine(role.value.clone())
+    !migration.facts().has_inventory() && migration.target.join_address.value == JoinAddress::Machine(role.value.clone())
 }
 
 /// Who gets a role in etcd or serves the API, each once: those that only hold data before those that serve, so that who serves can

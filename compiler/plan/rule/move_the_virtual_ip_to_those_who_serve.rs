@@ -15,7 +15,7 @@ const PHASE: Phase = Phase::MoveVirtualIp;
 
 pub fn apply(change: &Change<'_>, draft: &mut Draft) {
     // Then it has moved with the servers, or moves when they leave.
-    if change.migration.cluster.distribution.virtual_ip_comes_with_servers() {
+    if change.migration.facts().virtual_ip_comes_with_servers() {
         return;
     }
     if change.virtual_ip.is_nothing() && !change.virtual_ip_is_reordered() {
@@ -38,7 +38,7 @@ pub fn apply(change: &Change<'_>, draft: &mut Draft) {
 
 /// Candidates that joined when the address had moved already, because old control planes had to go before they came.
 pub fn when_others_have_joined(change: &Change<'_>, draft: &mut Draft) {
-    let moves = !change.migration.cluster.distribution.virtual_ip_comes_with_servers();
+    let moves = !change.migration.facts().virtual_ip_comes_with_servers();
     for role in change.virtual_ip.joining.iter().filter(|_| moves) {
         let standing = draft.standing();
         if standing.api.contains(&role.value) && !standing.virtual_ip.contains(&role.value) {
@@ -75,7 +75,7 @@ fn are_as_they_should_be(change: &Change<'_>, priorities: &Priorities) -> bool {
 
 /// The lowest priority that the plan gives to a candidate of the target, or what every candidate lies below where priorities are given.
 pub fn lowest_priority(change: &Change<'_>) -> u8 {
-    if let Some(given) = change.migration.cluster.distribution.priorities_of_servers() {
+    if let Some(given) = change.migration.facts().priorities_of_servers {
         return given.first.saturating_add(1);
     }
     let target = &change.migration.target.virtual_ip;

@@ -18,7 +18,7 @@ pub fn apply(change: &Change<'_>, draft: &mut Draft) {
             systems.entry(os.clone()).or_insert_with(|| machine.os.target_place.as_ref().unwrap_or(&role.place));
         }
     }
-    for (os, place) in systems.into_iter().filter(|(os, _)| change.migration.cluster.distribution.imports_packages_of(os)) {
+    for (os, place) in systems.into_iter().filter(|(os, _)| change.migration.facts().imports_packages_of(os)) {
         draft.then(Phase::Prepare, &format!("packages-{}", os.label()), Action::ImportPackages { os }, place);
     }
 }

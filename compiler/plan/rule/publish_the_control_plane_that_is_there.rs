@@ -14,11 +14,11 @@ pub fn apply(change: &Change<'_>, draft: &mut Draft) {
     let (target, distribution) = (&change.migration.target, &change.migration.cluster.distribution);
     let names = |roles: &[Located<MachineName>]| roles.iter().map(|role| role.value.clone()).collect::<Vec<_>>();
     let (servers, datastore) = (names(&target.control_plane), names(&target.etcd));
-    if distribution.network_is_in_etcd() && members_first(change) != change.etcd.joining.len() {
+    if distribution.facts().network_is_in_etcd && members_first(change) != change.etcd.joining.len() {
         draft.then(PHASE, "network", Action::RepointNetwork { datastore: datastore.clone() }, &target.place);
     }
     let changes = !change.control_plane.is_nothing() || !change.etcd.is_nothing() || change.migration.unsettled;
-    if distribution.publishes_its_control_plane() && changes {
+    if distribution.facts().publishes_its_control_plane && changes {
         draft.then(PHASE, "cluster", Action::PublishControlPlane { servers, datastore }, &target.place);
     }
 }

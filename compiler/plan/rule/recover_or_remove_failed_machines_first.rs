@@ -24,7 +24,7 @@ pub fn apply(change: &Change<'_>, draft: &mut Draft) {
     let all = source.control_plane.iter().chain(&source.etcd).chain(&source.workers);
     let failed: Vec<_> = all.filter(|role| change.migration.is_failed(&role.value) && seen.insert(&role.value)).collect();
     for role in &failed {
-        if !change.migration.cluster.distribution.has_inventory() {
+        if !change.migration.facts().has_inventory() {
             // Without an installer between them a machine that comes up again speaks to the others at once.
             let fence = Action::FenceMachine { machine: role.value.clone() };
             draft.then(PHASE, &format!("{}.fence", role.value), fence, &role.place);

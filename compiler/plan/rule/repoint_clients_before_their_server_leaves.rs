@@ -37,7 +37,7 @@ pub fn apply(change: &Change<'_>, draft: &mut Draft) {
         return;
     }
     draft.then(Phase::RepointClients, "workstation", Action::RepointWorkstation { join: join.clone() }, &target.place);
-    if change.migration.cluster.distribution.publishes_its_control_plane() {
+    if change.migration.facts().publishes_its_control_plane {
         draft.then(Phase::RepointClients, "service-proxies", Action::RepointServiceProxies { join: join.clone() }, &target.place);
     }
     for role in change.workers.staying.iter().copied().chain(servers_to_tell(change)) {
@@ -51,7 +51,7 @@ pub fn apply(change: &Change<'_>, draft: &mut Draft) {
 fn servers_to_tell<'m>(change: &Change<'m>) -> Vec<&'m Located<MachineName>> {
     let (source, target) = (&change.migration.source, &change.migration.target);
     let JoinAddress::Machine(server) = &source.join_address.value else { return Vec::new() };
-    if !change.migration.cluster.distribution.control_planes_have_an_address() {
+    if !change.migration.facts().control_planes_have_an_address {
         return Vec::new();
     }
     let removed: Vec<_> = change.control_plane.leaving.iter().filter(|role| !target.is_node(&role.value)).collect();

@@ -12,7 +12,7 @@ use crate::plan::rule::grow_etcd_before_it_shrinks::members_first;
 
 pub fn apply(change: &Change<'_>, draft: &mut Draft) {
     let distribution = &change.migration.cluster.distribution;
-    let network_moves = distribution.network_is_in_etcd() && (!change.etcd.is_nothing() || change.migration.unsettled);
+    let network_moves = distribution.facts().network_is_in_etcd && (!change.etcd.is_nothing() || change.migration.unsettled);
     if change.control_plane.is_nothing() && !network_moves {
         return;
     }
@@ -21,14 +21,14 @@ pub fn apply(change: &Change<'_>, draft: &mut Draft) {
 }
 
 pub fn when_the_last_members_have_joined(change: &Change<'_>, draft: &mut Draft) {
-    if change.migration.cluster.distribution.network_is_in_etcd() && members_first(change) != change.etcd.joining.len() {
+    if change.migration.facts().network_is_in_etcd && members_first(change) != change.etcd.joining.len() {
         let datastore = members_that_stay(change, draft);
         batches(change, draft, Phase::SettleControlPlane, &datastore);
     }
 }
 
 fn batches(change: &Change<'_>, draft: &mut Draft, phase: Phase, datastore: &[MachineName]) {
-    let size = change.migration.cluster.distribution.nodes_in_a_step();
+    let size = change.migration.facts().nodes_in_a_step;
     let join = &change.migration.target.join_address;
     for batch in change.workers.staying.chunks(size) {
         let Some(first) = batch.first() else { continue };

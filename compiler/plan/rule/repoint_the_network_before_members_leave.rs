@@ -8,7 +8,7 @@ use crate::plan::draft::Draft;
 
 pub fn apply(change: &Change<'_>, draft: &mut Draft) {
     let is_told = !change.etcd.is_nothing() || change.migration.unsettled;
-    if !is_told || !change.migration.cluster.distribution.network_is_in_etcd() {
+    if !is_told || !change.migration.facts().network_is_in_etcd {
         return;
     }
     let datastore = members_that_stay(change, draft);

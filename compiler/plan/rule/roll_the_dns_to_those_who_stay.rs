@@ -8,7 +8,7 @@ use crate::plan::draft::Draft;
 
 pub fn apply(change: &Change<'_>, draft: &mut Draft) {
     let moves = !change.etcd.is_nothing() || !change.control_plane.is_nothing() || change.migration.unsettled;
-    if !moves || !change.migration.cluster.distribution.dns_is_in_etcd() {
+    if !moves || !change.migration.facts().dns_is_in_etcd {
         return;
     }
     let Some(server) = draft.standing().api.first().cloned() else { return };

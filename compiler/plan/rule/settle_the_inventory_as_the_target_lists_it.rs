@@ -14,13 +14,13 @@ pub fn apply(change: &Change<'_>, draft: &mut Draft) {
     let names = |roles: &[Located<MachineName>]| roles.iter().map(|role| role.value.clone()).collect::<Vec<_>>();
     let (control_plane, etcd) = (names(&target.control_plane), names(&target.etcd));
     let inventory = &draft.standing().inventory;
-    let has_inventory = change.migration.cluster.distribution.has_inventory();
+    let has_inventory = change.migration.facts().has_inventory();
     if has_inventory && (inventory.control_plane != control_plane || inventory.etcd != etcd) {
         draft.then(PHASE, "order", Action::ReorderInventory { control_plane, etcd }, &target.place);
     }
     let members_change = change.others_serve() || change.migration.unsettled;
     // One that failed and has come back is the same machine, and was unknown to the workers' proxies meanwhile.
-    let has_untold = change.migration.cluster.distribution.worker_access() == WorkerAccess::OwnProxy && draft.has_untold();
+    let has_untold = change.migration.facts().worker_access == WorkerAccess::OwnProxy && draft.has_untold();
     if has_inventory && (members_change || has_untold) {
         draft.then(PHASE, "inventory", Action::ApplyInventory, &target.place);
     }
@@ -28,7 +28,7 @@ pub fn apply(change: &Change<'_>, draft: &mut Draft) {
     if *draft.workstation() != join.value {
         draft.then(PHASE, "workstation", Action::RepointWorkstation { join: join.value.clone() }, &join.place);
     }
-    let gives_addresses = change.migration.cluster.distribution.worker_access() == WorkerAccess::JoinAddress;
+    let gives_addresses = change.migration.facts().worker_access == WorkerAccess::JoinAddress;
     let moved = gives_addresses && *draft.workers() != join.value;
     let stays = |worker: &&&Located<MachineName>| moved && target.is_node(&worker.value);
     for worker in change.workers.staying.iter().chain(&change.workers.joining).filter(stays) {

@@ -8,7 +8,7 @@ use crate::plan::draft::Draft;
 
 pub fn apply(change: &Change<'_>, draft: &mut Draft) {
     let (joining, gone) = (&change.control_plane.joining, &change.control_plane.gone);
-    let uses_proxies = match change.migration.cluster.distribution.worker_access() {
+    let uses_proxies = match change.migration.facts().worker_access {
         WorkerAccess::OwnProxy => true,
         WorkerAccess::JoinAddress | WorkerAccess::LoadBalancer => false,
     };

@@ -140,7 +140,7 @@ fn kubeadm(kubeadm: &Kubeadm) -> KubeadmDocument {
 }
 
 fn load_balancer(balancer: &Balancer) -> LoadBalancerDocument {
-    let Balancer { port, configuration, file, place: _ } = balancer;
+    let Balancer { program: _, port, configuration, file, place: _ } = balancer;
     let is_whole = match configuration {
         BalancerConfiguration::Whole => true,
         BalancerConfiguration::Included => false,

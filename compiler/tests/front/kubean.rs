@@ -45,8 +45,8 @@ fn what_is_not_written_is_derived() {
     assert_eq!(names, ["centos", "centos-hosts-conf", "centos-vars-conf", "centos-ssh-auth"]);
     assert_eq!((kubean.kubelet_max_pods, kubean.operations_limit.value), (110, 5));
     assert!(kubean.variables.keys().is_sorted());
-    assert_eq!(migration.cluster.distribution.worker_access(), WorkerAccess::OwnProxy);
-    assert_eq!(migration.cluster.distribution.role_travel(), RoleTravel::Together);
+    assert_eq!(migration.facts().worker_access, WorkerAccess::OwnProxy);
+    assert_eq!(migration.facts().role_travel, RoleTravel::Together);
     assert_eq!(migration.target.join_address.value, JoinAddress::Machine(MachineName::parse("master-1").unwrap()));
     assert_eq!(migration.policy.etcd_join.value, EtcdJoin::Voter);
 }
@@ -69,7 +69,7 @@ fn what_is_written_wins() {
     assert_eq!(kubean.kube_version.to_string(), "1.31.6");
     let balancer = kubean.load_balancer.as_ref().unwrap();
     assert_eq!((balancer.address, balancer.port.get()), (IpAddr::from([10, 6, 0, 100]), 8443));
-    assert_eq!(migration.cluster.distribution.worker_access(), WorkerAccess::LoadBalancer);
+    assert_eq!(migration.facts().worker_access, WorkerAccess::LoadBalancer);
 }
 
 #[test]

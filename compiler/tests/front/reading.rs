@@ -48,7 +48,7 @@ fn what_is_not_written_has_its_default() {
     assert_eq!((machine.ssh.user.as_str(), machine.ssh.port.get()), ("root", 22));
     let Distribution::K3s(k3s) = &migration.cluster.distribution else { panic!("k3s is written") };
     assert_eq!(k3s.binary.as_str(), "/opt/k3s/vendor/k3s");
-    assert_eq!(migration.cluster.distribution.api_port().get(), 6443);
+    assert_eq!(migration.facts().api_port.get(), 6443);
 }
 
 /// Agents of today may have been joined as k3s's own documentation shows it, even where there is a virtual IP.

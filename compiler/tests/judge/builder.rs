@@ -137,6 +137,7 @@ impl Story {
             monitoring: Vec::new(),
         };
         let balancer = Balancer {
+            program: &BalancerProgram::NGINX,
             port: Port::new(443).unwrap(),
             configuration: BalancerConfiguration::Whole,
             file: AbsolutePath::parse("/etc/nginx/nginx.conf").unwrap(),
@@ -287,7 +288,7 @@ impl Draft {
 pub fn plan(migration: &Migration, drafts: &[Draft]) -> Plan {
     let mut standing = at_source(migration);
     let places = places(migration);
-    let has_inventory = migration.cluster.distribution.has_inventory();
+    let has_inventory = migration.facts().has_inventory();
     let ids: std::collections::BTreeSet<_> = drafts.iter().map(Draft::id).collect();
     let steps = drafts.iter().map(|draft| {
         let step = Step {
@@ -320,7 +321,7 @@ fn at_source(migration: &Migration) -> Standing {
     let source = &migration.source;
     let names = |roles: &[Located<MachineName>]| roles.iter().map(|role| role.value.clone()).collect::<Vec<_>>();
     let alive = |roles| names(roles).into_iter().filter(|name| !migration.is_failed(name)).collect();
-    let inventory = match migration.cluster.distribution.role_travel() {
+    let inventory = match migration.facts().role_travel {
         RoleTravel::Apart | RoleTravel::WithTheServer => Inventory::default(),
         RoleTravel::Together => {
             Inventory { control_plane: names(&source.control_plane), workers: names(&source.workers), etcd: names(&source.etcd) }

@@ -140,7 +140,7 @@ fn describe_server(state: &mut State, machine: &MachineName, join: &JoinAddress,
 /// For the length of a restart. A server that is a member of etcd itself is away from there as well.
 fn stop(state: &mut State, machine: &MachineName, migration: &Migration) {
     state.api.set_serving(machine, Serving::Restarting);
-    if migration.cluster.distribution.role_travel() == RoleTravel::WithTheServer && state.etcd.is_live_voter(machine) {
+    if migration.facts().role_travel == RoleTravel::WithTheServer && state.etcd.is_live_voter(machine) {
         state.etcd.set(machine, Member::RegisteredVoter);
     }
 }
@@ -148,7 +148,7 @@ fn stop(state: &mut State, machine: &MachineName, migration: &Migration) {
 /// As far as `stop` goes: elsewhere a member that has not started is none of the API server's business.
 fn start(state: &mut State, machine: &MachineName, migration: &Migration) {
     state.api.set_serving(machine, Serving::Up);
-    let is_member_itself = migration.cluster.distribution.role_travel() == RoleTravel::WithTheServer;
+    let is_member_itself = migration.facts().role_travel == RoleTravel::WithTheServer;
     if is_member_itself && state.etcd.member(machine) == Some(Member::RegisteredVoter) {
         state.etcd.set(machine, Member::Voter);
     }
@@ -224,7 +224,7 @@ fn reinstall(state: &mut State, machine: &MachineName, os: &OperatingSystem, mig
     state.etcd.wipe(machine);
     state.storage.lose(machine);
     // An installer prepares a machine itself when it joins.
-    if migration.cluster.distribution.has_inventory() {
+    if migration.facts().has_inventory() {
         state.records.prepared.insert(machine.clone());
     }
     state.records.reinstalled.insert(machine.clone(), os.clone());

@@ -34,7 +34,7 @@ pub fn check_configuration(scene: &Scene<'_>, report: &mut Report) {
 /// Asked at every moment, for the lists that were written earlier.
 pub fn check(scene: &Scene<'_>, report: &mut Report) {
     let etcd = &scene.state.etcd;
-    let is_member_itself = scene.migration.cluster.distribution.role_travel() == RoleTravel::WithTheServer;
+    let is_member_itself = scene.migration.facts().role_travel == RoleTravel::WithTheServer;
     // One that has stopped for good, or whose machine does not answer, asks nobody.
     let asks = |name: &MachineName, server: &ApiServer| match server.serving {
         Serving::Up => true,

@@ -38,9 +38,7 @@ fn starting_second<'s>(scene: &Scene<'s>) -> Option<&'s MachineName> {
     let etcd = &scene.state.etcd;
     let is_starting = scene.moment != Moment::Before && etcd.voter_count() == 2 && etcd.live_count() == 1;
     match &scene.step.action {
-        Action::JoinCluster { machine, join: EtcdJoin::Voter, .. }
-            if is_starting && scene.migration.cluster.distribution.has_inventory() =>
-        {
+        Action::JoinCluster { machine, join: EtcdJoin::Voter, .. } if is_starting && scene.migration.facts().has_inventory() => {
             Some(machine)
         }
         _ => None,
@@ -107,7 +105,7 @@ fn advise(scene: &Scene<'_>, finding: Diagnostic) -> Diagnostic {
         finding.help_copy("Let members join as learners, which do not count for quorum", "etcd: {join: learner}")
     } else if matches!(action, Action::RemoveEtcdMember { .. }) && scene.migration.policy.order.value == Order::RemoveThenAdd {
         finding.help_copy("Add each member before the one that it replaces is removed", "order: addThenRemove")
-    } else if scene.migration.cluster.distribution.api_server_uses_its_own_member() {
+    } else if scene.migration.facts().api_server_uses_its_own_member {
         finding.help_copy(HELPERS, helpers(scene))
     } else {
         finding.help("Add one more etcd member before this step, at least for the duration of the migration.")
@@ -136,7 +134,7 @@ fn helpers(scene: &Scene<'_>) -> String {
     let names = ["helper-1", "helper-2"];
     let machines = names.map(|name| format!("  {name}: {{address: ...}}")).join("\n");
     let listed = names.join(", ");
-    let carried = migration.cluster.distribution.api_server_uses_its_own_member();
+    let carried = migration.facts().api_server_uses_its_own_member;
     let control_plane = if carried { format!("\n  controlPlane: [{listed}]") } else { String::new() };
     // The first of them is a fourth voter, which has to start before it is of use.
     let phase = if carried { "40-add-control-plane" } else { "30-grow-etcd" };

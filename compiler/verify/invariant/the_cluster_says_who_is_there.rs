@@ -17,7 +17,7 @@ pub fn check(whole: &Whole<'_>, report: &mut Report) {
     if whole.plan.steps.is_empty() {
         return;
     }
-    if distribution.publishes_its_control_plane() {
+    if distribution.facts().publishes_its_control_plane {
         let Published { servers, datastore } = &whole.end.published;
         same(whole, Role::ControlPlane, "the cluster's own objects to name the API servers", servers, report);
         same(whole, Role::Etcd, "the cluster's own objects to name the etcd members", datastore, report);

@@ -67,7 +67,7 @@ fn unsettled(whole: &Whole<'_>, report: &mut Report) {
     let configured: BTreeSet<MachineName> = steps.iter().filter_map(|step| configured(&step.action)).collect();
     let all_are = steps.iter().any(|step| step.action == Action::ApplyInventory);
     // A server that is a member of etcd itself names one other server, which is asked elsewhere.
-    let is_asked = migration.unsettled && migration.cluster.distribution.role_travel() != RoleTravel::WithTheServer;
+    let is_asked = migration.unsettled && migration.facts().role_travel != RoleTravel::WithTheServer;
     let is_told = |server: &&MachineName| all_are || configured.contains(*server);
     let forgotten: Vec<_> = Role::ControlPlane.names(&migration.target).filter(|server| is_asked && !is_told(server)).collect();
     if let Some(first) = forgotten.first() {
@@ -86,7 +86,7 @@ fn etcd(whole: &Whole<'_>, report: &mut Report) {
         return;
     }
     // An installer rewrites what it has written.
-    let has_units = whole.migration.cluster.distribution.role_travel() == RoleTravel::Apart;
+    let has_units = whole.migration.facts().role_travel == RoleTravel::Apart;
     let stale: Vec<_> = Role::Etcd.names(target).filter(|name| has_units && !records.units_rewritten.contains(*name)).collect();
     if let Some(first) = stale.first() {
         let text = format!(

@@ -10,7 +10,7 @@ use crate::model::MachineName;
 use crate::verify::scene::{Report, Scene, listed};
 
 pub fn check(scene: &Scene<'_>, report: &mut Report) {
-    if !scene.migration.cluster.distribution.has_inventory() {
+    if !scene.migration.facts().has_inventory() {
         return;
     }
     match &scene.step.action {

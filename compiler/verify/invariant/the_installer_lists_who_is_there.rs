@@ -9,7 +9,7 @@ use crate::model::MachineName;
 use crate::verify::scene::{Report, Role, Scene, Whole, listed};
 
 pub fn check(scene: &Scene<'_>, report: &mut Report) {
-    if !scene.migration.cluster.distribution.has_inventory() {
+    if !scene.migration.facts().has_inventory() {
         return;
     }
     match &scene.step.action {
@@ -64,7 +64,7 @@ fn prepared(scene: &Scene<'_>, report: &mut Report) {
 
 fn packages(scene: &Scene<'_>, machine: &MachineName, report: &mut Report) {
     let os = scene.migration.machines.get(machine).and_then(|machine| machine.os.target.as_ref());
-    let Some(os) = os.filter(|os| scene.migration.cluster.distribution.imports_packages_of(os)) else { return };
+    let Some(os) = os.filter(|os| scene.migration.facts().imports_packages_of(os)) else { return };
     if !scene.state.records.packages.contains(os) {
         let text = format!("expected the packages for {os} in the repository that {machine} uses; they were not imported");
         let why = "The machine would already have left the cluster, and its installation would stop in the middle.";

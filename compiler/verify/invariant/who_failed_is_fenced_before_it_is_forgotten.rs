@@ -14,7 +14,7 @@ pub fn check(scene: &Scene<'_>, report: &mut Report) {
         return;
     };
     let migration = scene.migration;
-    if !migration.cluster.distribution.has_inventory() && migration.is_failed(machine) && !scene.state.records.fenced.contains(machine) {
+    if !migration.facts().has_inventory() && migration.is_failed(machine) && !scene.state.records.fenced.contains(machine) {
         let text = format!("expected confirmation by a person that {machine} stays off; found none");
         let why = "If a failed machine starts again after it was removed, it registers itself again and its old etcd member tries to \
                    reach the cluster.";

@@ -59,9 +59,7 @@ impl Reached<'_> {
     fn between_leaving_and_joining(&self) -> Option<String> {
         let comes_back = |name: &&MachineName| self.migration.is_rebuilt(name) && self.state.role_of(name).is_none();
         // An installer lists it meanwhile; elsewhere a machine that is installed joins like any other.
-        let is_away = |name: &&MachineName| {
-            self.migration.cluster.distribution.has_inventory() || !self.state.records.reinstalled.contains_key(*name)
-        };
+        let is_away = |name: &&MachineName| self.migration.facts().has_inventory() || !self.state.records.reinstalled.contains_key(*name);
         let name = self.migration.machines.keys().filter(comes_back).find(is_away)?;
         Some(format!("{name} has left the cluster to be reinstalled, and has not joined again"))
     }
@@ -162,7 +160,7 @@ impl Reached<'_> {
     /// Whether members of etcd have changed without what follows: their units, and the proof that they hold the same data.
     fn is_unproved(&self, described: &Migration) -> bool {
         let records = &self.state.records;
-        let travel = self.migration.cluster.distribution.role_travel();
+        let travel = self.migration.facts().role_travel;
         let is_told = |name: &MachineName| match travel {
             RoleTravel::Apart => records.units_rewritten.contains(name),
             RoleTravel::WithTheServer => self.finds_others(name),
@@ -174,7 +172,7 @@ impl Reached<'_> {
 
     /// Whether a server that starts finds somebody who is there: one that joined, or was told, since others came.
     fn finds_others(&self, server: &MachineName) -> bool {
-        let installs_all = self.migration.cluster.distribution.virtual_ip_comes_with_servers();
+        let installs_all = self.migration.facts().virtual_ip_comes_with_servers();
         let nobody_leaves = self.migration.source.control_plane.iter().all(|role| self.migration.target.is_control_plane(&role.value));
         installs_all || nobody_leaves || self.state.records.servers_described.contains(server)
     }

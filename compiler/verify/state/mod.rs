@@ -68,7 +68,7 @@ impl State {
             network: Network::of(migration),
             dns: Dns::of(migration),
             writers: Writers::of(migration),
-            service_proxies: migration.cluster.distribution.publishes_its_control_plane().then(|| source.join_address.value.clone()),
+            service_proxies: migration.facts().publishes_its_control_plane.then(|| source.join_address.value.clone()),
             published: Published::of(migration),
             workstation: source.join_address.value.clone(),
             storage: Storage::of(migration),

@@ -36,7 +36,7 @@ impl Candidate {
 /// The address of a candidate, where equal priorities are given on purpose (RFC 5798, section 6.4.3).
 fn deciding_address(name: &MachineName, migration: &Migration) -> Option<IpAddr> {
     let machine = migration.machines.get(name)?;
-    migration.cluster.distribution.virtual_ip_comes_with_servers().then_some(machine.address)
+    migration.facts().virtual_ip_comes_with_servers().then_some(machine.address)
 }
 
 #[derive(Debug, Clone)]

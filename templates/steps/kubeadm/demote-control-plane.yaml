@@ -176,7 +176,7 @@ leaves:
   - "~/replank-backups/{{ migration }}"
 trouble:
   - symptom: {en: "A process still listens on port {{ balancer.port }} (`something still listens on port …`)", zh: "端口 {{ balancer.port }} 上仍有进程监听（`something still listens on port …`）"}
-    action: {en: "nginx was started again after the virtual IP had moved. No traffic should reach this nginx: run `systemctl disable --now nginx`, then run the verification again.", zh: "虚拟 IP 切换之后，nginx 又被启动。该机器上不应再有流量：执行 `systemctl disable --now nginx`，再重新执行验证。"}
+    action: {en: "{{ balancer.name }} was started again after the virtual IP had moved. No traffic should reach this {{ balancer.name }}: run `systemctl disable --now {{ balancer.service }}`, then run the verification again.", zh: "虚拟 IP 切换之后，{{ balancer.name }} 又被启动。该机器上不应再有流量：执行 `systemctl disable --now {{ balancer.service }}`，再重新执行验证。"}
   - symptom: {en: "The step was interrupted", zh: "步骤中途中断"}
     action: {en: "Run this step again: what has been removed already is skipped.", zh: "重新执行本步骤即可：已移除的内容会跳过。"}
 pause: {en: "Yes, after the verification.", zh: "可以，须在验证通过之后。"}

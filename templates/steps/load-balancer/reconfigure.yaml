@@ -1,8 +1,8 @@
 # Gives a running load balancer a new list of API servers.
-title: {en: "Point nginx on {{ here.name }} to {% for m in upstreams %}{{ m.name }}{% if not loop.last %}, {% endif %}{% endfor %}", zh: "将 {{ here.name }} 上的 nginx 指向 {% for m in upstreams %}{{ m.name }}{% if not loop.last %}、{% endif %}{% endfor %}"}
+title: {en: "Point {{ balancer.name }} on {{ here.name }} to {% for m in upstreams %}{{ m.name }}{% if not loop.last %}, {% endif %}{% endfor %}", zh: "将 {{ here.name }} 上的 {{ balancer.name }} 指向 {% for m in upstreams %}{{ m.name }}{% if not loop.last %}、{% endif %}{% endfor %}"}
 why:
-  en: "{{ here.name }} stays, but the list of API servers to which its nginx forwards changes. All API servers of the new list already run. Reloading nginx loses no request; connections to an API server that is no longer listed are closed within ten seconds, and their clients reconnect."
-  zh: "{{ here.name }} 保留，但其 nginx 所指向的 API server 列表有变化。新列表中的 API server 均已提供服务。重新加载 nginx 不会丢失请求；到已移出列表的 API server 的连接会在十秒内断开，客户端随即重连。"
+  en: "{{ here.name }} stays, but the list of API servers to which its {{ balancer.name }} forwards changes. All API servers of the new list already run. Reloading {{ balancer.name }} loses no request; connections to an API server that is no longer listed are closed within ten seconds, and their clients reconnect."
+  zh: "{{ here.name }} 保留，但其 {{ balancer.name }} 所指向的 API server 列表有变化。新列表中的 API server 均已提供服务。重新加载 {{ balancer.name }} 不会丢失请求；到已移出列表的 API server 的连接会在十秒内断开，客户端随即重连。"
 preconditions:
   - each: upstreams
     note: {en: "It can reach the API server of {{ item.name }}", zh: "可连接 {{ item.name }} 的 API server"}
@@ -15,15 +15,15 @@ preconditions:
     timeoutSeconds: 60
     retryEverySeconds: 5
   - when: "!balancer.is_proved"
-    note: {en: "nginx serves only what the spec describes", zh: "nginx 只承担 spec 文件中声明的用途"}
+    note: {en: "{{ balancer.name }} serves only what the spec describes", zh: "{{ balancer.name }} 只承担 spec 文件中声明的用途"}
     on: "{{ here.name }}"
     shell: |
       set -euo pipefail
       {{ shell.here(here) }}
-      {{ shell.balancer_alone(balancer) }}
+      {{ balancer_program.alone(balancer) }}
       grep -qx api <<< "$served" || { echo 'nothing there passes connections at port {{ balancer.port }} on' >&2; exit 1; }
-      echo 'nginx routes to the API servers'
-    expect: nginx routes to the API servers
+      echo '{{ balancer.name }} routes to the API servers'
+    expect: "{{ balancer.name }} routes to the API servers"
     timeoutSeconds: 60
 run:
   - note: {en: "Back up the current file", zh: "备份当前文件"}
@@ -35,21 +35,21 @@ run:
       {{ shell.balancer_kept(migration, step, balancer) }}
       echo 'the current file is backed up'
     expect: is backed up
-  - ship: nginx.conf
-  - note: {en: "Check the configuration, then reload nginx", zh: "校验配置，然后重新加载 nginx"}
+  - ship: "{{ balancer.artifact }}"
+  - note: {en: "Check the configuration, then reload {{ balancer.name }}", zh: "校验配置，然后重新加载 {{ balancer.name }}"}
     on: "{{ here.name }}"
     shell: |
       set -euo pipefail
       {{ shell.here(here) }}
       # At a broken file a reload says nothing, and the old configuration goes on.
-      {{ shell.balancer_copy(migration, step) }}
-      nginx -t || { cp -p "$kept.conf" {{ balancer.file }}; exit 1; }
-      systemctl reload nginx
-      echo 'nginx has read it'
-    expect: nginx has read it
+      {{ shell.balancer_copy(migration, step, balancer) }}
+      {{ balancer_program.check(balancer) }} || { cp -p "$kept.conf" {{ balancer.file }}; exit 1; }
+      systemctl reload {{ balancer.service }}
+      echo '{{ balancer.name }} has read it'
+    expect: "{{ balancer.name }} has read it"
     timeoutSeconds: 60
 verify:
-  - note: {en: "The API responds through this nginx", zh: "通过该 nginx 可访问 API"}
+  - note: {en: "The API responds through this {{ balancer.name }}", zh: "通过该 {{ balancer.name }} 可访问 API"}
     on: "{{ here.name }}"
     shell: |
       set -euo pipefail
@@ -63,7 +63,7 @@ verify:
     shell: |
       set -euo pipefail
       export LC_ALL=C
-      listed=$(nginx -T 2>/dev/null | awk '$1 == "upstream" && $2 == "kube_apiserver" { on = 1 } on && $1 == "server" { print $2 } on && $1 == "}" { on = 0 }' | sort | tr '\n' ' ')
+      listed=$({{ balancer_program.upstreams(balancer) }} | sort | tr '\n' ' ')
       wanted=$(printf '%s\n'{% for m in upstreams %} '{{ m.host }}:{{ api.port }}'{% endfor %} | sort | tr '\n' ' ')
       [ "$listed" = "$wanted" ] || { echo "it routes to $listed, not to $wanted" >&2; exit 1; }
       echo "it routes to $listed"
@@ -73,21 +73,21 @@ rollback:
     shell: |
       set -euo pipefail
       {{ shell.here(here) }}
-      {{ shell.balancer_copy(migration, step) }}
+      {{ shell.balancer_copy(migration, step, balancer) }}
       if [ -e "$kept.state" ]; then
         cp -p "$kept.conf" {{ balancer.file }}
-        nginx -t
-        systemctl reload nginx
+        {{ balancer_program.check(balancer) }}
+        systemctl reload {{ balancer.service }}
         {{ shell.brought_back('"$kept.state"') }}
       fi
-      echo 'nginx is as before'
-    expect: nginx is as before
+      echo '{{ balancer.name }} is as before'
+    expect: "{{ balancer.name }} is as before"
     timeoutSeconds: 60
 leaves:
   - "/var/backups/replank/{{ migration }}"
 trouble:
-  - symptom: {en: "nginx serves more than the API (`has more than the API`)", zh: "nginx 除 API 外还提供其他服务（`has more than the API`）"}
-    action: {en: "Move the part for the API into a file of its own that the stream block includes, and set `configuration: included` and the name of that file in the spec.", zh: "将 API 相关部分移入 stream 块包含的独立文件，并在 spec 文件中声明 `configuration: included` 与该文件名。"}
+  - symptom: {en: "{{ balancer.name }} serves more than the API (`has more than the API`)", zh: "{{ balancer.name }} 除 API 外还提供其他服务（`has more than the API`）"}
+    action: {en: "{{ balancer_program.separate(balancer, 'en') }}", zh: "{{ balancer_program.separate(balancer, 'zh') }}"}
   - symptom: {en: "The step was interrupted", zh: "步骤中途中断"}
     action: {en: "Run the step again: reloading the same file changes nothing.", zh: "重新执行即可：重复加载同一文件不会有影响。"}
 pause: {en: "Yes, after the verification.", zh: "可以，须在验证通过之后。"}

@@ -91,7 +91,7 @@ impl Configuration {
     pub fn of(migration: &Migration, step: &Step, ocboot: &Ocboot, newcomer: &MachineName) -> Option<Self> {
         let primary = primary(migration)?;
         let address = migration.cluster.virtual_ip.as_ref()?.address.value.address.to_string();
-        let port = migration.cluster.distribution.api_port().to_string();
+        let port = migration.facts().api_port.to_string();
         let others = step.standing.api.iter().filter(|name| *name != primary && *name != newcomer);
         let hosts = others.chain([newcomer]).map(|name| host(migration, ocboot, name)).collect::<Option<Vec<_>>>()?;
         Some(Self {
