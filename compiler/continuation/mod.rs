@@ -119,8 +119,8 @@ impl<'a> Interrupted<'a> {
         let reached = verify::reached(&self.original.migration, done.iter().flatten());
         self.is_the_row_of_the_plan(last, &reached.frame())?;
         unsayable(reached.obstacles())?;
-        // Until it is known better: what a cluster at rest must fulfil is not asked of it.
-        let mut changes = vec![Change::set(UNSETTLED, true).behind("source")];
+        // Until it is known better: what a cluster at rest must fulfil is not asked of it. A plan for workers unsettles nothing.
+        let mut changes = vec![Change::set(UNSETTLED, self.original.migration.facts().control_plane_is_described).behind("source")];
         changes.extend(changes::roles(&self.document, &self.original.migration, &reached));
         let (_, described) = self.described(&changes)?;
         changes.extend(changes::what_defaults_hide(&described, &reached));

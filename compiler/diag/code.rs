@@ -180,6 +180,8 @@ codes! {
     M710 Error "another-load-balancer" "a load balancer that the plan does not manage is not supported yet",
     M711 Error "etcd-on-its-own-kubelets" "etcd on standalone kubelets is not supported yet",
     M712 Error "address-of-one-machine" "an address of one machine is given to all control planes",
+    M713 Error "only-workers" "without `clusterConfiguration` only workers can change",
+    M714 Error "unusable-endpoint" "workers cannot use this endpoint of the API",
 
     M801 Error "no-insecure-port" "this Kubernetes release has no insecure port",
     M802 Error "more-than-one-control-plane" "only one control plane is supported with this distribution",

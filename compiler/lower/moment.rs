@@ -144,7 +144,10 @@ impl Moment<'_> {
         let Some(server) = others().find(stays).or(others().next()).or(serving.first()) else {
             return Value::Null;
         };
-        let url = self.api_url(server);
+        // An endpoint that no step changes is the better choice: the operator's kubeconfig has it, and may reach nothing else.
+        let facts = self.migration.facts();
+        let has_endpoint = !facts.control_plane_is_described && facts.unmanaged_endpoint.is_some_and(|(host, _)| !host.is_loopback());
+        let url = if has_endpoint { self.join_url(&JoinAddress::LoadBalancer) } else { self.api_url(server) };
         json!({
             "machine": self.machine(server),
             "url": url,

@@ -111,6 +111,13 @@ impl<'a> Host<'a> {
     pub fn of(text: &'a str) -> Self {
         text.parse().map_or(Self::Name(text), Self::Address)
     }
+
+    pub fn is_loopback(self) -> bool {
+        match self {
+            Self::Address(address) => address.is_loopback(),
+            Self::Name(name) => name == "localhost",
+        }
+    }
 }
 
 impl fmt::Display for Host<'_> {

@@ -5,7 +5,7 @@
 use std::collections::BTreeSet;
 
 use super::keepalived_pod::GivenPriorities;
-use super::{Host, Import, MachineName, OperatingSystem, Port};
+use super::{Host, Import, Machine, MachineName, OperatingSystem, Port};
 
 #[derive(Debug, Clone, Copy)]
 pub struct Facts<'a> {
@@ -51,6 +51,8 @@ pub struct Facts<'a> {
     /// Packages that must be brought to where machines find them.
     pub imports: &'a [(OperatingSystem, Import)],
     pub etcd_restarts: EtcdRestarts,
+    /// Whether the spec says enough of etcd and the control planes to run commands against them. If not, only workers change.
+    pub control_plane_is_described: bool,
 }
 
 impl Facts<'_> {
@@ -65,6 +67,11 @@ impl Facts<'_> {
             RoleTravel::Apart | RoleTravel::WithTheServer => false,
             RoleTravel::Together => true,
         }
+    }
+
+    /// Whether the unmanaged endpoint is the address or the name of this machine.
+    pub fn is_endpoint(&self, machine: &Machine) -> bool {
+        self.unmanaged_endpoint.is_some_and(|(host, _)| host == Host::Address(machine.address) || host == Host::Name(machine.name.as_str()))
     }
 
     pub fn is_tainted(&self, machine: &MachineName) -> bool {

@@ -71,6 +71,7 @@ impl K3s {
             api_server_uses_its_own_member: self.datastore == Datastore::Embedded,
             imports: &[],
             etcd_restarts: EtcdRestarts::Never,
+            control_plane_is_described: true,
         }
     }
 

@@ -6,14 +6,15 @@ use std::collections::BTreeSet;
 
 use serde_json::Value;
 
-use super::{EtcdRestarts, Facts, Label, MachineName, PodsOnControlPlanes, Port, Release, RoleTravel, WorkerAccess};
+use super::{EtcdRestarts, Facts, Host, Label, MachineName, PodsOnControlPlanes, Port, Release, RoleTravel, WorkerAccess};
 use crate::source::Located;
 
-/// A cluster that kubeadm set up, over an external etcd.
+/// A cluster that kubeadm set up.
 #[derive(Debug, Clone)]
 pub struct Kubeadm {
     pub version: Located<Release>,
-    /// The cluster's own `ClusterConfiguration`, its keys by name: their order has no meaning, and must change no byte.
+    /// The cluster's own `ClusterConfiguration`, its keys by name: their order has no meaning, and must change no byte. Where the spec has
+    /// none, what follows from its other keys.
     pub configuration: Value,
     pub api_server_port: Port,
     pub takes_pods: PodsOnControlPlanes,
@@ -21,6 +22,15 @@ pub struct Kubeadm {
     pub tainted: BTreeSet<MachineName>,
     pub calico: Option<Calico>,
     pub monitoring: Vec<Monitoring>,
+    pub workers_only: Option<WorkersOnly>,
+}
+
+/// All that is known of etcd and the load balancer where only workers change.
+#[derive(Debug, Clone)]
+pub struct WorkersOnly {
+    /// An address or a DNS name, and the port. None: nodes use the only control plane.
+    pub endpoint: Option<(String, Port)>,
+    pub is_stacked: bool,
 }
 
 /// The names of Calico's objects, where it keeps its data in etcd.
@@ -58,7 +68,11 @@ impl Kubeadm {
             role_travel: RoleTravel::Apart,
             priorities_of_servers: None,
             worker_access: WorkerAccess::JoinAddress,
-            unmanaged_endpoint: None,
+            unmanaged_endpoint: self
+                .workers_only
+                .as_ref()
+                .and_then(|only| only.endpoint.as_ref())
+                .map(|(host, port)| (Host::of(host), *port)),
             pods_on_control_planes: self.takes_pods,
             tainted: Some(&self.tainted),
             nodes_change_roles: true,
@@ -66,9 +80,10 @@ impl Kubeadm {
             network_is_in_etcd: self.calico.is_some(),
             control_planes_have_an_address: true,
             publishes_its_control_plane: true,
-            api_server_uses_its_own_member: false,
+            api_server_uses_its_own_member: self.workers_only.as_ref().is_some_and(|only| only.is_stacked),
             imports: &[],
             etcd_restarts: EtcdRestarts::Never,
+            control_plane_is_described: self.workers_only.is_none(),
         }
     }
 
@@ -130,6 +145,7 @@ mod tests {
             tainted: BTreeSet::new(),
             calico: None,
             monitoring: Vec::new(),
+            workers_only: None,
         }
     }
 

@@ -269,6 +269,7 @@ impl Kubean {
             api_server_uses_its_own_member: self.etcd_deployment == EtcdDeployment::Kubeadm,
             imports: self.offline.as_ref().map_or(&[], |offline| &offline.imports),
             etcd_restarts: self.etcd_restarts(),
+            control_plane_is_described: true,
         }
     }
 

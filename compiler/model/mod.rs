@@ -34,7 +34,7 @@ pub use etcd_process::{EtcdProcess, StaticPod};
 pub use expression::Expression;
 pub use facts::{EtcdRestarts, Facts, PodsOnControlPlanes, RoleTravel, WorkerAccess};
 pub use k3s::{ConfigKeys, Datastore, K3s, K3sLoadBalancer, K3sVersion, Runtime};
-pub use kubeadm::{Calico, Kubeadm, Monitoring};
+pub use kubeadm::{Calico, Kubeadm, Monitoring, WorkersOnly};
 pub use kubean::{
     Around, CountsMembers, EtcdDeployment, HookScope, Image, Import, ImportTool, KubeVersion, KubeVersionForm, Kubean, LoadBalancer,
     Offline, PlaybookHook, PlaybookMoment, Release,

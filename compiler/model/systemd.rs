@@ -123,6 +123,7 @@ impl Systemd {
             api_server_uses_its_own_member: false,
             imports: &[],
             etcd_restarts: EtcdRestarts::Never,
+            control_plane_is_described: true,
         }
     }
 

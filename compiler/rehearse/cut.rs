@@ -86,6 +86,10 @@ fn published(stage: &Stage<'_>, row: &FrameDocument, host: &str) -> Result<BTree
         servers.push(stage.api_url(&stage.address(server)?, stage.api_port()));
     }
     found.insert("API servers".to_owned(), servers);
+    let is_a_machine = |(host, _): &(&str, u16)| stage.plan.machines.values().any(|machine| machine.address == *host);
+    if let Some((host, port)) = stage.cluster().distribution.unmanaged_endpoint().filter(is_a_machine) {
+        found.insert("endpoint".to_owned(), vec![stage.api_url(&host, port)]);
+    }
     let is_held = row.virtual_ip.as_ref().is_some_and(|virtual_ip| !virtual_ip.possible_holders.is_empty());
     if let (Some(address), true) = (stage.virtual_ip(), is_held) {
         found.insert("virtual IP".to_owned(), vec![stage.api_url(&address, stage.endpoint_port())]);

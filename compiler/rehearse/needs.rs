@@ -37,7 +37,7 @@ pub fn unmet(plan: &PlanDocument) -> Option<String> {
     if !cfg!(target_os = "linux") {
         return Some("a rehearsal needs Linux: its hosts are network namespaces".to_owned());
     }
-    if let Some(reason) = healed::unknown(plan) {
+    if let Some(reason) = healed::unknown(plan).or_else(|| balancer_on_a_machine(plan)) {
         return Some(reason);
     }
     let mut tools = ALWAYS.to_vec();
@@ -137,11 +137,20 @@ fn has_proxies(plan: &PlanDocument) -> bool {
 
 /// Whether the API has a load balancer in front, which is nginx in a rehearsal whoever manages it.
 fn is_behind_a_balancer(plan: &PlanDocument) -> bool {
-    match &plan.cluster.distribution {
-        DistributionDocument::K3s(k3s) => k3s.load_balancer.is_some(),
-        DistributionDocument::Kubean(kubean) => kubean.load_balancer.is_some(),
-        DistributionDocument::Kubeadm(_) | DistributionDocument::Systemd(_) => plan.cluster.load_balancer.is_some(),
-    }
+    plan.cluster.load_balancer.is_some() || plan.cluster.distribution.unmanaged_endpoint().is_some()
+}
+
+/// A load balancer of others is played beside the hosts, and cannot be on one of them.
+fn balancer_on_a_machine(plan: &PlanDocument) -> Option<String> {
+    let DistributionDocument::Kubeadm(kubeadm) = &plan.cluster.distribution else { return None };
+    let (host, port) = plan.cluster.distribution.unmanaged_endpoint()?;
+    let is_api_server = |name| port == kubeadm.api_server_port && plan.before.api_servers.contains(name);
+    let is_local = host == "localhost"
+        || plan.machines.contains_key(host)
+        || host.parse().is_ok_and(|address: std::net::IpAddr| address.is_loopback());
+    (is_local || plan.machines.iter().any(|(name, machine)| machine.address == host && !is_api_server(name))).then(|| {
+        format!("the load balancer at {host} runs on a machine of the cluster, and the spec does not say how\nhelp: rehearse a copy of the spec with a name such as api.example.org as `controlPlaneEndpoint`")
+    })
 }
 
 fn uses_nginx(plan: &PlanDocument) -> bool {

@@ -58,7 +58,8 @@ fn both_runbooks_tell_the_same_in_few_lines() {
     };
     for story in stories() {
         let (english, chinese) = (read(&story.join("plan/RUNBOOK.md")), read(&story.join("plan/RUNBOOK.zh.md")));
-        assert!(told(&english).len() > 50 && english.lines().count() < 2_000, "{}", story.display());
+        let steps = english.matches("\n| ☐ |").count();
+        assert!(steps > 0 && told(&english).len() > 4 * steps && english.lines().count() < 2_000, "{}", story.display());
         assert_eq!(told(&english), told(&chinese), "{}", story.display());
     }
 }

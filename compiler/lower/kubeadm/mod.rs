@@ -1,4 +1,5 @@
-//! kubeadm over an external etcd: static pods on control planes, behind nginx and a virtual IP.
+//! kubeadm over an external etcd: static pods on control planes, behind nginx and a virtual IP. Or any kubeadm cluster, of which only
+//! workers change.
 //!
 //! A node becomes a control plane by phases of `kubeadm init` with the cluster's own configuration, so that nothing that the team set
 //! there is lost. Does not know etcd's, nginx's or keepalived's own steps.
@@ -9,6 +10,7 @@ mod flags;
 mod holdings;
 mod objects;
 mod reset;
+mod workers;
 
 pub use holdings::Machines;
 
@@ -80,6 +82,9 @@ pub fn lower(moment: &Moment<'_>, kubeadm: &Kubeadm) -> Option<Sheet> {
 
 /// The cluster's own configuration lies beside the commands that compare it with the cluster's.
 fn prepare_workstation(moment: &Moment<'_>, kubeadm: &Kubeadm) -> Sheet {
+    if let Some(workers_only) = &kubeadm.workers_only {
+        return shared::workstation::prepare(moment).join(workers::prove_cluster(moment, workers_only));
+    }
     let own = Artifact {
         name: "cluster-configuration.yaml",
         kind: ArtifactKind::KubeadmConfig,
@@ -120,6 +125,13 @@ fn prepare_machine(moment: &Moment<'_>, machine: &MachineName) -> Sheet {
     let mut sheet = shared::machine::prepare(moment, machine);
     if !source.is_node(machine) && target.is_node(machine) {
         sheet = sheet.join(Sheet::new("kubeadm/prepare-node", context(moment)));
+    }
+    if !moment.migration.facts().control_plane_is_described {
+        sheet = sheet.join(Sheet::new("kubeadm/reach-endpoint", Map::new()));
+    }
+    // Only an older etcd is removed; an older node stops the step.
+    if source.is_etcd_member(machine) || !target.is_etcd_member(machine) {
+        sheet.context.insert("remove_leftovers".into(), json!(false));
     }
     if !source.is_control_plane(machine) && target.is_control_plane(machine) {
         sheet = sheet.join(Sheet::new("kubeadm/prepare-control-plane", context(moment)));
@@ -243,7 +255,8 @@ fn remove_node(moment: &Moment<'_>, machine: &MachineName, cordoned: &[MachineNa
     context.insert("is_member".into(), json!(moment.step.standing.etcd.contains(machine)));
     context.insert("serving".into(), serving_without(moment, machine));
     context.insert("leaving".into(), json!(cordoned));
-    Sheet::new("kubeadm/remove-node", context)
+    let sheet = Sheet::new("kubeadm/remove-node", context);
+    if moment.migration.facts().control_plane_is_described { sheet } else { sheet.join(Sheet::new("kubeadm/only-a-worker", Map::new())) }
 }
 
 fn clean_up(moment: &Moment<'_>, kubeadm: &Kubeadm, machine: &MachineName) -> Sheet {
@@ -296,7 +309,7 @@ pub fn surroundings(moment: &Moment<'_>, kubeadm: &Kubeadm) -> Map<String, Value
         },
         "labels": kubeadm.labels(), "taints": kubeadm.taints(),
         "knows_docker": kubeadm.knows_docker(),
-        "endpoint_name": kubeadm.endpoint_name(),
+        "endpoint_name": kubeadm.endpoint_name().filter(|_| kubeadm.workers_only.is_none()),
         "endpoint_address": moment.join_host(&moment.migration.target.join_address.value),
         "endpoint": moment.join_url(&moment.migration.target.join_address.value),
         "image_repository": kubeadm.configuration.get("imageRepository"),

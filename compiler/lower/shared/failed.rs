@@ -17,7 +17,9 @@ pub fn fence(moment: &Moment<'_>, machine: &MachineName) -> Sheet {
 
 /// Instead of cleaning it up.
 pub fn keep_away(moment: &Moment<'_>, machine: &MachineName) -> Sheet {
-    Sheet::new("machine/keep-away", context(moment, machine))
+    let mut context = context(moment, machine);
+    context.insert("asks_etcd".into(), json!(moment.migration.facts().control_plane_is_described));
+    Sheet::new("machine/keep-away", context)
 }
 
 /// Instead of draining and stopping its node.

@@ -12,6 +12,8 @@ use crate::lower::moment::Moment;
 use crate::lower::sheet::Sheet;
 use crate::model::{Leftovers, MachineName, OperatingSystem, RoleTravel};
 
+const KUBELET_PORT: u16 = 10250;
+
 /// Makes a machine ready for the roles that it gets and did not have.
 pub fn prepare(moment: &Moment<'_>, machine: &MachineName) -> Sheet {
     let (source, target) = (&moment.migration.source, &moment.migration.target);
@@ -64,6 +66,11 @@ pub fn clean_up(moment: &Moment<'_>) -> Sheet {
     let moves = !moment.migration.facts().virtual_ip_comes_with_servers();
     let address = moment.migration.cluster.virtual_ip.as_ref().filter(|_| moves).map(|vip| vip.address.value.address.to_string());
     context.insert("virtual_ip_address".into(), json!(address));
+    // A proxy of the worker's own may have the port of the API.
+    let cluster = &moment.migration.cluster;
+    let facts = cluster.distribution.facts();
+    let api = if facts.control_plane_is_described { facts.api_port.get() } else { KUBELET_PORT };
+    context.insert("ports".into(), json!([api, cluster.etcd.client_port.get(), cluster.etcd.peer_port.get()]));
     Sheet::new("machine/clean-up", context)
 }
 

@@ -6,7 +6,7 @@ use crate::ir::{Action, Step};
 use crate::lower::artifact::{Artifact, ArtifactKind, Body, Destination};
 use crate::lower::moment::{Moment, ssh};
 use crate::lower::sheet::Sheet;
-use crate::model::{JoinAddress, Machine, MachineName};
+use crate::model::{JoinAddress, Machine, MachineName, Topology};
 
 /// Ten thousand machines, asked one after the other, would not all answer within the half hour that the command has. A jump host that all are
 /// reached through drops connections from the tenth on that is still logging in (sshd_config(5), `MaxStartups`): so fewer.
@@ -17,7 +17,8 @@ pub fn prepare(moment: &Moment<'_>) -> Sheet {
     let helps = |name: &MachineName| migration.temporary.roles().any(|role| role.value == *name);
     let takes_part = |machine: &&Machine| {
         let name = &machine.name;
-        (migration.source.has_role(name) || migration.target.has_role(name) || helps(name)) && !migration.is_failed(name)
+        let is_used = if migration.facts().control_plane_is_described { Topology::has_role } else { Topology::is_node };
+        (is_used(&migration.source, name) || is_used(&migration.target, name) || helps(name)) && !migration.is_failed(name)
     };
     let taking_part: Vec<&Machine> = migration.machines.values().filter(takes_part).collect();
     let is_node = |name: &&MachineName| migration.facts().control_planes_are_nodes || !migration.source.is_control_plane(name);

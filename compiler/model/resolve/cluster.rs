@@ -95,8 +95,10 @@ pub(super) fn compare(context: &mut Context<'_>, cluster: &Cluster, machines: &M
             virtual_ip::compare(context, cluster.virtual_ip.as_ref(), source, target, machines);
             check_member_names(context, &cluster.etcd, source, target);
             kubeadm::check(context, cluster, kubeadm, machines, source, target);
-            paths::check_hidden(context, &cluster.etcd);
-            static_pods::check(context, &cluster.etcd, machines, ends, temporary);
+            if kubeadm.workers_only.is_none() {
+                paths::check_hidden(context, &cluster.etcd);
+                static_pods::check(context, &cluster.etcd, machines, ends, temporary);
+            }
         }
         Distribution::Systemd(systemd) => {
             check_member_names(context, &cluster.etcd, source, target);
@@ -160,6 +162,8 @@ fn tls(context: &mut Context<'_>, written: Option<&spec::Tls>, etcd: &Place) -> 
     let files = match written {
         Some(spec::Tls::Files(files)) => files,
         Some(spec::Tls::None(spec::NoTls::None)) => return Some(EtcdTls::None),
+        // No command of such a plan talks to etcd.
+        None if super::kubeadm_workers::written(context).is_some() => return Some(EtcdTls::None),
         None => {
             let diagnostic = Diagnostic::at(Code::M301, etcd, "expected `tls` in `cluster.etcd`, found none")
                 .why("anyone who can reach the client port can read and write all data of the cluster, including Secrets.")

@@ -83,7 +83,7 @@ pub(super) fn members(
     control_plane: &[Located<MachineName>],
     listed: Vec<Located<MachineName>>,
 ) -> Vec<Located<MachineName>> {
-    if !is_written(context) {
+    if !is_written(context) && !super::kubeadm_workers::is_stacked(context) {
         return listed;
     }
     let differs = |one: &[Located<MachineName>], other: &[Located<MachineName>]| {
@@ -93,7 +93,7 @@ pub(super) fn members(
         let label =
             format!("expected `{word}.etcd` to list the same machines as `{word}.controlPlane`; `{}` is only in one of them", role.value);
         let diagnostic = Diagnostic::at(Code::M214, &role.place, label)
-            .why("with an embedded datastore every server is an etcd member, and no other machine can be one.");
+            .why("with embedded or stacked etcd every control plane is a member, and no other machine can be one.");
         context.find(diagnostic.help(format!("remove `etcd`: every machine of `{word}.controlPlane` is a member")));
     }
     control_plane.to_vec()

@@ -4,9 +4,10 @@
 
 use std::collections::BTreeSet;
 
-use serde_json::{Map, Value};
+use serde_json::{Value, json};
 
 use super::context::{Context, Machines};
+use super::kubeadm_workers;
 use super::topology::Roles;
 use crate::diag::{Code, Diagnostic};
 use crate::model::{
@@ -55,10 +56,10 @@ pub(super) fn resolve(context: &mut Context<'_>, written: &spec::Kubeadm, machin
     for (index, name) in written.tainted.iter().enumerate() {
         tainted.extend(context.machine(&format!("{KUBEADM}/tainted/{index}"), &name.0, machines).map(|machine| machine.value));
     }
-    let configuration: Map<String, Value> = written.cluster_configuration.clone().into_iter().collect();
+    let configuration = configuration(context, written, version);
     Some(Kubeadm {
         version: Located::new(version, context.place(&pointer)),
-        configuration: super::kubeadm_arguments::as_text(sorted(&Value::Object(configuration))),
+        configuration: super::kubeadm_arguments::as_text(sorted(&configuration)),
         api_server_port: port,
         takes_pods: match written.control_plane_takes_pods {
             spec::TakesPods::Never => PodsOnControlPlanes::Never,
@@ -68,7 +69,31 @@ pub(super) fn resolve(context: &mut Context<'_>, written: &spec::Kubeadm, machin
         tainted,
         calico,
         monitoring,
+        workers_only: kubeadm_workers::resolve(context, written, port),
     })
+}
+
+/// The one that is written, or what follows from the other keys.
+fn configuration(context: &mut Context<'_>, written: &spec::Kubeadm, version: Release) -> Value {
+    let endpoint = written.control_plane_endpoint.as_deref();
+    let Some(own) = &written.cluster_configuration else {
+        let known = [
+            ("apiVersion", json!(schemas(version).last())),
+            ("kind", json!("ClusterConfiguration")),
+            ("kubernetesVersion", json!(version.to_string())),
+        ];
+        return known.into_iter().chain(endpoint.map(|text| ("controlPlaneEndpoint", json!(text)))).collect();
+    };
+    if let Some(endpoint) = endpoint.filter(|endpoint| own.get("controlPlaneEndpoint").and_then(Value::as_str) != Some(endpoint)) {
+        let label = format!("expected `{}`, as the key `controlPlaneEndpoint` beside the configuration says", endpoint.escape_debug());
+        contradiction(context, "controlPlaneEndpoint", label, "remove the key beside the configuration");
+    }
+    own.clone().into_iter().collect()
+}
+
+/// Those that a release reads, the oldest first.
+fn schemas(version: Release) -> Vec<&'static str> {
+    SCHEMAS.iter().filter(|(_, first, end)| version >= *first && end.is_none_or(|end| version < end)).map(|(name, _, _)| *name).collect()
 }
 
 /// By name, at every depth: the order of keys has no meaning, and must change no byte.
@@ -120,10 +145,13 @@ pub(super) fn check(
     source: &Roles,
     target: &Roles,
 ) {
-    super::kubeadm_front::check(context, cluster, kubeadm, machines, [source, target]);
     check_schema(context, kubeadm);
-    check_etcd(context, kubeadm, &cluster.etcd, machines, source);
     check_words(context, kubeadm);
+    if kubeadm.workers_only.is_some() {
+        return kubeadm_workers::check(context, kubeadm, machines, [source, target]);
+    }
+    super::kubeadm_front::check(context, cluster, kubeadm, machines, [source, target]);
+    check_etcd(context, kubeadm, &cluster.etcd, machines, source);
     super::kubeadm_arguments::check(context, kubeadm, [source, target]);
 }
 
@@ -177,8 +205,7 @@ fn check_schema(context: &mut Context<'_>, kubeadm: &Kubeadm) {
     }
     let schema = text(kubeadm, "/apiVersion").unwrap_or("none");
     let version = kubeadm.version.value;
-    let is_read = |(_, first, end): &&(&str, Release, Option<Release>)| version >= *first && end.is_none_or(|end| version < end);
-    let known: Vec<&str> = SCHEMAS.iter().filter(is_read).map(|(name, _, _)| *name).collect();
+    let known = schemas(version);
     // A release that is too old for all of them is found as that.
     if !known.is_empty() && !known.contains(&schema) {
         let label = format!("expected one of {} for {version}, found `{}`", known.join(", "), schema.escape_debug());
@@ -213,7 +240,7 @@ fn refuse_stacked_etcd(context: &mut Context<'_>, kubeadm: &Kubeadm) {
     context.find(diagnostic.help(
         "replank does not support this yet: use kubeadm directly, one machine at a time, and verify each new control plane before you \
          reset an old one",
-    ));
+    ).help(kubeadm_workers::HELP));
 }
 
 /// The endpoints are the members of the source, and the files those that the spec gives to clients of etcd.

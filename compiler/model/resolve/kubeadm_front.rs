@@ -61,7 +61,7 @@ pub(super) fn check(context: &mut Context<'_>, cluster: &Cluster, kubeadm: &Kube
             let diagnostic = Diagnostic::at(Code::M703, &place, "expected `cluster.loadBalancer` with `kubeadm`, found none")
                 .help_copy("describe nginx on the control planes under `spec.cluster`", "loadBalancer: {port: 443}");
             let virtual_ip = "describe the virtual IP there as well, as `virtualIp`, and list its candidates in `source` and `target`";
-            context.find(if has_candidates { diagnostic } else { diagnostic.help(virtual_ip) });
+            context.find(if has_candidates { diagnostic } else { diagnostic.help(virtual_ip) }.help(super::kubeadm_workers::HELP));
         }
         endpoint => {
             ends.into_iter().filter(|end| end.virtual_ip.is_empty()).for_each(|end| refuse_end_without_candidates(context, end));
@@ -114,7 +114,7 @@ fn refuse_another_balancer(context: &mut Context<'_>, endpoint: &str, api_server
     context.find(diagnostic.help(
         "other load balancers are not supported yet: use kubeadm to join and reset one machine at a time, and keep each control plane \
          in the load balancer exactly as long as its API server runs",
-    ));
+    ).help(super::kubeadm_workers::HELP));
 }
 
 /// Whoever joins is sent to this address.

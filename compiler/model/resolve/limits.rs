@@ -7,7 +7,9 @@ use crate::diag::{Code, Diagnostic, Findings};
 
 /// The first of them that was found is the one that is said.
 const LIMITS: &[Code] = &[
-    // etcd inside kubeadm; on kubelets of its own; a load balancer of others; API servers without a port that the plan can use.
+    // kubeadm without its configuration; etcd inside kubeadm; on kubelets of its own; a load balancer of others;
+    // API servers without a port that the plan can use.
+    Code::M713,
     Code::M705,
     Code::M711,
     Code::M710,

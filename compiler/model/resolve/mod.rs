@@ -18,6 +18,7 @@ mod k3s_version;
 mod kubeadm;
 mod kubeadm_arguments;
 mod kubeadm_front;
+mod kubeadm_workers;
 mod kubean;
 mod kubean_checks;
 mod kubean_machines;

@@ -80,7 +80,8 @@ fn refuse_own_kubelets(context: &mut Context<'_>, role: &Located<MachineName>) {
     context.find(
         diagnostic
             .help("if the members run as `etcd.service` and not as pods, remove `runs`")
-            .help("otherwise this is not supported yet; never join such a machine to the cluster: its etcd member would stop"),
+            .help("otherwise this is not supported yet; never join such a machine to the cluster: its etcd member would stop")
+            .help(super::kubeadm_workers::HELP),
     );
 }
 

@@ -186,6 +186,9 @@ fn default_join_address(context: &Context<'_>, roles: &Roles) -> Option<Located<
     if k3s_balancer(context).is_some() {
         return Some(Located::new(JoinAddress::LoadBalancer, context.key("/spec/cluster/distribution/k3s/loadBalancer")));
     }
+    if let Some((_, place)) = super::kubeadm_workers::endpoint(context) {
+        return Some(Located::new(JoinAddress::LoadBalancer, place));
+    }
     // kubeadm's nodes go by the endpoint of the cluster's own configuration, which is the virtual IP.
     let goes_by_endpoint = distribution.kubeadm.is_some();
     match (roles.end, roles.virtual_ip.is_empty()) {

@@ -8,6 +8,10 @@ use crate::plan::draft::Draft;
 use crate::source::Located;
 
 pub fn apply(change: &Change<'_>, draft: &mut Draft) {
+    // Then only workers change, which no snapshot brings back.
+    if !change.migration.facts().control_plane_is_described {
+        return;
+    }
     let source = &change.migration.source;
     let answers = |role: &&Located<MachineName>| !change.migration.is_failed(&role.value);
     let member = change.etcd.staying.iter().copied().find(answers).or(source.etcd.iter().find(answers));

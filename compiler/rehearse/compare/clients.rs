@@ -78,6 +78,7 @@ fn gone(stage: &Stage<'_>, row: &FrameDocument, is_asked_for: impl Fn(&String) -
         servers.insert(stage.api_url(&stage.address(machine)?, stage.api_port()));
     }
     servers.extend(stage.virtual_ip().map(|address| stage.api_url(&address, stage.endpoint_port())));
+    servers.extend(stage.cluster().distribution.unmanaged_endpoint().map(|(host, port)| stage.api_url(&host, port)));
     let mut found = Vec::new();
     for key in ["/registry/minions/", "/registry/pods/"] {
         for record in records(stage, row, key)? {

@@ -4,7 +4,6 @@
 use crate::rehearse::finding::{Result, Stop};
 use crate::rehearse::stage::Stage;
 use crate::rehearse::world::DESK;
-use crate::render::document::DistributionDocument;
 
 const LOADS_OR_STARTS: &str = "PATH=$PATH:/usr/sbin:/sbin
 if nginx -c \"$1\" -s reload 2>/dev/null; then exit 0; fi
@@ -12,25 +11,24 @@ exec nginx -c \"$1\" >\"$1.log\" 2>&1 </dev/null";
 
 /// Host and port, if the plan has one.
 pub fn place<'a>(stage: &Stage<'a>) -> Option<(&'a str, u16)> {
-    let place = match &stage.plan.cluster.distribution {
-        DistributionDocument::K3s(k3s) => k3s.load_balancer.as_deref(),
-        DistributionDocument::Kubean(kubean) => kubean.load_balancer.as_deref(),
-        DistributionDocument::Kubeadm(_) | DistributionDocument::Systemd(_) => None,
-    };
-    let (host, port) = place?.rsplit_once(':')?;
-    Some((host.trim_matches(['[', ']']), port.parse().ok()?))
+    stage.plan.cluster.distribution.unmanaged_endpoint()
+}
+
+/// The same, unless it is the address of a control plane's own API server.
+fn own_place<'a>(stage: &Stage<'a>) -> Option<(&'a str, u16)> {
+    place(stage).filter(|(host, _)| stage.plan.machines.values().all(|machine| machine.address != *host))
 }
 
 /// It is there before the cluster, whose first server is told its address, and it routes to every server of the source.
 pub fn start(stage: &Stage<'_>) -> Result<()> {
-    let Some((host, _)) = place(stage) else { return Ok(()) };
+    let Some((host, _)) = own_place(stage) else { return Ok(()) };
     super::neighbour::appear(stage, host)?;
     route_to(stage, &stage.plan.before.api_servers)
 }
 
 /// Who manages it has changed it: it routes to these servers alone, and skips one that does not accept connections.
 pub fn route_to(stage: &Stage<'_>, servers: &[String]) -> Result<()> {
-    let Some((_, port)) = place(stage) else { return Ok(()) };
+    let Some((_, port)) = own_place(stage) else { return Ok(()) };
     let mut upstreams = String::new();
     for machine in servers {
         let server = std::net::SocketAddr::new(stage.address(machine)?, stage.api_port());

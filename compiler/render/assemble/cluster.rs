@@ -9,7 +9,7 @@ use crate::model::{
 use crate::render::document::{
     CalicoDocument, ClusterDocument, DatastoreDocument, DistributionDocument, EtcdApiDocument, EtcdDeploymentDocument, EtcdDocument,
     K3sDocument, KubeadmDocument, KubeanDocument, LoadBalancerDocument, RuntimeDocument, SecretDocument, StaticPodDocument,
-    TakesPodsDocument, TlsDocument, VirtualIpDocument,
+    TakesPodsDocument, TlsDocument, VirtualIpDocument, WorkersOnlyDocument,
 };
 
 pub fn cluster(migration: &Migration) -> ClusterDocument {
@@ -117,7 +117,7 @@ fn kubean(kubean: &Kubean) -> KubeanDocument {
 }
 
 fn kubeadm(kubeadm: &Kubeadm) -> KubeadmDocument {
-    let Kubeadm { version, configuration, api_server_port, takes_pods, tainted, calico, monitoring } = kubeadm;
+    let Kubeadm { version, configuration, api_server_port, takes_pods, tainted, calico, monitoring, workers_only } = kubeadm;
     KubeadmDocument {
         version: version.value.to_string(),
         configuration: configuration.clone(),
@@ -136,6 +136,10 @@ fn kubeadm(kubeadm: &Kubeadm) -> KubeadmDocument {
             controllers_deployment: calico.controllers_deployment.to_string(),
         }),
         monitoring: monitoring.iter().map(|each| format!("{}/{}", each.namespace, each.name)).collect(),
+        workers_only: workers_only.as_ref().map(|only| WorkersOnlyDocument {
+            endpoint: kubeadm.facts().unmanaged_endpoint.map(|(host, port)| format!("{host}:{port}")),
+            is_stacked: only.is_stacked,
+        }),
     }
 }
 

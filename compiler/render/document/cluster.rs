@@ -35,7 +35,21 @@ pub enum DistributionDocument {
     Systemd(Box<SystemdDocument>),
 }
 
-/// Control planes and nodes as kubeadm sets them up, over an external etcd. Since 1.3.
+impl DistributionDocument {
+    /// Host and port of an address in front of the API that the plan does not manage.
+    pub fn unmanaged_endpoint(&self) -> Option<(&str, u16)> {
+        let place = match self {
+            Self::K3s(k3s) => &k3s.load_balancer,
+            Self::Kubean(kubean) => &kubean.load_balancer,
+            Self::Kubeadm(kubeadm) => &kubeadm.workers_only.as_ref()?.endpoint,
+            Self::Systemd(_) => &None,
+        };
+        let (host, port) = place.as_ref()?.rsplit_once(':')?;
+        Some((host.trim_matches(['[', ']']), port.parse().ok()?))
+    }
+}
+
+/// Control planes and nodes as kubeadm sets them up. Since 1.3.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "camelCase")]
 pub struct KubeadmDocument {
@@ -54,6 +68,19 @@ pub struct KubeadmDocument {
     pub calico: Option<CalicoDocument>,
     /// `Endpoints` objects with the addresses of all API servers: `namespace/name`.
     pub monitoring: Vec<String>,
+    /// Present where only workers change. `configuration` then has only what the spec says, and `cluster.etcd` may hold defaults that no
+    /// step uses. Since 1.9.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub workers_only: Option<WorkersOnlyDocument>,
+}
+
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
+#[serde(rename_all = "camelCase")]
+pub struct WorkersOnlyDocument {
+    /// `host:port` at which nodes reach the API. Null: at the only control plane.
+    pub endpoint: Option<String>,
+    /// Whether each API server uses the etcd member on its own machine.
+    pub is_stacked: bool,
 }
 
 /// Which control planes take pods of everybody.

@@ -21,8 +21,8 @@ pub struct Cluster {
     pub name: word::Label,
     /// How Kubernetes was installed: exactly one of the distributions.
     pub distribution: Distribution,
-    /// The etcd that runs outside of Kubernetes. Leave it out with `kubean`, and with k3s where `datastore` is `embedded`. Everywhere
-    /// else write at least `tls`.
+    /// The etcd that runs outside of Kubernetes. Leave it out with `kubean`, with k3s where `datastore` is `embedded`, and with
+    /// kubeadm where only workers change. Everywhere else write at least `tls`.
     pub etcd: Option<Etcd>,
     /// The virtual IP that keepalived holds in front of the API servers. Leave it out where there is none.
     pub virtual_ip: Option<VirtualIp>,
@@ -43,7 +43,7 @@ pub struct Distribution {
     pub k3s: Option<K3s>,
     /// A cluster that kubean's operator deployed with kubespray, from another cluster.
     pub kubean: Option<Kubean>,
-    /// A cluster that kubeadm set up, with an external etcd. Stacked etcd, which is kubeadm's default, is not supported.
+    /// A cluster that kubeadm set up. With stacked etcd, which is kubeadm's default, only workers can change.
     pub kubeadm: Option<Kubeadm>,
     /// Kubernetes v1.2 to v1.19 as binaries under systemd, with an API server that listens on a port without TLS.
     pub systemd: Option<Systemd>,

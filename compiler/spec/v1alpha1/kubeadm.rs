@@ -8,17 +8,22 @@ use serde::{Deserialize, Serialize};
 
 use super::word;
 
-/// A cluster that kubeadm set up, with an external etcd. Its API servers are behind nginx on every control plane (`cluster.loadBalancer`)
-/// and a virtual IP (`cluster.virtualIp`).
+/// A cluster that kubeadm set up. Its workers can change with any etcd and any load balancer. Other changes need an external etcd, nginx on
+/// every control plane (`cluster.loadBalancer`) and a virtual IP (`cluster.virtualIp`).
 #[derive(Debug, Clone, Serialize, Deserialize, JsonSchema)]
 #[serde(deny_unknown_fields, rename_all = "camelCase")]
 pub struct Kubeadm {
     /// The Kubernetes release that runs, such as `v1.27.16`. `kubectl version` shows it. The migration does not change it.
     pub version: word::Release,
     /// The `ClusterConfiguration` of the cluster, copied as it is: `kubectl -n kube-system get configmap kubeadm-config -o
-    /// jsonpath='{.data.ClusterConfiguration}'` prints it. The first step of the plan checks that the cluster still has it.
+    /// jsonpath='{.data.ClusterConfiguration}'` prints it. The first step of the plan compares it with the cluster. Where only workers change,
+    /// it is needed only for a `certificatesDir` other than /etc/kubernetes/pki.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schemars(schema_with = "object")]
-    pub cluster_configuration: IndexMap<String, serde_json::Value>,
+    pub cluster_configuration: Option<IndexMap<String, serde_json::Value>>,
+    /// The host and port at which nodes reach the API, such as `api.example.org:6443`. Default: the one in `clusterConfiguration`, or else
+    /// the only control plane.
+    pub control_plane_endpoint: Option<String>,
     /// The port on which every API server listens: `bindPort`. `kubectl get endpoints kubernetes` shows it.
     #[serde(default = "api_server_port")]
     #[schemars(range(min = 1, max = 65535))]

@@ -18,7 +18,7 @@ pub struct Machine {
     #[serde(default)]
     pub ssh: Ssh,
     /// What the plan does with an older installation of Kubernetes or etcd that it finds on a machine that joins. `remove` is not
-    /// available with `kubean`.
+    /// available with `kubean`. With `kubeadm` it removes only an older etcd, on a new member.
     #[serde(default)]
     pub leftovers: Leftovers,
     /// The number of pods on the machine, so that replank can check that there is room for the pods of drained nodes. It checks this only
@@ -121,7 +121,8 @@ pub struct End {
     /// The machines that run pods and no API server; with k3s, its agents.
     #[serde(default)]
     pub workers: Vec<word::MachineName>,
-    /// The machines that run a member of etcd. With k3s and `datastore: embedded` leave it out: every server is a member.
+    /// The machines that run a member of etcd. Leave it out with k3s and `datastore: embedded`, and with kubeadm's stacked etcd: every
+    /// control plane is a member.
     #[serde(default)]
     pub etcd: Vec<word::MachineName>,
     /// The control planes on which keepalived may hold the virtual IP, the one with the highest priority first. Needed where

@@ -43,6 +43,11 @@ impl Names {
             names.push((name.clone(), format!("node-{}", index + 1)));
             names.push((machine.address.clone(), format!("192.0.2.{}", index + 1)));
         }
+        if let Some((host, _)) =
+            plan.cluster.distribution.unmanaged_endpoint().filter(|(host, _)| host.parse::<std::net::IpAddr>().is_err())
+        {
+            names.push((host.to_owned(), "192.0.2.99".to_owned()));
+        }
         let addresses = text.split(|next: char| !next.is_ascii_digit() && next != '.').filter(|word| word.parse::<Ipv4Addr>().is_ok());
         for address in addresses.filter(|address| !["0.0.0.0", "127.0.0.1"].contains(address)) {
             if names.iter().all(|(known, _)| known != address) {

@@ -18,6 +18,7 @@ const SAYABLE: &[(&str, usize, usize)] = &[
     ("k3s-replace-dead-server", 9, 13),
     ("k3s-replace-one", 20, 20),
     ("kubeadm-relocate-masters", 33, 38),
+    ("kubeadm-workers", 5, 5),
     ("kubean-os-in-place", 16, 27),
     ("kubean-replace-nodes", 32, 35),
     ("systemd-relocate-master", 17, 30),

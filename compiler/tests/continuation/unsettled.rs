@@ -19,7 +19,8 @@ fn unsettled(text: &str) -> String {
 
 #[test]
 fn a_plan_for_an_unsettled_cluster_does_more_and_never_less() {
-    for example in Example::all() {
+    // Its control planes cannot be configured again: `kubeadm::workers` has the refusal.
+    for example in Example::all().into_iter().filter(|example| example.name != "kubeadm-workers") {
         let text = example.spec.text();
         let missing: Vec<_> = actions(text).difference(&actions(&unsettled(text))).cloned().collect();
         assert!(missing.is_empty(), "{}: {missing:?}", example.name);

@@ -38,15 +38,8 @@ fn a_reason_that_a_comma_cuts_in_two_is_told_of_quotes() {
 
 #[test]
 fn a_help_that_is_taken_from_the_schema_is_one_line() {
-    let start = BASE_KUBEADM.find("        clusterConfiguration:").unwrap();
-    let end = start
-        + BASE_KUBEADM[start..]
-            .match_indices('\n')
-            .map(|(at, _)| at + 1)
-            .find(|at| !BASE_KUBEADM[start + at..].starts_with("         "))
-            .unwrap();
-    let shown = human(&format!("{}{}", &BASE_KUBEADM[..start], &BASE_KUBEADM[end..]));
-    assert!(shown.contains("expected the key `clusterConfiguration` in here") && !shown.contains("\\u{a}"), "{shown}");
+    let shown = human(&BASE_KUBEADM.replace("      interface: eth0\n", ""));
+    assert!(shown.contains("expected the key `interface` in here") && !shown.contains("\\u{a}"), "{shown}");
 }
 
 /// As editors of Windows save it, and git on some systems.

@@ -4,6 +4,7 @@
 
 use super::base::edited_kubeadm;
 use super::cases::{Case, edit};
+use crate::kubeadm::workers;
 
 const EXTERNAL: &str = "            external:
               caFile: \"\"
@@ -60,5 +61,7 @@ pub fn all() -> Vec<Case> {
         ),
         kubeadm("M711", &[(NO_TLS, PODS), ("    controlPlane: [old-1, old-2, old-3]\n", "    controlPlane: [old-1, old-2]\n")]),
         kubeadm("M712", &[("{authorization-mode: \"Node,RBAC\"}", "{bind-address: 10.20.0.11}")]),
+        Case { code: "M713", text: workers::SPEC.replacen(", control-3]", "]", 1) },
+        Case { code: "M714", text: workers::SPEC.replace(workers::ENDPOINT, "") },
     ]
 }

@@ -128,6 +128,7 @@ impl Story {
             controllers_deployment: label("calico-kube-controllers"),
         };
         let kubeadm = Kubeadm {
+            workers_only: None,
             version: book.located("/spec/cluster/distribution", "v1.27.16", Release::new(1, 27, 16)),
             configuration: serde_json::Value::Null,
             api_server_port: Port::KUBERNETES,

@@ -12,3 +12,4 @@ pub mod replication_controller;
 mod reset;
 mod run_scoped;
 pub mod schemas;
+pub mod workers;

@@ -3,7 +3,7 @@
 use serde_json::{Value, json};
 
 use super::browser::Browser;
-use super::{FLAGSHIP, PLANS, html, plan, spec};
+use super::{FLAGSHIP, PLANS, RANDOM, html, plan, spec};
 use crate::fleet::{compiled, fleet, with_workers};
 
 const A4: [f64; 2] = [8.27, 11.69];
@@ -72,7 +72,7 @@ fn without_a_script_a_column_opens_its_step_and_the_switches_work() {
 fn every_example_and_fleet_prints_on_one_sheet_and_fits_a_narrow_window() {
     let mut browser = Browser::start();
     browser.call("Emulation.setDeviceMetricsOverride", json!({ "width": 800, "height": 900, "deviceScaleFactor": 1, "mobile": false }));
-    for plan in &PLANS[..10] {
+    for plan in &PLANS[..PLANS.len() - RANDOM] {
         browser.open("plan.html", &html(plan, &[]));
         assert_eq!(browser.value("document.documentElement.scrollWidth <= 800"), true, "{}", plan.migration);
         assert_eq!([A4, LETTER].map(|paper| browser.sheets(paper)), [1, 1], "{}", plan.migration);
@@ -80,7 +80,7 @@ fn every_example_and_fleet_prints_on_one_sheet_and_fits_a_narrow_window() {
     browser.click("[for=everything]");
     assert!(browser.sheets(A4) > 1);
     browser.call("Emulation.setEmulatedMedia", json!({ "media": "print" }));
-    browser.says(".signatures", &["Approved by", "Carried out by", &PLANS[9].spec_digest]);
+    browser.says(".signatures", &["Approved by", "Carried out by", &PLANS[PLANS.len() - RANDOM - 1].spec_digest]);
 }
 
 #[test]

@@ -29,6 +29,11 @@ fn three_masters_move_and_clients_at_the_virtual_ip_hardly_notice() {
     hardly_notices(&report);
 }
 
+#[test]
+fn a_worker_is_replaced_behind_a_load_balancer_of_others() {
+    plays_as_promised("kubeadm-workers", &QUICK);
+}
+
 fn hardly_notices(report: &Report) {
     let step = report.steps.iter().find(|step| step.id == HAND_OVER).unwrap();
     assert!(step.virtual_ip_gap.is_some_and(|gap| gap <= LONGEST_GAP_SECONDS), "{step:?}");

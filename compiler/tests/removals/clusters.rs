@@ -62,6 +62,8 @@ pub fn all() -> Vec<Cluster> {
         kubeadm("kubeadm v1.27", "v1.27.16", &own_certificates()),
         Cluster { asks_all: false, plans: 40, ..older },
         with(pods, "/etcd/runs", json!({"staticPod": {"image": "registry.k8s.io/etcd:3.5.9-0"}})),
+        only_workers("kubeadm, only workers, external etcd"),
+        Cluster { etcd: Etcd::Inside, machines: WITHOUT_MEMBERS, ..only_workers("kubeadm, only workers, stacked etcd") },
         k3s(),
         embedded("k3s with embedded etcd", json!({})),
         embedded(
@@ -106,6 +108,11 @@ fn kubeadm(name: &'static str, version: &str, tls: &Value) -> Cluster {
         asks_all: true,
         plans: 80,
     }
+}
+
+fn only_workers(name: &'static str) -> Cluster {
+    let described = json!({"name": "test", "distribution": {"kubeadm": {"version": "v1.33.5", "controlPlaneEndpoint": "192.0.2.100:443"}}});
+    Cluster { described, has_address: false, plans: 4, ..kubeadm(name, "v1.33.5", &own_certificates()) }
 }
 
 fn k3s() -> Cluster {

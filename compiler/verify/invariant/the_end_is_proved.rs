@@ -32,6 +32,10 @@ fn backups(whole: &Whole<'_>, report: &mut Report) {
     if !whole.migration_changes_anything() && !moves_clients {
         return;
     }
+    // No backup can be taken there. V207 still refuses every change of a member or a control plane without one.
+    if !migration.facts().control_plane_is_described {
+        return;
+    }
     let taken = [("etcd", records.etcd_backed_up), ("the control plane", records.control_plane_backed_up)];
     for (what, _) in taken.iter().filter(|(_, taken)| !taken) {
         let text = format!("expected a backup of {what} in a plan that changes the cluster; found none");

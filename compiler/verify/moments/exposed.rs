@@ -1,6 +1,6 @@
 //! Fails every host at one moment.
 //!
-//! Only etcd members, control planes and candidates for the virtual IP are failed. A worker carries neither quorum nor the API
+//! Only etcd members, control planes and machines that may have the API's address are failed. Another worker carries neither quorum nor the API
 //! nor the address, so its loss can break none of the three; that keeps a moment's work independent of the number of workers.
 
 use crate::ir::Exposure;
@@ -20,7 +20,7 @@ impl Exposed {
     pub fn at(state: &State, migration: &Migration) -> Self {
         let mut exposed = Self::default();
         for host in critical(state, migration) {
-            let api = !api_survives(state, host);
+            let api = !api_survives(state, host) || state.endpoint_machine.as_ref() == Some(host);
             if api {
                 exposed.fatal_to_api.push(host.clone());
             }
@@ -35,7 +35,8 @@ impl Exposed {
 /// The hosts that can matter, by name.
 fn critical<'a>(state: &'a State, migration: &Migration) -> Vec<&'a MachineName> {
     let api = state.api.iter().map(|(name, _)| name);
-    let mut hosts: Vec<_> = state.etcd.voters().chain(api).chain(state.virtual_ip.candidates.keys()).collect();
+    let mut hosts: Vec<_> =
+        state.etcd.voters().chain(api).chain(state.virtual_ip.candidates.keys()).chain(&state.endpoint_machine).collect();
     hosts.sort_by_cached_key(|host| (migration.machines.get_index_of(*host), *host));
     hosts.dedup();
     hosts

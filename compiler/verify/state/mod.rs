@@ -50,6 +50,8 @@ pub struct State {
     pub published: Published,
     /// Where the operator's own commands reach the API.
     pub workstation: JoinAddress,
+    /// The machine whose own address is the endpoint of all nodes: without it, no API server is reached.
+    pub endpoint_machine: Option<MachineName>,
     pub storage: Storage,
     pub records: Records,
 }
@@ -57,7 +59,8 @@ pub struct State {
 impl State {
     /// The source at rest.
     pub fn source(migration: &Migration) -> Self {
-        let source = &migration.source;
+        let (source, facts) = (&migration.source, migration.facts());
+        let at_endpoint = migration.machines.values().find(|machine| facts.is_endpoint(machine));
         Self {
             etcd: Etcd::of(migration),
             api: ApiServers::of(migration),
@@ -71,6 +74,7 @@ impl State {
             service_proxies: migration.facts().publishes_its_control_plane.then(|| source.join_address.value.clone()),
             published: Published::of(migration),
             workstation: source.join_address.value.clone(),
+            endpoint_machine: at_endpoint.map(|machine| machine.name.clone()),
             storage: Storage::of(migration),
             records: Records { membership_changed: migration.unsettled, ..Records::default() },
         }

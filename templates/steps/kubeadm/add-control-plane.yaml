@@ -215,6 +215,7 @@ rollback:
       {% endif %}
     timeoutSeconds: 120
 leaves:
+  - "/etc/systemd/system/multi-user.target.wants/kubelet.service"
   - "{% if was_worker %}~/replank-backups/{{ migration }}{% endif %}"
   - "/var/backups/replank/{{ migration }}"
   - "{% if joins %}/var/lib/kubelet{% endif %}"

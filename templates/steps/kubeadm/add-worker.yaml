@@ -50,6 +50,7 @@ rollback:
       {{ api.kubectl }} delete node '{{ here.name }}' --ignore-not-found
     timeoutSeconds: 120
 leaves:
+  - "/etc/systemd/system/multi-user.target.wants/kubelet.service"
   - "/var/lib/kubelet"
   - "{{ kubeadm.certificates }}"
   - "/var/backups/replank/{{ migration }}"

@@ -14,7 +14,7 @@ preconditions:
     expect: "nodes called {{ here.name }}: 0"
     timeoutSeconds: 60
 run:
-  - note: {en: "Delete the keys, the CNI configuration and the load balancer's configuration", zh: "删除密钥、CNI 配置与负载均衡的配置"}
+  - note: {en: "Delete the keys and the configuration that the cluster left", zh: "删除集群留下的密钥与配置"}
     on: "{{ here.name }}"
     shell: |
       set -euo pipefail
@@ -22,5 +22,7 @@ run:
       if systemctl is-active --quiet kubelet; then echo 'the kubelet still runs' >&2; exit 1; fi
       {{ master.delete(files) }}
       rm -rf -- /etc/kubernetes /etc/cni/net.d/10-calico.conflist /etc/cni/net.d/calico-kubeconfig
+      {% if balancer %}
       {{ shell.remove_if_made_by_plan(balancer.file) }}
+      {% endif %}
     timeoutSeconds: 120

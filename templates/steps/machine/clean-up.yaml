@@ -27,7 +27,7 @@ verify:
     shell: |
       set -euo pipefail
       {{ shell.here(here) }}
-      for port in {{ api.port }} {{ etcd.client_port }} {{ etcd.peer_port }}; do
+      for port in {{ ports | join(' ') }}; do
         if ss -ltn "sport = :$port" | sed 1d | grep -q .; then echo "something still listens on port $port" >&2; exit 1; fi
       done
       if systemctl is-enabled --quiet etcd 2>/dev/null; then echo 'etcd is still enabled' >&2; exit 1; fi

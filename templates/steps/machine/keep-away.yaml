@@ -25,7 +25,18 @@ run:
     timeoutSeconds: 120
     expect: is off
 verify:
-  - note: {en: "No etcd member has its address", zh: "etcd 成员中没有它的地址"}
+  - when: "!asks_etcd"
+    note: {en: "The node has not registered again", zh: "该节点没有重新注册"}
+    on: workstation
+    shell: |
+      set -euo pipefail
+      {{ shell.nodes_called(api.kubectl, here.name) }}
+      echo "nodes called {{ here.name }}: $found"
+      [ "$found" = 0 ]
+    expect: "nodes called {{ here.name }}: 0"
+    timeoutSeconds: 60
+  - when: asks_etcd
+    note: {en: "No etcd member has its address", zh: "etcd 成员中没有它的地址"}
     on: "{{ etcd.witness.name }}"
     shell: |
       set -euo pipefail

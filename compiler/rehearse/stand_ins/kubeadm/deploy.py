@@ -6,6 +6,7 @@ people write by hand is in `parts.py`.
 
 import os
 import sys
+from typing import Any
 
 sys.path.insert(0, "/stand-ins")
 from cluster import kubeconfig
@@ -19,6 +20,22 @@ PKI, PORT = KUBEADM["configuration"].get("certificatesDir", "/etc/kubernetes/pki
 # Where kubelets and the operator reach the API of the source.
 SERVER = ORDER["server"]
 WORK, KUBECONFIG = "/run/authority", "/root/.kube/config"
+ONLY = KUBEADM.get("workersOnly")
+
+
+def client_urls(members: list[str]) -> list[str]:
+    return [url(address(machine), ETCD["clientPort"], "https" if ETCD.get("tls") else "http") for machine in members]
+
+
+def completed(machine: str | None) -> dict[str, Any]:
+    """With the etcd that a plan for workers does not describe: for the API server of a machine, or as the cluster's ConfigMap has it."""
+    if not ONLY:
+        return dict(KUBEADM)
+    files = {"caFile": "ca", "certFile": "clientCertificate", "keyFile": "clientKey"} if ETCD.get("tls") else {}
+    external = {key: ETCD["tls"][name].replace("{machine}", machine or "") for key, name in files.items()}
+    external["endpoints"] = client_urls([machine] if machine and ONLY["isStacked"] else SOURCE["etcd"])
+    etcd = {"local": {"dataDir": ETCD["dataDir"]}} if ONLY["isStacked"] and not machine else {"external": external}
+    return {**KUBEADM, "configuration": {**KUBEADM["configuration"], "etcd": etcd}}
 
 
 def install(machine: str) -> None:
@@ -42,7 +59,7 @@ def install(machine: str) -> None:
 def control_plane(machine: str) -> None:
     for mode in ("0600", "0644"):
         put(machine, {f"{PKI}/{name}": read(f"{WORK}/{name}") for name in os.listdir(WORK) if name.endswith("key") == (mode == "0600")}, mode)
-    put(machine, {"/run/kubeadm.yaml": parts.kubeadm_settings(KUBEADM, machine, address(machine))})
+    put(machine, {"/run/kubeadm.yaml": parts.kubeadm_settings(completed(machine), machine, address(machine))})
     run(machine, "for phase in certs kubeconfig control-plane; do kubeadm init phase $phase all --config /run/kubeadm.yaml; done")
     if SOURCE["api"] not in ("virtualIp", machine):
         # kubeadm lets the kubelet of a control plane use the cluster's endpoint. People point it elsewhere: the worst is played.
@@ -70,8 +87,7 @@ def main() -> None:
     kubeconfig.write(KUBECONFIG, kubeconfig.new(SERVER, authority, "kubernetes", "kubernetes-admin", operator))
     api = Api.of(KUBECONFIG)
     wait_until(lambda: api.items("Namespace"), "the API of the source serves")
-    members = [url(address(machine), ETCD["clientPort"], "https" if ETCD.get("tls") else "http") for machine in SOURCE["etcd"]]
-    for kind, item in parts.objects(KUBEADM, SERVER, authority, members, list(map(address, SOURCE["controlPlane"]))):
+    for kind, item in parts.objects(completed(None), SERVER, authority, client_urls(SOURCE["etcd"]), list(map(address, SOURCE["controlPlane"]))):
         api.create(kind, item)
 
 
