@@ -31,10 +31,15 @@ fn in_the_table(stage: &Stage<'_>, row: &FrameDocument, tainted: Tainted) -> Res
     if !outcome.succeeded() {
         return Ok(vec![no_answer(&outcome.stderr)]);
     }
-    let is_tainted = |line: &str| tainted == Tainted::ControlPlanes && line.split_whitespace().nth(2) == Some("control-plane");
+    let is_tainted = |line: &str| tainted == Tainted::ControlPlanes && line.split_whitespace().nth(2).is_some_and(names_a_control_plane);
     let takes_pods = |line: &&str| line.split_whitespace().nth(1) == Some("Ready") && !is_tainted(line);
     let seen: Vec<_> = outcome.stdout.lines().filter(takes_pods).filter_map(|line| line.split_whitespace().next()).collect();
     Ok(wrong_number(row.schedulable_nodes, &seen).into_iter().collect())
+}
+
+/// The column ROLES. Before v1.20 kubeadm sets the label `master` alone, and until v1.24 both (kubeadm's KEP 2067).
+fn names_a_control_plane(roles: &str) -> bool {
+    roles.split(',').any(|role| matches!(role, "control-plane" | "master"))
 }
 
 fn no_answer(reason: &str) -> String {
@@ -46,11 +51,11 @@ fn wrong_number(promised: usize, seen: &[&str]) -> Option<String> {
         .then(|| format!("nodes: according to the ledger {promised} are schedulable; those that are: {}", seen.join(" ")))
 }
 
-/// Name, whether it is ready, whether it is closed, the effects of its taints: a line a node.
+/// Name, whether it is ready, whether it is closed, the effects of its taints: a line a node. Then its name and its roles.
 const IN_FULL: &str = r#"
 set -e
 kubectl get nodes -o jsonpath='{range .items[*]}{.metadata.name}|{.status.conditions[?(@.type=="Ready")].status}|{.spec.unschedulable}|{.spec.taints[*].effect}|{"\n"}{end}'
-kubectl get nodes --no-headers | awk '$3 ~ /(^|,)control-plane(,|$)/ { print "control-plane " $1 }'
+kubectl get nodes --no-headers | awk '{ print $1 "|" $3 }'
 "#;
 
 /// Where control planes of the source take pods and those of the target do not, each node's own taints count. A node is marked as a
@@ -68,8 +73,8 @@ fn in_full(stage: &Stage<'_>, row: &FrameDocument) -> Result<Vec<String>> {
             [name, "True", "" | "false", effects, _] if !effects.contains("NoSchedule") && !effects.contains("NoExecute") => {
                 open.push(name)
             }
-            [_, _, _, _, _] => {}
-            _ => marked.extend(line.strip_prefix("control-plane ").map(str::to_owned)),
+            [name, roles] if names_a_control_plane(roles) => marked.push(name.to_owned()),
+            _ => {}
         }
     }
     // The node of a machine that has failed is there until the step that removes it.

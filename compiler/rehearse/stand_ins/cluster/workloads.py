@@ -44,7 +44,8 @@ def objects(nodes: int) -> Iterator[tuple[str, Object]]:
     yield "ConfigMap", {"metadata": own | {"name": "backup-ctl"}, "data": {"tidb-ctl.sh": TOOL}}
     yield "Deployment", workload("backup-ctl", 1, tool)
     yield "Deployment", workload("web", nodes, {"volumes": [{"name": "cache", "emptyDir": {}}]})
-    yield "StatefulSet", workload("store", nodes, {})
+    # Its budget would never let an only replica be evicted.
+    yield "StatefulSet", workload("store", max(nodes, 2), {})
     yield "DaemonSet", workload("node-exporter", 0, {}, "kube-system")
     budget = {"minAvailable": 1, "selector": {"matchLabels": {"app": "store"}}}
     yield "PodDisruptionBudget", {"metadata": own | {"name": "store"}, "spec": budget}
