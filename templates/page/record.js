@@ -13,7 +13,8 @@ function readRehearsal(report) {
   if (typeof report.passed !== 'boolean') throw new TypeError('not the report of a rehearsal');
   const failed = new Set(report.findings.map(finding => finding.step));
   const state = step => failed.has(step.id) ? 'failed' : step.skipped ? 'skipped' : step.played ? 'done' : undefined;
-  const steps = new Map(report.steps.map(step => [step.id, { state: state(step), seconds: Number(step.seconds) }]));
+  // What stands in parentheses, such as `(before)`, is a row of the report and no step of the plan.
+  const steps = new Map(report.steps.filter(step => !step.id.startsWith('(')).map(step => [step.id, { state: state(step), seconds: Number(step.seconds) }]));
   return { steps, report, isRehearsal: true };
 }
 

@@ -67,7 +67,8 @@ fn a_record_that_ends_inside_a_fleet_names_the_very_next_step_and_other_files_ar
         browser.drop_file("file", text);
         browser.says("#progress", &[said]);
     }
-    let steps = [0, 1].map(|index| json!({ "id": plan.steps[index].id, "played": index == 0, "seconds": 1.5 }));
+    let rows = [("(before)", false), (&plan.steps[0].id, true), (&plan.steps[1].id, false)];
+    let steps = rows.map(|(id, played)| json!({ "id": id, "played": played, "seconds": 1.5 }));
     let findings = [json!({ "step": plan.steps[1].id, "what": "<b>it broke" })];
     browser.drop_file(
         "rehearsal.json",
