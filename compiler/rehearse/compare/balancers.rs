@@ -98,6 +98,7 @@ fn machine_at(stage: &Stage<'_>, place: &str) -> Option<String> {
 
 pub fn differences(stage: &Stage<'_>, row: &FrameDocument) -> Result<Vec<String>> {
     let (mut found, mut behind_the_address) = (Vec::new(), Vec::new());
+    let wrong = |meant: &[Balancer]| wrong_upstreams(meant, &row.load_balancer_upstreams, |machine| stage.has_failed(machine));
     for machine in with_nginx(stage)? {
         let dump = dump(stage, machine)?;
         match dump.exit {
@@ -117,12 +118,12 @@ pub fn differences(stage: &Stage<'_>, row: &FrameDocument) -> Result<Vec<String>
             match (is_meant(&balancer, row), balancer.is_behind_the_address) {
                 (true, true) => behind_the_address.push(balancer),
                 (true, false) if has_joined_since(&balancer, row) => {}
-                (true, false) => found.extend(wrong_upstreams(&[balancer], row)),
+                (true, false) => found.extend(wrong(&[balancer])),
                 (false, _) => {}
             }
         }
     }
-    found.extend(wrong_upstreams(&behind_the_address, row));
+    found.extend(wrong(&behind_the_address));
     Ok(found)
 }
 
@@ -155,10 +156,11 @@ fn has_joined_since(balancer: &Balancer, row: &FrameDocument) -> bool {
 }
 
 /// While one after the other is told, the row has the upstreams of all: none has another, and each is that of one.
-fn wrong_upstreams(meant: &[Balancer], row: &FrameDocument) -> Vec<String> {
-    let promised = &row.load_balancer_upstreams;
+///
+/// A machine that has failed may be missing. If an earlier plan added it, load balancers that leave were never configured with it.
+fn wrong_upstreams(meant: &[Balancer], promised: &[String], has_failed: impl Fn(&str) -> bool) -> Vec<String> {
     let is_used = |machine: &String| meant.iter().any(|balancer| balancer.upstreams.contains(machine));
-    let all_are_used = promised.iter().all(is_used);
+    let all_are_used = promised.iter().all(|machine| is_used(machine) || has_failed(machine));
     let wrong = meant.iter().filter(|balancer| !all_are_used || !balancer.upstreams.iter().all(|each| promised.contains(each)));
     wrong
         .map(|balancer| {
@@ -280,7 +282,7 @@ fn statements(dump: &str) -> Vec<Statement> {
 
 #[cfg(test)]
 mod tests {
-    use super::{Listener, listeners};
+    use super::{Balancer, Listener, listeners, wrong_upstreams};
 
     fn seen(dump: &str) -> Vec<(Listener, String)> {
         listeners(dump).into_iter().map(|(listener, places)| (listener, places.join(" "))).collect()
@@ -288,6 +290,16 @@ mod tests {
 
     fn at(address: &str, port: u16, places: &str) -> (Listener, String) {
         (Listener { address: address.parse().ok(), port }, places.to_owned())
+    }
+
+    #[test]
+    fn an_upstream_may_be_missing_only_if_it_has_failed_and_none_may_be_added() {
+        let names = |text: &str| text.split(' ').map(str::to_owned).collect::<Vec<_>>();
+        let address = [10, 0, 0, 1].into();
+        let meant = [Balancer { machine: "a".to_owned(), address, port: 443, upstreams: names("a b"), is_behind_the_address: true }];
+        for (promised, failed, findings) in [("a b", "", 0), ("a b c", "c", 0), ("a b c", "", 1), ("a", "b", 1)] {
+            assert_eq!(wrong_upstreams(&meant, &names(promised), |machine| machine == failed).len(), findings, "{promised}; {failed}");
+        }
     }
 
     #[test]

@@ -98,7 +98,7 @@ fn a_new_server_dies_and_another_one_takes_its_place() {
     });
 }
 
-/// Every nginx and every API server names the new one when it dies.
+/// The nginx and the API server of every master that stays name the new one when it dies.
 #[test]
 #[ignore = "several minutes; before a release: cargo test --locked -- --ignored takes_its_place"]
 fn a_new_master_dies_and_another_one_takes_its_place() {
