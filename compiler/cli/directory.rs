@@ -31,6 +31,7 @@ pub fn read(directory: &Path, output: &Output) -> Result<Plan, Exit> {
     if !differs.is_empty() {
         differs.iter().for_each(|path| output.notice(&format!("edited or missing: {name}/{path}")));
         output.error(&format!("`{name}` was changed after replank wrote it, and the plan's own first step would refuse it"));
+        output.notice("help: restore these files from the reviewed plan, or compile the spec into another directory");
         return Err(Exit::Stale);
     }
     let content = |path: &str| found.ours.get(path).map_or(&[][..], |ours| &ours.content);

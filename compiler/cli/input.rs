@@ -1,7 +1,6 @@
 //! Reading the spec.
 //!
-//! Says what is wrong with it as a file; what is wrong with its
-//! content is for others to say.
+//! Says what is wrong with it as a file; what is wrong with its content is for others to say.
 
 #![allow(clippy::disallowed_methods, reason = "`cli` reads the spec")]
 

@@ -22,7 +22,7 @@ fn an_edited_plan_is_not_rehearsed() {
     scene.put("REVIEW.md", "edited");
     let ran = replank_in(scene.parent.path(), &["rehearse", "plan"]);
     assert_eq!((ran.exit, ran.out.as_str()), (5, ""));
-    assert!(ran.err.contains("edited or missing: plan/REVIEW.md"), "{}", ran.err);
+    assert!(ran.err.contains("edited or missing: plan/REVIEW.md") && ran.err.contains("help: restore"), "{}", ran.err);
 }
 
 #[test]
