@@ -30,8 +30,11 @@ pub(super) fn written<'a>(context: &Context<'a>) -> Option<&'a spec::Kubeadm> {
 
 /// The first key below `spec` that asks for more, and what it asks for.
 fn more_than_workers(context: &Context<'_>) -> Option<(&'static str, &'static str)> {
-    let spec::Spec { source, target, unsettled, .. } = &context.document.migration.spec;
-    let differ = |one: &[spec::word::MachineName], other| BTreeSet::from_iter(one) != BTreeSet::from_iter(other);
+    let spec::Spec { machines, source, target, unsettled, .. } = &context.document.migration.spec;
+    // A misspelt name is no change: M101 says what was meant.
+    let differ = |one: &[spec::word::MachineName], other: &[spec::word::MachineName]| {
+        BTreeSet::from_iter(one) != BTreeSet::from_iter(other) && one.iter().chain(other).all(|name| machines.contains_key(name))
+    };
     let [before, after] = [source, target].map(|end| BTreeSet::from_iter(&end.workers));
     let changes = [
         (differ(&source.control_plane, &target.control_plane), "target/controlPlane", "other control planes"),
@@ -65,8 +68,11 @@ pub(super) fn endpoint<'a>(context: &Context<'a>) -> Option<(&'a str, Place)> {
 pub(super) fn resolve(context: &mut Context<'_>, written: &spec::Kubeadm, api_port: Port) -> Option<WorkersOnly> {
     if let Some((key, what)) = more_than_workers(context) {
         if written.cluster_configuration.is_none() {
-            let diagnostic =
-                Diagnostic::at(Code::M713, &context.key(&format!("/spec/{key}")), format!("expected only other workers, found {what}"));
+            let diagnostic = Diagnostic::at(
+                Code::M713,
+                &context.key(&format!("/spec/{key}")),
+                format!("expected changes to workers only, found {what}"),
+            );
             context.find(
                 diagnostic
                     .help(HELP)
@@ -96,17 +102,20 @@ pub(super) fn resolve(context: &mut Context<'_>, written: &spec::Kubeadm, api_po
 
 /// Without a port kubeadm takes that of the API server (`GetControlPlaneEndpoint` in cmd/kubeadm/app/util/endpoint.go).
 fn host_and_port(text: &str, api_port: Port) -> Option<(String, Port)> {
+    // 0.0.0.0 is where a load balancer listens, not where it is reached.
+    let reachable = |address: IpAddr| (!address.is_unspecified()).then(|| address.to_string());
     if let Ok(address) = text.parse::<SocketAddr>() {
-        return Some((address.ip().to_string(), Port::new(address.port().into()).ok()?));
+        return Some((reachable(address.ip())?, Port::new(address.port().into()).ok()?));
     }
     if let Ok(address) = text.parse::<IpAddr>() {
-        return Some((address.to_string(), api_port));
+        return Some((reachable(address)?, api_port));
     }
     let (host, port) = match text.split_once(':') {
         Some((host, port)) => (host, Port::new(port.parse().ok()?).ok()?),
         None => (text, api_port),
     };
-    HostName::parse(host).ok().map(|host| (host.as_str().to_owned(), port))
+    let is_a_mistyped_address = host.bytes().all(|byte| byte.is_ascii_digit() || byte == b'.');
+    HostName::parse(host).ok().filter(|_| !is_a_mistyped_address).map(|host| (host.as_str().to_owned(), port))
 }
 
 /// The endpoint must be there before the first step and after the last.

@@ -60,6 +60,17 @@ fn workers_join_at_the_endpoint_however_it_is_written() {
 }
 
 #[test]
+fn a_slip_in_an_address_or_a_name_is_reported_as_that() {
+    for wrong in ["10.40.0.300:6443", "10.40.0:6443", "10.40.0.100.6443", "6443", "0.0.0.0:6443", "::"] {
+        assert_eq!(codes(&at(wrong)), "M714", "{wrong}");
+    }
+    for end in ["source", "target"] {
+        let [right, wrong] = ["control-1", "control1"].map(|name| format!("{end}: {{controlPlane: [{name}"));
+        assert_eq!(codes(&changed(SPEC, &[(&right, &wrong)])), "M101", "{end}");
+    }
+}
+
+#[test]
 fn a_machine_whose_own_address_is_the_endpoint_must_not_fail() {
     for (endpoint, fatal) in [("10.40.0.100", &[][..]), ("10.40.0.11", &["control-1"]), ("worker-2:8443", &["worker-2"])] {
         assert!(of(&at(endpoint)).steps().all(|step| step["after"]["fatalHosts"] == serde_json::json!(fatal)), "{endpoint}");
