@@ -90,6 +90,13 @@ fn a_step_that_removes_no_leftovers_does_not_say_that_it_does() {
     assert_eq!(plan.step("10-prepare/worker-3")["title"]["en"], "Prepare worker-3");
 }
 
+#[test]
+fn the_rollback_of_a_join_and_no_other_asks_for_a_drain_first() {
+    let plan = of(SPEC);
+    let asking: Vec<_> = plan.file("RUNBOOK.md").lines().filter(|line| line.contains("does not drain the new node")).collect();
+    assert!(matches!(asking[..], [line] if line.contains("back 60-add-workers/worker-3") && line.contains("kubectl drain worker-3 ")));
+}
+
 /// What stops the commands; nothing where they succeed.
 fn complaint(machine: &Machine, shell: &str, run: fn(&Machine, &str) -> std::process::Output) -> Option<String> {
     let output = run(machine, shell);

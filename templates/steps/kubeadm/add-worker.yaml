@@ -57,4 +57,6 @@ leaves:
 trouble:
   - symptom: {en: "The step was interrupted", zh: "步骤中途中断"}
     action: {en: "Run this step again from its preconditions. If `kubeadm join` itself was interrupted, run the rollback first.", zh: "从前置检查开始重新执行本步骤。若 `kubeadm join` 自身中途中断，请先执行回滚。"}
+  - symptom: {en: "The node does not become Ready", zh: "节点未能就绪"}
+    action: {en: "`kubectl describe node {{ here.name }}` shows the reason under Conditions, and lists the pods of the network plugin and kube-proxy. On {{ here.name }}, read `journalctl -u kubelet`. Fix the cause and run this step again: it does not join twice.", zh: "`kubectl describe node {{ here.name }}` 的 Conditions 会给出原因，并列出网络插件与 kube-proxy 的 Pod。请在 {{ here.name }} 上查看 `journalctl -u kubelet`。排除原因后重新执行本步骤：不会重复加入。"}
 pause: {en: "Yes, after the verification.", zh: "可以，须在验证通过之后。"}

@@ -95,6 +95,7 @@ kubectl --server=https://api.shop.example:6443 --request-timeout=20s delete node
 COMMAND
 
 trouble 'The step was interrupted' 'Run this step again from its preconditions. If `kubeadm join` itself was interrupted, run the rollback first.'
+trouble 'The node does not become Ready' '`kubectl describe node worker-3` shows the reason under Conditions, and lists the pods of the network plugin and kube-proxy. On worker-3, read `journalctl -u kubelet`. Fix the cause and run this step again: it does not join twice.'
 }
 
 # From here on all step.sh are alike. Without arguments, this file prints its commands for people to copy. `step.sh run.2` runs the second command
