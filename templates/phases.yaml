@@ -1,6 +1,7 @@
 # The title of each phase. Short, because it stands above the columns of the timetable.
 10-prepare: {en: Prepare, zh: 准备}
 20-back-up: {en: Back up, zh: 备份}
+22-change-endpoint: {en: Change endpoint, zh: 变更 API 地址}
 25-recover-failed: {en: Failed machines, zh: 处理故障机器}
 30-grow-etcd: {en: Grow etcd, zh: 扩容 etcd}
 40-add-control-plane: {en: Add control planes, zh: 添加控制平面节点}

@@ -12,6 +12,7 @@ use crate::spec::{Change, Document};
 use crate::verify::Reached;
 
 const ENDPOINTS: &str = "/spec/cluster/distribution/kubeadm/clusterConfiguration/etcd/external/endpoints";
+const KUBEADM: &str = "/spec/cluster/distribution/kubeadm";
 const TAINTED: &str = "/spec/cluster/distribution/kubeadm/tainted";
 const DNS: &str = "/spec/cluster/distribution/systemd/dns";
 const PRIORITIES: &str = "/spec/cluster/virtualIp/sourcePriorities";
@@ -43,6 +44,7 @@ pub fn roles(document: &Document, original: &Migration, reached: &Reached<'_>) -
     changes.extend(volumes(document, reached));
     changes.extend(dns(original, reached));
     changes.extend(published(original, reached));
+    changes.extend(endpoint(document, original, reached));
     if original.facts().pods_on_control_planes == PodsOnControlPlanes::Source {
         let tainted: Vec<_> = roles.control_plane.iter().filter(|name| !reached.takes_pods(name)).cloned().collect();
         let is_known = tainted.is_empty() && !document.has(TAINTED);
@@ -85,7 +87,7 @@ fn address(address: &JoinAddress) -> Option<&str> {
         JoinAddress::VirtualIp => Some("virtualIp"),
         JoinAddress::LoadBalancer => Some("loadBalancer"),
         JoinAddress::Machine(machine) => Some(machine.as_str()),
-        JoinAddress::OwnProxy => None,
+        JoinAddress::OwnProxy | JoinAddress::FormerEndpoint => None,
     }
 }
 
@@ -125,7 +127,7 @@ fn volumes(document: &Document, reached: &Reached<'_>) -> Vec<Change> {
 
 /// kubeadm's own configuration lists the members of etcd, and is written when all others are settled.
 fn published(original: &Migration, reached: &Reached<'_>) -> Option<Change> {
-    let members = reached.published_members()?;
+    let members = reached.published_members().filter(|_| !original.facts().api_server_uses_its_own_member)?;
     let url = |name: &MachineName| {
         let address = SocketAddr::new(original.machines.get(name)?.address, original.cluster.etcd.client_port.get());
         Some(format!("{}://{address}", original.cluster.etcd.scheme()))
@@ -143,4 +145,17 @@ fn dns(original: &Migration, reached: &Reached<'_>) -> Vec<Change> {
         Change::set(format!("{DNS}/kube2sky/replicationController"), dns.rolled(&dns.kube2sky)),
         Change::set(format!("{DNS}/skydns/replicationController"), dns.rolled(&dns.skydns)),
     ]
+}
+
+/// What was the target has become the cluster's own configuration.
+fn endpoint(document: &Document, original: &Migration, reached: &Reached<'_>) -> Vec<Change> {
+    let Distribution::Kubeadm(kubeadm) = &original.cluster.distribution else { return Vec::new() };
+    let Some(change) = kubeadm.change.as_ref().filter(|_| reached.endpoint_is_changed()) else { return Vec::new() };
+    let outdated = ["target", "controlPlaneEndpoint"].map(|key| format!("{KUBEADM}/{key}"));
+    let mut changes: Vec<_> = outdated.into_iter().filter(|pointer| document.has(pointer)).map(Change::remove).collect();
+    let configuration = kubeadm.configuration_of_the_target();
+    for key in change.former.iter().map(|_| "controlPlaneEndpoint").chain(["apiServer"]) {
+        changes.extend(configuration.get(key).map(|value| Change::set(format!("{KUBEADM}/clusterConfiguration/{key}"), value.clone())));
+    }
+    changes
 }

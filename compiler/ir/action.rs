@@ -56,6 +56,12 @@ pub enum Action {
     StartLoadBalancer { machine: MachineName, upstreams: Vec<MachineName> },
     /// A load balancer that runs leads to `upstreams` from now on.
     ReconfigureLoadBalancer { machine: MachineName, upstreams: Vec<MachineName> },
+    /// Somebody makes the load balancer that the plan does not manage lead to `upstreams`, and the plan proves it.
+    AwaitLoadBalancer { upstreams: Vec<MachineName> },
+    /// An API server goes on with a certificate for the names of the target. It is not restarted.
+    IssueCertificate { machine: MachineName },
+    /// What the cluster says of itself has the endpoint and the names of the target.
+    PublishEndpoint,
     /// A machine becomes a candidate for the virtual IP. It does not take the address while another candidate holds it.
     StartVirtualIp { machine: MachineName, priority: u8 },
     /// A machine that is a candidate already goes on under the plan's own configuration and this priority.
@@ -137,6 +143,7 @@ impl Action {
             | Action::ReinstallMachine { machine, .. }
             | Action::FenceMachine { machine }
             | Action::DescribeServer { machine, .. }
+            | Action::IssueCertificate { machine }
             | Action::CleanUp { machine } => Some(machine),
             Action::BackUpEtcd { member } | Action::ProveEtcd { member } => Some(member),
             Action::PrepareWorkstation
@@ -154,6 +161,8 @@ impl Action {
             | Action::ApplyInventory
             | Action::RepointBootstrap { .. }
             | Action::RecoverVolume { .. }
+            | Action::AwaitLoadBalancer { .. }
+            | Action::PublishEndpoint
             | Action::RunHook { .. } => None,
         }
     }
@@ -215,6 +224,9 @@ impl Action {
             | Action::ApplyInventory
             | Action::RepointBootstrap { .. }
             | Action::ProveEtcd { .. }
+            | Action::AwaitLoadBalancer { .. }
+            | Action::IssueCertificate { .. }
+            | Action::PublishEndpoint
             | Action::RunHook { .. } => false,
         }
     }
@@ -240,6 +252,9 @@ impl Action {
             Action::RollDns { .. } => "dns.roll",
             Action::StartLoadBalancer { .. } => "load-balancer.start",
             Action::ReconfigureLoadBalancer { .. } => "load-balancer.reconfigure",
+            Action::AwaitLoadBalancer { .. } => "load-balancer.await",
+            Action::IssueCertificate { .. } => "certificate.issue",
+            Action::PublishEndpoint => "endpoint.publish",
             Action::StartVirtualIp { .. } => "virtual-ip.start",
             Action::ReconfigureVirtualIp { .. } => "virtual-ip.reconfigure",
             Action::HandOverVirtualIp { .. } => "virtual-ip.hand-over",
@@ -275,6 +290,7 @@ impl fmt::Display for Action {
             Action::ProveVirtualIp { candidates, .. } => listed(candidates),
             Action::HandOverVirtualIp { leaving } => listed(leaving),
             Action::RepointNetwork { datastore } => listed(datastore),
+            Action::AwaitLoadBalancer { upstreams } => listed(upstreams),
             Action::HandOverControlPlane { from, to, .. } => format!("{from}, {to}"),
             Action::RepointNodes { nodes, .. } => listed(nodes),
             Action::RollDns { server, .. } => server.to_string(),

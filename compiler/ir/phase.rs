@@ -7,6 +7,7 @@
 pub enum Phase {
     Prepare,
     BackUp,
+    ChangeEndpoint,
     RecoverFailed,
     GrowEtcd,
     AddControlPlane,
@@ -36,6 +37,7 @@ impl Phase {
     pub const ALL: &'static [Phase] = &[
         Phase::Prepare,
         Phase::BackUp,
+        Phase::ChangeEndpoint,
         Phase::RecoverFailed,
         Phase::GrowEtcd,
         Phase::AddControlPlane,
@@ -66,6 +68,7 @@ impl Phase {
         match self {
             Phase::Prepare => "10-prepare",
             Phase::BackUp => "20-back-up",
+            Phase::ChangeEndpoint => "22-change-endpoint",
             Phase::RecoverFailed => "25-recover-failed",
             Phase::GrowEtcd => "30-grow-etcd",
             Phase::AddControlPlane => "40-add-control-plane",

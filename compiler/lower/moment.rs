@@ -90,7 +90,13 @@ impl Moment<'_> {
     pub fn join_url(&self, join: &JoinAddress) -> String {
         let (port, published) = (self.migration.facts().api_port, self.migration.cluster.endpoint_port());
         match (join, &self.migration.cluster.virtual_ip) {
-            (JoinAddress::VirtualIp, Some(virtual_ip)) => format!("https://{}:{published}", bracketed(virtual_ip.address.value.address)),
+            (JoinAddress::VirtualIp, Some(virtual_ip)) => {
+                let host = self.migration.facts().virtual_ip_name.map_or(Host::Address(virtual_ip.address.value.address), Host::Name);
+                format!("https://{host}:{published}")
+            }
+            (JoinAddress::FormerEndpoint, _) => {
+                self.migration.facts().former_endpoint().map_or(String::new(), |at| format!("https://{at}"))
+            }
             (JoinAddress::VirtualIp, None) => String::new(),
             (JoinAddress::Machine(name), _) => self.api_url(name),
             (JoinAddress::LoadBalancer, _) => self.load_balancer().map_or(String::new(), |(host, port)| format!("https://{host}:{port}")),
@@ -104,6 +110,7 @@ impl Moment<'_> {
         let address = match join {
             JoinAddress::VirtualIp => self.migration.cluster.virtual_ip.as_ref().map(|virtual_ip| virtual_ip.address.value.address),
             JoinAddress::Machine(name) => self.address(name),
+            JoinAddress::FormerEndpoint => return self.migration.facts().former_endpoint().map(|at| at.host.clone()),
             JoinAddress::LoadBalancer => return self.load_balancer().map(|(host, _)| host.trim_matches(['[', ']']).to_owned()),
             JoinAddress::OwnProxy => Some(IpAddr::V4(Ipv4Addr::LOCALHOST)),
         };
@@ -115,6 +122,7 @@ impl Moment<'_> {
         match join {
             JoinAddress::LoadBalancer => self.load_balancer().map(|(_, port)| port),
             JoinAddress::VirtualIp => Some(self.migration.cluster.endpoint_port()),
+            JoinAddress::FormerEndpoint => self.migration.facts().former_endpoint().map(|at| at.port),
             JoinAddress::Machine(_) | JoinAddress::OwnProxy => None,
         }
         .unwrap_or(self.migration.facts().api_port)

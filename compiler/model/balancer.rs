@@ -1,4 +1,4 @@
-//! A load balancer on every control plane, in front of all API servers.
+//! A load balancer behind the virtual IP, in front of all API servers.
 //!
 //! Does not know which API servers it leads to at a moment, nor how its program is told.
 
@@ -13,6 +13,8 @@ pub struct Balancer {
     pub configuration: BalancerConfiguration,
     /// The file that the plan writes.
     pub file: AbsolutePath,
+    /// Whether it runs on the candidates for the virtual IP, which have no other role, instead of on every control plane.
+    pub has_own_machines: bool,
     pub place: Place,
 }
 
@@ -48,5 +50,14 @@ impl BalancerProgram {
         artifact_kind: "nginx-conf",
         whole_file: "/etc/nginx/nginx.conf",
         included_file: "/etc/nginx/stream.d/kube-apiserver.conf",
+    };
+
+    pub const HAPROXY: Self = Self {
+        name: "HAProxy",
+        service: "haproxy",
+        artifact: "haproxy.cfg",
+        artifact_kind: "haproxy-cfg",
+        whole_file: "/etc/haproxy/haproxy.cfg",
+        included_file: "/etc/haproxy/conf.d/kube-apiserver.cfg",
     };
 }

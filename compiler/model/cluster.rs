@@ -16,7 +16,7 @@ pub struct Cluster {
     pub distribution: Distribution,
     pub etcd: EtcdSettings,
     pub virtual_ip: Option<VirtualIp>,
-    /// On every control plane, in front of all API servers.
+    /// Behind the virtual IP, in front of all API servers.
     pub balancer: Option<Balancer>,
 }
 

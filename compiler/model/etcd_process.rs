@@ -18,6 +18,8 @@ pub struct StaticPod {
     pub image: Image,
     /// The file, the same on every member. Its directory is the kubelet's `staticPodPath`.
     pub manifest: AbsolutePath,
+    /// Whether the kubelets of the members belong to no cluster.
+    pub is_standalone: bool,
 }
 
 impl EtcdProcess {
@@ -34,7 +36,7 @@ impl EtcdProcess {
     pub fn needs_a_node(&self) -> bool {
         match self {
             EtcdProcess::Service => false,
-            EtcdProcess::StaticPod(_) => true,
+            EtcdProcess::StaticPod(pod) => !pod.is_standalone,
         }
     }
 }
@@ -64,6 +66,7 @@ mod tests {
     #[test]
     fn a_manifest_waits_beside_its_place_under_a_name_that_no_kubelet_reads() {
         let pod = StaticPod {
+            is_standalone: false,
             image: Image::parse("registry.k8s.io/etcd:3.5.9-0").unwrap(),
             manifest: AbsolutePath::parse("/etc/kubernetes/manifests/etcd.yaml").unwrap(),
         };

@@ -5,7 +5,7 @@
 use std::collections::BTreeSet;
 
 use super::keepalived_pod::GivenPriorities;
-use super::{Host, Import, Machine, MachineName, OperatingSystem, Port};
+use super::{Endpoint, EndpointChange, Host, Import, Machine, MachineName, OperatingSystem, Port};
 
 #[derive(Debug, Clone, Copy)]
 pub struct Facts<'a> {
@@ -31,6 +31,15 @@ pub struct Facts<'a> {
     pub worker_access: WorkerAccess,
     /// An address in front of the API that the plan does not manage.
     pub unmanaged_endpoint: Option<(Host<'a>, Port)>,
+    /// Whether steps of their own wait until somebody has changed whom that address routes to.
+    pub load_balancer_is_awaited: bool,
+    /// The DNS name by which clients know the virtual IP. Certificates need not cover the address itself then.
+    pub virtual_ip_name: Option<&'a str>,
+    pub endpoint_change: Option<&'a EndpointChange>,
+    /// Whether a control plane finds the others at the endpoint of all clients, and keeps the address of none.
+    pub servers_join_at_the_endpoint: bool,
+    /// Whether an API server is restarted to close its connections when the virtual IP leaves its machine.
+    pub api_server_restarts_for_a_hand_over: bool,
     /// Whether pods of everybody are scheduled to control planes.
     pub pods_on_control_planes: PodsOnControlPlanes,
     /// Control planes of the source that take no pods of everybody although the others do.
@@ -55,10 +64,20 @@ pub struct Facts<'a> {
     pub control_plane_is_described: bool,
 }
 
-impl Facts<'_> {
+impl<'a> Facts<'a> {
+    /// The endpoint of today, where clients get another.
+    pub fn former_endpoint(&self) -> Option<&'a Endpoint> {
+        self.endpoint_change?.former.as_ref()
+    }
+
     /// Whether a server is a candidate for the virtual IP from the moment when it joins until it leaves.
     pub fn virtual_ip_comes_with_servers(&self) -> bool {
         self.priorities_of_servers.is_some()
+    }
+
+    /// Whether no server keeps the address of another: each goes by the endpoint, or by the virtual IP that it was installed with.
+    pub fn servers_find_each_other(&self) -> bool {
+        self.servers_join_at_the_endpoint || self.virtual_ip_comes_with_servers()
     }
 
     /// Whether an installer's list of machines says who belongs to the cluster.

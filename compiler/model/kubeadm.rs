@@ -6,7 +6,10 @@ use std::collections::BTreeSet;
 
 use serde_json::Value;
 
-use super::{EtcdRestarts, Facts, Host, Label, MachineName, PodsOnControlPlanes, Port, Release, RoleTravel, WorkerAccess};
+use super::{
+    AbsolutePath, Endpoint, EndpointChange, EtcdRestarts, Facts, Host, Label, MachineName, PodsOnControlPlanes, Port, Release, RoleTravel,
+    WorkerAccess,
+};
 use crate::source::Located;
 
 /// A cluster that kubeadm set up.
@@ -22,15 +25,35 @@ pub struct Kubeadm {
     pub tainted: BTreeSet<MachineName>,
     pub calico: Option<Calico>,
     pub monitoring: Vec<Monitoring>,
-    pub workers_only: Option<WorkersOnly>,
+    /// Whether only workers change, and the spec describes neither etcd nor a load balancer.
+    pub workers_only: bool,
+    /// Whether kubeadm runs a member of etcd on every control plane.
+    pub is_stacked: bool,
+    /// Where clients reach the API after the migration. None: at the only control plane, or at the virtual IP.
+    pub endpoint: Option<Endpoint>,
+    pub front: Front,
+    pub change: Option<EndpointChange>,
+    /// Of machines that join.
+    pub cri_socket: Option<AbsolutePath>,
 }
 
-/// All that is known of etcd and the load balancer where only workers change.
-#[derive(Debug, Clone)]
-pub struct WorkersOnly {
-    /// An address or a DNS name, and the port. None: nodes use the only control plane.
-    pub endpoint: Option<(String, Port)>,
-    pub is_stacked: bool,
+/// Who answers at the endpoint.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub enum Front {
+    /// The API server of one control plane.
+    ApiServer,
+    /// The virtual IP, with or without a load balancer behind it.
+    Keepalived,
+    KubeVip(KubeVip),
+    /// A load balancer or a DNS name that others manage.
+    Unmanaged,
+}
+
+/// A static pod on every control plane. The one that holds a lease has the address.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct KubeVip {
+    pub address: std::net::IpAddr,
+    pub manifest: AbsolutePath,
 }
 
 /// The names of Calico's objects, where it keeps its data in etcd.
@@ -65,25 +88,26 @@ impl Kubeadm {
             one_api_server_writes: false,
             nodes_in_a_step: 1,
             dns_is_in_etcd: false,
-            role_travel: RoleTravel::Apart,
+            role_travel: if self.moves_members() { RoleTravel::WithTheServer } else { RoleTravel::Apart },
             priorities_of_servers: None,
             worker_access: WorkerAccess::JoinAddress,
-            unmanaged_endpoint: self
-                .workers_only
-                .as_ref()
-                .and_then(|only| only.endpoint.as_ref())
-                .map(|(host, port)| (Host::of(host), *port)),
+            unmanaged_endpoint: self.endpoint.as_ref().filter(|_| self.front != Front::Keepalived).map(|at| (Host::of(&at.host), at.port)),
+            load_balancer_is_awaited: self.front == Front::Unmanaged && !self.workers_only,
+            virtual_ip_name: self.endpoint.as_ref().filter(|_| self.front == Front::Keepalived).and_then(Endpoint::name),
+            endpoint_change: self.change.as_ref(),
+            servers_join_at_the_endpoint: true,
+            api_server_restarts_for_a_hand_over: false,
             pods_on_control_planes: self.takes_pods,
             tainted: Some(&self.tainted),
-            nodes_change_roles: true,
+            nodes_change_roles: !self.is_stacked,
             nodes_have_passwords: false,
             network_is_in_etcd: self.calico.is_some(),
             control_planes_have_an_address: true,
-            publishes_its_control_plane: true,
-            api_server_uses_its_own_member: self.workers_only.as_ref().is_some_and(|only| only.is_stacked),
+            publishes_its_control_plane: !self.moves_members() || !self.monitoring.is_empty(),
+            api_server_uses_its_own_member: self.is_stacked,
             imports: &[],
             etcd_restarts: EtcdRestarts::Never,
-            control_plane_is_described: self.workers_only.is_none(),
+            control_plane_is_described: !self.workers_only,
         }
     }
 
@@ -112,16 +136,36 @@ impl Kubeadm {
         self.version.value.minor < 24
     }
 
-    /// The name at which nodes reach the API, where `controlPlaneEndpoint` is one and no address.
-    pub fn endpoint_name(&self) -> Option<&str> {
-        Self::name_in(self.configuration.get("controlPlaneEndpoint")?.as_str()?)
+    /// With the endpoint and the names of the target.
+    pub fn configuration_of_the_target(&self) -> Value {
+        let mut configuration = self.configuration.clone();
+        let (Some(change), Some(map)) = (&self.change, configuration.as_object_mut()) else { return configuration };
+        if let (Some(_), Some(endpoint)) = (&change.former, &self.endpoint) {
+            map.insert("controlPlaneEndpoint".into(), endpoint.to_string().into());
+        }
+        let mut server = map.get("apiServer").and_then(Value::as_object).cloned().unwrap_or_default();
+        server.shift_remove("certSANs");
+        server.extend((!change.names.is_empty()).then(|| ("certSANs".to_owned(), change.names.clone().into())));
+        server.sort_keys();
+        map.insert("apiServer".into(), server.into());
+        map.sort_keys();
+        configuration
     }
 
-    /// The host of `host:port`, where it is a DNS name.
-    pub fn name_in(endpoint: &str) -> Option<&str> {
-        let (host, _) = endpoint.rsplit_once(':')?;
-        let is_name = host.split('.').all(|label| Label::parse(label).is_ok()) && host.parse::<std::net::IpAddr>().is_err();
-        is_name.then_some(host)
+    /// Whether control planes come and go with their members of etcd in this plan.
+    pub fn moves_members(&self) -> bool {
+        self.is_stacked && !self.workers_only
+    }
+
+    /// The gate `EtcdLearnerMode` came with v1.27, is on from v1.29, and cannot be switched off from v1.32 (kubernetes/enhancements, KEP 3614).
+    pub fn joins_as_learner(&self) -> bool {
+        let gate = self.configuration.pointer("/featureGates/EtcdLearnerMode").and_then(Value::as_bool);
+        match self.version.value.minor {
+            ..=26 => false,
+            27..=28 => gate.unwrap_or(false),
+            29..=31 => gate.unwrap_or(true),
+            32.. => true,
+        }
     }
 
     /// Whether the control planes are listed in an object of their own, `ClusterStatus`, beside the configuration: up to v1.21
@@ -145,7 +189,12 @@ mod tests {
             tainted: BTreeSet::new(),
             calico: None,
             monitoring: Vec::new(),
-            workers_only: None,
+            workers_only: false,
+            is_stacked: false,
+            endpoint: None,
+            front: Front::Keepalived,
+            change: None,
+            cri_socket: None,
         }
     }
 

@@ -5,8 +5,8 @@
 use indexmap::IndexMap;
 
 use super::{
-    Application, Cluster, Expression, Facts, HookId, JoinAddress, Machine, MachineName, MachineState, MigrationName, Policy, Schedule,
-    Topology, WorkerAccess,
+    Application, Cluster, Expression, Facts, HookId, JoinAddress, Machine, MachineName, MachineState, MigrationName, Policy, RoleTravel,
+    Schedule, Topology, WorkerAccess,
 };
 use crate::source::{Located, Place};
 
@@ -53,6 +53,7 @@ impl Migration {
         let (source, target) = (&self.source, &self.target);
         let uses_a_machine = match &source.join_address.value {
             JoinAddress::VirtualIp | JoinAddress::OwnProxy | JoinAddress::LoadBalancer => false,
+            JoinAddress::FormerEndpoint => return false,
             JoinAddress::Machine(_) => true,
         };
         let is_new = source.virtual_ip.is_empty() && target.join_address.value == JoinAddress::VirtualIp;
@@ -61,11 +62,33 @@ impl Migration {
         self.names_another_join_address() || uses_a_machine && (is_new || leaves() || was_interrupted)
     }
 
-    /// Whether a load balancer is known to run on a control plane of the source, where they have them. An earlier plan may have stopped those of
-    /// candidates that left: of an unsettled cluster only those count to which the virtual IP leads, and those that stay.
-    pub fn has_balancer(&self, server: &MachineName) -> bool {
+    /// The machines that run a load balancer at one end.
+    pub fn balancers<'t>(&self, end: &'t Topology) -> &'t [Located<MachineName>] {
+        match &self.cluster.balancer {
+            Some(balancer) if balancer.has_own_machines || end.virtual_ip.is_empty() => &end.virtual_ip,
+            Some(_) => &end.control_plane,
+            None => &[],
+        }
+    }
+
+    pub fn is_balancer(&self, end: &Topology, machine: &MachineName) -> bool {
+        self.balancers(end).iter().any(|role| role.value == *machine)
+    }
+
+    /// Whether a load balancer is known to run on a machine of the source. An earlier plan may have stopped those of candidates that left: of an
+    /// unsettled cluster only those count to which the virtual IP leads, and those that stay.
+    pub fn has_balancer(&self, machine: &MachineName) -> bool {
         let (source, target) = (&self.source, &self.target);
-        !self.unsettled || source.virtual_ip.is_empty() || source.is_virtual_ip_candidate(server) || target.is_control_plane(server)
+        self.is_balancer(source, machine)
+            && (!self.unsettled || source.is_virtual_ip_candidate(machine) || target.is_control_plane(machine))
+    }
+
+    /// Whether load balancers and the virtual IP are changed with each control plane that joins or leaves, instead of once for all.
+    pub fn endpoint_follows_each_server(&self) -> bool {
+        let facts = self.facts();
+        let rebuilds_a_candidate = self.source.virtual_ip.iter().any(|role| self.is_rebuilt(&role.value) && !self.is_failed(&role.value));
+        let must = facts.servers_join_at_the_endpoint || self.cluster.balancer.is_some() || rebuilds_a_candidate;
+        must && facts.role_travel == RoleTravel::WithTheServer && !facts.virtual_ip_comes_with_servers()
     }
 
     /// Whether the machine is a control plane of the source that takes pods, where those of the source do.

@@ -6,6 +6,7 @@
 mod address;
 mod balancer;
 mod cluster;
+mod endpoint;
 mod etcd_process;
 mod expression;
 mod facts;
@@ -30,11 +31,12 @@ mod topology;
 pub use address::{Cidr, Host, Port};
 pub use balancer::{Balancer, BalancerConfiguration, BalancerProgram};
 pub use cluster::{Cluster, Distribution, EtcdApi, EtcdSettings, EtcdTls, TlsFiles, VirtualIp};
+pub use endpoint::{Endpoint, EndpointChange};
 pub use etcd_process::{EtcdProcess, StaticPod};
 pub use expression::Expression;
 pub use facts::{EtcdRestarts, Facts, PodsOnControlPlanes, RoleTravel, WorkerAccess};
 pub use k3s::{ConfigKeys, Datastore, K3s, K3sLoadBalancer, K3sVersion, Runtime};
-pub use kubeadm::{Calico, Kubeadm, Monitoring, WorkersOnly};
+pub use kubeadm::{Calico, Front, KubeVip, Kubeadm, Monitoring};
 pub use kubean::{
     Around, CountsMembers, EtcdDeployment, HookScope, Image, Import, ImportTool, KubeVersion, KubeVersionForm, Kubean, LoadBalancer,
     Offline, PlaybookHook, PlaybookMoment, Release,

@@ -35,8 +35,8 @@ macro_rules! text_newtype {
 }
 
 text_newtype!(
-    /// A machine's name: an RFC 1123 label. It is the Kubernetes node's name, and a folder's name in the plan.
-    MachineName, dns_label
+    /// A machine's name. It is the Kubernetes node's name, and a folder's name in the plan.
+    MachineName, node_name
 );
 text_newtype!(
     /// The cluster's name: an RFC 1123 label.
@@ -150,6 +150,14 @@ fn dns_label(text: &str) -> Result<(), String> {
     Err("expected a DNS label: 1 to 63 of a-z, 0-9 and `-`, beginning and ending with a letter or digit".into())
 }
 
+/// It is also the value of the label `kubernetes.io/hostname`, which has at most 63 characters.
+fn node_name(text: &str) -> Result<(), String> {
+    if text.len() <= 63 && dns_subdomain(text).is_ok() && text.parse::<std::net::IpAddr>().is_err() {
+        return Ok(());
+    }
+    Err("expected a machine's name that is no address: 1 to 63 of a-z, 0-9, `-` and `.`".into())
+}
+
 /// Kubernetes asks each part for a label's characters, and for no length of its own.
 fn dns_subdomain(text: &str) -> Result<(), String> {
     let good = |byte: u8| byte.is_ascii_lowercase() || byte.is_ascii_digit();
@@ -237,11 +245,11 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_machine_is_a_dns_label() {
-        for good in ["a", "cp-1", "0", "a23456789-123456789-123456789-123456789-123456789-123456789-123"] {
+    fn a_machine_has_the_name_of_a_node() {
+        for good in ["a", "a.b", "cp-1", "0", "a23456789-123456789-123456789-123456789-123456789-123456789-123"] {
             assert!(MachineName::parse(good).is_ok(), "{good}");
         }
-        for bad in ["", "-a", "a-", "A", "a.b", "a b", "a\n", "ä", "a;b", &"a".repeat(64)] {
+        for bad in ["", "-a", "a-", "A", "a..b", "..", "10.0.0.1", "a b", "a\n", "ä", "a;b", &"a".repeat(64)] {
             assert!(MachineName::parse(bad).is_err(), "{bad:?}");
         }
     }

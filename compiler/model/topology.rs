@@ -13,7 +13,7 @@ pub struct Topology {
     pub control_plane: Vec<Located<MachineName>>,
     pub workers: Vec<Located<MachineName>>,
     pub etcd: Vec<Located<MachineName>>,
-    /// Machines that may hold the virtual IP, highest priority first. Always control planes.
+    /// Machines that may hold the virtual IP, highest priority first. Control planes, or machines that only run a load balancer.
     pub virtual_ip: Vec<Located<MachineName>>,
     /// The address at which workers and the operator reach the API.
     pub join_address: Located<JoinAddress>,
@@ -32,6 +32,8 @@ pub enum JoinAddress {
     OwnProxy,
     /// An address in front of the API that the plan does not manage.
     LoadBalancer,
+    /// The endpoint of today, where clients get another.
+    FormerEndpoint,
 }
 
 impl Topology {
@@ -55,7 +57,7 @@ impl Topology {
 
     /// Whether the machine plays any role at this end.
     pub fn has_role(&self, machine: &MachineName) -> bool {
-        self.is_node(machine) || self.is_etcd_member(machine)
+        self.is_node(machine) || self.is_etcd_member(machine) || self.is_virtual_ip_candidate(machine)
     }
 
     pub fn is_control_plane(&self, machine: &MachineName) -> bool {

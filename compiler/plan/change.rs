@@ -58,6 +58,7 @@ pub struct Change<'m> {
     pub workers: RoleChange<'m>,
     pub etcd: RoleChange<'m>,
     pub virtual_ip: RoleChange<'m>,
+    pub balancers: RoleChange<'m>,
 }
 
 impl<'m> Change<'m> {
@@ -84,7 +85,8 @@ impl<'m> Change<'m> {
                 role.retain_gone(|name| !migration.is_rebuilt(name));
             }
         }
-        Self { migration, control_plane, workers, etcd, virtual_ip }
+        let balancers = between([migration.balancers(source), migration.balancers(target), &[]]);
+        Self { migration, control_plane, workers, etcd, virtual_ip, balancers }
     }
 
     /// Whether other machines serve the API or are members of etcd afterwards, or meanwhile.
@@ -116,6 +118,15 @@ impl<'m> Change<'m> {
         self.etcd.gone.iter().copied().filter(|role| self.migration.is_failed(&role.value))
     }
 
+    /// The same for machines that only run a load balancer.
+    pub fn failed_balancers(&self) -> impl Iterator<Item = &'m Role> {
+        self.balancers
+            .gone
+            .iter()
+            .copied()
+            .filter(|role| self.migration.is_failed(&role.value) && !self.migration.source.is_node(&role.value))
+    }
+
     /// Control planes to be that are workers before.
     pub fn promoted(&self) -> impl Iterator<Item = &'m Role> {
         self.control_plane.joining.iter().copied().filter(|role| self.migration.source.is_node(&role.value))
@@ -127,9 +138,10 @@ impl<'m> Change<'m> {
     }
 
     pub fn is_nothing(&self) -> bool {
-        let roles = [&self.control_plane, &self.workers, &self.etcd, &self.virtual_ip];
+        let roles = [&self.control_plane, &self.workers, &self.etcd, &self.virtual_ip, &self.balancers];
         let same = roles.iter().all(|role| role.is_nothing() && role.rebuilt.is_empty());
         same && !self.migration.unsettled
+            && self.migration.facts().endpoint_change.is_none()
             && !self.virtual_ip_is_reordered()
             && !self.inventory_is_reordered()
             && !self.migration.names_another_join_address()
@@ -149,8 +161,10 @@ impl<'m> Change<'m> {
         self.migration.facts().has_inventory() && differs
     }
 
-    /// The virtual IP exists at the target and not at the source.
+    /// The virtual IP exists at the target and not at the source. One that comes as a new endpoint is there before all else.
     pub fn virtual_ip_is_new(&self) -> bool {
-        self.migration.source.virtual_ip.is_empty() && !self.migration.target.virtual_ip.is_empty()
+        self.migration.source.virtual_ip.is_empty()
+            && !self.migration.target.virtual_ip.is_empty()
+            && self.migration.facts().former_endpoint().is_none()
     }
 }

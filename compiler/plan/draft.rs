@@ -39,6 +39,10 @@ pub struct Draft {
     nodes: IndexMap<MachineName, bool>,
     /// Machines that steps so far add with all their roles.
     joined: BTreeSet<MachineName>,
+    /// The load balancers that run, and whom each leads to; nobody, where that is not known.
+    balancers: IndexMap<MachineName, Vec<MachineName>>,
+    /// The same of a load balancer that others manage.
+    awaited: Vec<MachineName>,
 }
 
 impl Draft {
@@ -60,6 +64,9 @@ impl Draft {
             WorkerAccess::JoinAddress | WorkerAccess::LoadBalancer => None,
         };
         let workstation = source.join_address.value.clone();
+        let upstreams = if migration.unsettled { Vec::new() } else { names(&source.control_plane) };
+        let balancers =
+            names(migration.balancers(source)).into_iter().filter(|name| migration.has_balancer(name) && !migration.is_failed(name));
         Self {
             steps: Vec::new(),
             standing: Arc::new(standing),
@@ -75,6 +82,8 @@ impl Draft {
             lying: Lying::at_source(migration),
             nodes: source.nodes().map(|role| (role.value.clone(), !migration.is_failed(&role.value))).collect(),
             joined: BTreeSet::new(),
+            balancers: balancers.map(|name| (name, upstreams.clone())).collect(),
+            awaited: if migration.facts().former_endpoint().is_some() { Vec::new() } else { upstreams },
         }
     }
 
@@ -99,6 +108,7 @@ impl Draft {
         let id = StepId::new(phase, name);
         let standing = Arc::clone(&self.standing);
         self.count_nodes(&action);
+        self.follow_balancers(&action);
         self.advance(&action);
         self.steps.push(Step { id: id.clone(), phase, action, because: because.clone(), needs, standing });
         id
@@ -161,7 +171,20 @@ impl Draft {
             | Action::RemoveNode { .. }
             | Action::CleanUp { .. }
             | Action::ProveEtcd { .. }
+            | Action::AwaitLoadBalancer { .. }
+            | Action::IssueCertificate { .. }
+            | Action::PublishEndpoint
             | Action::RunHook { .. } => {}
+        }
+    }
+
+    fn follow_balancers(&mut self, action: &Action) {
+        if let Action::StartLoadBalancer { machine, upstreams } | Action::ReconfigureLoadBalancer { machine, upstreams } = action {
+            self.balancers.insert(machine.clone(), upstreams.clone());
+        } else if let Action::LeaveCluster { machine, .. } = action {
+            self.balancers.shift_remove(machine);
+        } else if let Action::AwaitLoadBalancer { upstreams } = action {
+            self.awaited.clone_from(upstreams);
         }
     }
 
@@ -214,6 +237,21 @@ impl Draft {
     /// The standing, for changing it: steps that stand already keep the one that they were made for.
     fn change(&mut self) -> &mut Standing {
         Arc::make_mut(&mut self.standing)
+    }
+
+    pub fn balancers(&self) -> &IndexMap<MachineName, Vec<MachineName>> {
+        &self.balancers
+    }
+
+    pub fn awaited(&self) -> &[MachineName] {
+        &self.awaited
+    }
+
+    /// Whether a step so far starts, reconfigures or stops a candidate for the virtual IP.
+    pub fn has_changed_candidates(&self) -> bool {
+        self.steps.iter().any(|step| {
+            matches!(step.action, Action::StartVirtualIp { .. } | Action::ReconfigureVirtualIp { .. } | Action::HandOverVirtualIp { .. })
+        })
     }
 
     /// Where volumes lie after the steps so far.

@@ -6,6 +6,7 @@
 mod change;
 mod draft;
 mod estimates;
+mod front;
 mod hooks;
 mod lying;
 mod rule;
@@ -29,6 +30,7 @@ const WHERE_ROLES_TRAVEL_APART: &[Rule] = &[
     rule::prove_what_is_assumed::apply,
     rule::prepare_machines_before_they_join::apply,
     rule::back_up_before_changing::apply,
+    rule::change_the_endpoint_before_any_machine::apply,
     rule::remove_failed_machines_role_by_role::apply,
     rule::grow_etcd_before_it_shrinks::apply,
     rule::add_control_planes_before_others_leave::apply,
@@ -92,6 +94,7 @@ const WHERE_SERVERS_ARE_MEMBERS: &[Rule] = &[
     rule::prove_what_is_assumed::apply,
     rule::prepare_machines_before_they_join::apply,
     rule::back_up_before_changing::apply,
+    rule::change_the_endpoint_before_any_machine::apply,
     rule::recover_or_remove_failed_machines_first::apply,
     rule::grow_the_control_plane_before_it_shrinks::apply,
     rule::describe_servers_by_those_who_stay::apply,
@@ -104,7 +107,9 @@ const WHERE_SERVERS_ARE_MEMBERS: &[Rule] = &[
     rule::remove_workers_when_others_took_their_pods::apply,
     rule::swap_control_planes_one_by_one::apply,
     rule::move_the_virtual_ip_to_those_who_serve::when_others_have_joined,
+    front::settle,
     rule::describe_servers_by_those_who_stay::when_others_have_joined,
+    rule::publish_the_control_plane_that_is_there::apply,
     rule::settle_the_inventory_as_the_target_lists_it::apply,
     rule::clean_up_what_plays_no_role::apply,
 ];

@@ -7,6 +7,7 @@ use crate::ir::{Action, MachineRole, Phase};
 use crate::model::{JoinAddress, MachineName, Migration, WorkerAccess};
 use crate::plan::change::Change;
 use crate::plan::draft::Draft;
+use crate::plan::front;
 use crate::plan::rule::drain_nodes_before_they_stop::CORDONED;
 use crate::plan::volumes::clear;
 use crate::source::{Located, Place};
@@ -37,6 +38,7 @@ fn add(change: &Change<'_>, draft: &mut Draft, phase: Phase, step: &str, role: &
     let join = change.migration.policy.etcd_join.value;
     let action = Action::JoinCluster { machine: role.value.clone(), roles: roles(change, &role.value), join };
     draft.then(phase, step, action, &role.place);
+    front::after_it_has_joined(change, draft, phase, role);
 }
 
 /// A machine leaves for good.
@@ -84,6 +86,7 @@ pub fn come_back(change: &Change<'_>, draft: &mut Draft, phase: Phase, role: &Lo
 }
 
 fn remove(change: &Change<'_>, draft: &mut Draft, phase: Phase, step: &str, role: &Located<MachineName>, next: Next) {
+    front::before_it_leaves(change, draft, phase, role);
     let machine = &role.value;
     let standing = draft.standing();
     let is_member = standing.etcd.contains(machine);

@@ -25,6 +25,8 @@ pub enum Chore {
     Confirm { machine: String },
     /// The load balancer that the plan does not manage is to route to these API servers alone.
     Route { servers: Vec<String> },
+    /// The same in a step of its own, whose rollback asks for the list of before.
+    Reroute { before: Vec<String>, after: Vec<String> },
 }
 
 impl Chore {
@@ -41,6 +43,10 @@ impl Chore {
         balancer::place(stage)?;
         let index = stage.plan.steps.iter().position(|each| each.id == step.id)?;
         let before = index.checked_sub(1).and_then(|index| stage.plan.steps.get(index)).map_or(&stage.plan.before, |step| &step.after);
+        if stage.kubeadm().is_some() {
+            let [before, after] = [before, &step.after].map(|row| row.load_balancer_upstreams.clone());
+            return machine_of("load-balancer.await").map(|_| Self::Reroute { before, after });
+        }
         let goes_on = |server: &&String| step.after.api_servers.contains(server);
         let servers: Vec<String> = before.api_servers.iter().filter(goes_on).cloned().collect();
         (servers.len() < before.api_servers.len()).then_some(Self::Route { servers })
@@ -49,7 +55,7 @@ impl Chore {
     /// After how many lines of the record the person is asked: the first check waits for the load balancer, and the first command for the others.
     pub fn comes_after(&self, step: &StepDocument) -> usize {
         match self {
-            Self::Reinstall { .. } | Self::Confirm { .. } => step.preconditions.len() + 1,
+            Self::Reinstall { .. } | Self::Confirm { .. } | Self::Reroute { .. } => step.preconditions.len() + 1,
             Self::Route { .. } => 1,
         }
     }
@@ -58,7 +64,15 @@ impl Chore {
     pub fn waits_for_a_machine(&self) -> bool {
         match self {
             Self::Reinstall { .. } | Self::Confirm { .. } => true,
-            Self::Route { .. } => false,
+            Self::Route { .. } | Self::Reroute { .. } => false,
+        }
+    }
+
+    /// Before the rollback of its step.
+    pub fn undone(&self, stage: &Stage<'_>) -> Result<()> {
+        match self {
+            Self::Reroute { before, .. } => balancer::route_to(stage, before),
+            Self::Reinstall { .. } | Self::Confirm { .. } | Self::Route { .. } => Ok(()),
         }
     }
 
@@ -67,7 +81,7 @@ impl Chore {
         match self {
             Self::Reinstall { machine, system } => reinstall(stage, machine, system),
             Self::Confirm { machine } => confirm(stage, machine),
-            Self::Route { servers } => balancer::route_to(stage, servers),
+            Self::Route { servers } | Self::Reroute { after: servers, .. } => balancer::route_to(stage, servers),
         }
     }
 }

@@ -16,7 +16,7 @@ use super::finding::Result;
 use super::probe::{Question, first_answer};
 use super::stage::Stage;
 use super::together;
-use super::world::Link;
+use super::world::{Link, WORKSTATION};
 
 /// How long a cluster may take to get over the loss of a host: an election (2 s), the virtual IP (4 s), and an API server that asks
 /// members in turn, 2 s each. What takes longer counts as fatal, whatever the ledger says.
@@ -90,8 +90,16 @@ fn published(stage: &Stage<'_>, row: &FrameDocument, host: &str) -> Result<BTree
     if let Some((host, port)) = stage.cluster().distribution.unmanaged_endpoint().filter(is_a_machine) {
         found.insert("endpoint".to_owned(), vec![stage.api_url(&host, port)]);
     }
+    // The operator is the last client to get a new endpoint; until then that one need not respond.
+    if let Some(former) = stage.former_url()
+        && stage.world.read(WORKSTATION, "/root/.kube/config")?.contains(&format!("server: {former}\n"))
+    {
+        found.insert("endpoint".to_owned(), vec![former]);
+        return Ok(found);
+    }
+    found.extend(stage.endpoint_url().map(|url| ("endpoint".to_owned(), vec![url])));
     let is_held = row.virtual_ip.as_ref().is_some_and(|virtual_ip| !virtual_ip.possible_holders.is_empty());
-    if let (Some(address), true) = (stage.virtual_ip(), is_held) {
+    if let (Some(address), true) = (stage.virtual_host(), is_held) {
         found.insert("virtual IP".to_owned(), vec![stage.api_url(&address, stage.endpoint_port())]);
     }
     for balancer in balancers(stage)?.into_iter().filter(|balancer| balancer.machine != host && balancer.is_published()) {

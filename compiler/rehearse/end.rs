@@ -55,7 +55,7 @@ fn nodes(stage: &Stage<'_>) -> Result<Vec<String>> {
 
 /// What is left of the cluster on a machine that has left.
 const GONE: &str = r#"
-for program in etcd keepalived k3s kube-apiserver; do if pgrep -x "$program" >/dev/null; then echo "$program runs"; fi; done
+for program in etcd keepalived k3s kube-apiserver kube-vip; do if pgrep -x "$program" >/dev/null; then echo "$program runs"; fi; done
 for path in /usr/local/bin/k3s /var/lib/rancher/k3s /etc/rancher/k3s /etc/systemd/system/k3s.service /etc/systemd/system/k3s-agent.service /etc/systemd/system/etcd.service /etc/kubernetes /etc/systemd/system/kubelet.service /etc/systemd/system/*-by-replank /usr/lib/systemd/system/*-by-replank; do
     if [ -e "$path" ]; then echo "$path is left"; fi
 done
@@ -136,7 +136,7 @@ fn restarts(stage: &Stage<'_>, row: &FrameDocument, known: &[String]) -> Result<
 /// From its unit, or with the server that it is a part of; a static pod ends, and its kubelet, which is enabled, starts it again.
 fn restart(stage: &Stage<'_>) -> &'static str {
     match &stage.cluster().distribution {
-        DistributionDocument::Kubeadm(_) if stage.cluster().etcd.static_pod.is_some() => POD,
+        DistributionDocument::Kubeadm(kubeadm) if kubeadm.is_stacked || stage.cluster().etcd.static_pod.is_some() => POD,
         DistributionDocument::K3s(k3s) => match k3s.datastore {
             DatastoreDocument::External => UNIT,
             DatastoreDocument::Embedded => "systemctl daemon-reload && systemctl is-enabled k3s && systemctl restart k3s",

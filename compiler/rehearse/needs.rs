@@ -47,6 +47,7 @@ pub fn unmet(plan: &PlanDocument) -> Option<String> {
     if uses_nginx(plan) {
         tools.push(FOR_A_LOAD_BALANCER);
     }
+    tools.extend(runs(plan, "haproxy").then_some(("haproxy", "haproxy")));
     tools.retain(|(program, _)| !succeeds("sh", &["-c", &format!("PATH=$PATH:/usr/sbin:/sbin command -v {program}")]));
     if !succeeds("/usr/bin/python3", &["-c", "import yaml"]) {
         tools.push(("the yaml module of python3", "python3-yaml"));
@@ -135,15 +136,24 @@ fn has_proxies(plan: &PlanDocument) -> bool {
     }
 }
 
-/// Whether the API has a load balancer in front, which is nginx in a rehearsal whoever manages it.
+fn runs(plan: &PlanDocument, program: &str) -> bool {
+    plan.cluster.load_balancer.as_ref().is_some_and(|balancer| balancer.program() == program)
+}
+
+/// Whether the API has nginx in front, which also plays a load balancer that others manage.
 fn is_behind_a_balancer(plan: &PlanDocument) -> bool {
-    plan.cluster.load_balancer.is_some() || plan.cluster.distribution.unmanaged_endpoint().is_some()
+    let distribution = &plan.cluster.distribution;
+    runs(plan, "nginx") || distribution.unmanaged_endpoint().or(distribution.former_endpoint()).is_some()
 }
 
 /// A load balancer of others is played beside the hosts, and cannot be on one of them.
 fn balancer_on_a_machine(plan: &PlanDocument) -> Option<String> {
-    let DistributionDocument::Kubeadm(kubeadm) = &plan.cluster.distribution else { return None };
-    let (host, port) = plan.cluster.distribution.unmanaged_endpoint()?;
+    let distribution = &plan.cluster.distribution;
+    distribution.unmanaged_endpoint().into_iter().chain(distribution.former_endpoint()).find_map(|place| on_a_machine(plan, place))
+}
+
+fn on_a_machine(plan: &PlanDocument, (host, port): (&str, u16)) -> Option<String> {
+    let kubeadm = plan.cluster.distribution.kubeadm()?;
     let is_api_server = |name| port == kubeadm.api_server_port && plan.before.api_servers.contains(name);
     let is_local = host == "localhost"
         || plan.machines.contains_key(host)
@@ -184,6 +194,7 @@ pub fn versions(plan: &PlanDocument) -> Vec<(String, String)> {
     if uses_nginx(plan) {
         questions.push(("nginx", "nginx -v"));
     }
+    questions.extend(runs(plan, "haproxy").then_some(("haproxy", "haproxy -v")));
     let answer = |shell: &str| {
         let output = Command::new("sh").args(["-c", &format!("PATH=$PATH:/usr/sbin:/sbin; {shell} 2>&1")]).output().ok()?;
         let text = String::from_utf8_lossy(&output.stdout).into_owned();

@@ -131,7 +131,8 @@ fn attend(
             let done = person.join().unwrap_or_else(|_| Err(Stop::Machine("the process that plays the operator has ended".to_owned())));
             done.and(outcome)
         }),
-        Some(_) | None => run(),
+        Some(chore) => chore.undone(stage).and_then(|()| run()),
+        None => run(),
     }?;
     judge(stage, step, kind, &record.entries(step)?, noted)?;
     Ok(outcome)

@@ -86,6 +86,7 @@ fn changing(stage: &Stage<'_>) -> Result<Vec<String>> {
         "/var/log",
         "/var/cache",
         "/var/lib/nginx",
+        "/var/lib/haproxy",
         "/root/.ansible",
         "/var/lib/docker-of-the-rehearsal.json",
         "/var/lib/crictl-of-the-rehearsal.json",

@@ -10,8 +10,8 @@ use std::sync::{Mutex, PoisonError};
 use std::time::{Duration, Instant};
 
 use crate::render::document::{
-    ClusterDocument, DistributionDocument, EtcdApiDocument, FrameDocument, LeftoversDocument, OcbootDocument, PlanDocument, StateDocument,
-    TlsDocument, TopologyDocument,
+    ClusterDocument, DistributionDocument, EtcdApiDocument, FrameDocument, KubeadmDocument, LeftoversDocument, OcbootDocument,
+    PlanDocument, StateDocument, TlsDocument, TopologyDocument,
 };
 
 use super::finding::{Result, Stop};
@@ -112,6 +112,25 @@ impl<'a> Stage<'a> {
             DistributionDocument::K3s(k3s) => k3s.ocboot.as_deref(),
             DistributionDocument::Kubean(_) | DistributionDocument::Kubeadm(_) | DistributionDocument::Systemd(_) => None,
         }
+    }
+
+    pub fn kubeadm(&self) -> Option<&'a KubeadmDocument> {
+        self.plan.cluster.distribution.kubeadm()
+    }
+
+    /// The virtual IP as clients know it: by its name, where it has one.
+    pub fn virtual_host(&self) -> Option<&str> {
+        self.cluster().virtual_ip.as_ref()?.name.as_deref().or(self.virtual_ip())
+    }
+
+    /// Where the clients of a kubeadm cluster reach the API without keepalived.
+    pub fn endpoint_url(&self) -> Option<String> {
+        Some(format!("https://{}", self.kubeadm()?.load_balancer.as_ref()?))
+    }
+
+    /// Where they do before the plan gives them another endpoint.
+    pub fn former_url(&self) -> Option<String> {
+        Some(format!("https://{}", self.kubeadm()?.former_endpoint.as_ref()?))
     }
 
     /// Where clients reach the API at the virtual IP: a load balancer in front of the API servers has a port of its own.

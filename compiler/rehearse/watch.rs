@@ -60,12 +60,18 @@ impl Watch {
         servers.dedup();
         let mut clients = vec![Witness::client(stage, API_SERVERS, &servers)?];
         let (mut holders, mut stream) = (None, None);
-        if let Some(address) = stage.virtual_ip() {
-            clients.push(Witness::client(stage, VIRTUAL_IP, &[stage.api_url(&address, stage.endpoint_port())])?);
+        if let Some((address, host)) = stage.virtual_ip().zip(stage.virtual_host()) {
+            clients.push(Witness::client(stage, VIRTUAL_IP, &[stage.api_url(&host, stage.endpoint_port())])?);
             holders = Some(Witness::holders(stage, address)?);
             if stage.cluster().load_balancer.is_some() {
-                stream = Some(Witness::stream(stage, VIRTUAL_IP, address, stage.endpoint_port())?);
+                stream = Some(Witness::stream(stage, VIRTUAL_IP, host, stage.endpoint_port())?);
             }
+        }
+        if let Some(url) = stage.endpoint_url() {
+            clients.push(Witness::client(stage, "endpoint", &[url])?);
+        }
+        if let Some(kube_vip) = stage.kubeadm().and_then(|kubeadm| kubeadm.kube_vip.as_ref()) {
+            holders = Some(Witness::holders(stage, &kube_vip.address)?);
         }
         Ok(Self { writer, clients, stream, holders, behind_balancers: Vec::new(), ended: Vec::new() })
     }
@@ -165,7 +171,11 @@ impl Watched {
                 let what = format!("the API never responded at {name}");
                 found.push(Finding { step: "(end)".to_owned(), kind: Kind::Endpoint, what, details: seen.reasons.join("\n") });
             }
-            let is_foretold = |gap: &Gap| loses_the_api(plan, &gap.step) || name == VIRTUAL_IP && is_taken_back(plan, gap);
+            let is_foretold = |gap: &Gap| {
+                loses_the_api(plan, &gap.step)
+                    || name == VIRTUAL_IP && is_taken_back(plan, gap)
+                    || name != API_SERVERS && is_not_in_use(gap)
+            };
             let limit = if name == API_SERVERS { NO_SERVER_SECONDS } else { TOO_LONG_SECONDS };
             for gap in gaps.iter().filter(judged).filter(|gap| gap.seconds > limit && !is_foretold(gap)) {
                 let what = format!("the API did not respond at {name} for {} s", gap.seconds);
@@ -173,7 +183,11 @@ impl Watched {
             }
         }
         if let Some((seen, gaps)) = &self.stream {
-            for gap in gaps.iter().filter(judged).filter(|gap| gap.seconds > TOO_LONG_SECONDS && !loses_the_api(plan, &gap.step)) {
+            for gap in gaps
+                .iter()
+                .filter(judged)
+                .filter(|gap| gap.seconds > TOO_LONG_SECONDS && !loses_the_api(plan, &gap.step) && !is_not_in_use(gap))
+            {
                 let what = format!("a stream through the {VIRTUAL_IP} was silent for {} s", gap.seconds);
                 found.push(Finding { step: gap.step.clone(), kind: Kind::Endpoint, what, details: seen.reasons.join("\n") });
             }
@@ -215,4 +229,10 @@ fn loses_the_api(plan: &PlanDocument, step: &str) -> bool {
 
 fn during<'p>(plan: &'p PlanDocument, step: &str) -> Option<&'p ExposureDocument> {
     plan.steps.iter().find(|each| each.id == step)?.during.as_ref()
+}
+
+/// Whether a step was undone that brings a new endpoint up, before any client is told of it.
+fn is_not_in_use(gap: &Gap) -> bool {
+    let step = gap.step.strip_prefix("22-change-endpoint/");
+    gap.activity == Activity::Undo && step.is_some_and(|step| step.ends_with(".certificate") || step.starts_with("cluster.enter/"))
 }

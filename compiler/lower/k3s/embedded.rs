@@ -59,7 +59,7 @@ fn reinstall_machine(moment: &Moment<'_>, k3s: &K3s, machine: &MachineName, os: 
     let etcdctl = format!("{}/etcdctl", moment.migration.cluster.etcd.binary_directory);
     let files = [&k3s.binary, &k3s.install_script].into_iter().chain(&k3s.images).map(ToString::to_string);
     let brought: Vec<String> = files.chain(moment.migration.becomes_control_plane(machine).then_some(etcdctl)).collect();
-    shared::machine::reinstall(moment, machine, os, &brought).join(Sheet::new("k3s-embedded/reinstall", Map::new()))
+    shared::machine::reinstall(moment, machine, os, &brought).join(Sheet::new("machine/recent-backup", Map::new()))
 }
 
 /// Where a server that joins finds the others: at the virtual IP while somebody holds it, else at one that serves and stays.

@@ -36,7 +36,7 @@ impl Holdings for Machines<'_> {
             (Role::Node, _) => AGENT.iter().copied().map(Item::path).chain([Item::unit(self.service(machine))]).collect(),
             (Role::VirtualIp, _) if self.k3s.ocboot.is_some() => vec![Item::unit(SERVER_SERVICE), Item::path(keepalived_pod::MANIFEST)],
             (Role::VirtualIp, _) => shared::candidate(),
-            (Role::LoadBalancer, _) => Vec::new(),
+            (Role::LoadBalancer, _) => shared::load_balancer(self.migration.cluster.balancer.as_ref()),
         }
     }
 
@@ -90,6 +90,9 @@ impl Machines<'_> {
             | Action::FenceMachine { .. }
             | Action::StartLoadBalancer { .. }
             | Action::ReconfigureLoadBalancer { .. }
+            | Action::AwaitLoadBalancer { .. }
+            | Action::IssueCertificate { .. }
+            | Action::PublishEndpoint
             | Action::DemoteControlPlane { .. }
             | Action::RepointServiceProxies { .. }
             | Action::RepointNetwork { .. }

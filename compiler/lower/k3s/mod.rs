@@ -50,8 +50,10 @@ fn external(moment: &Moment<'_>, k3s: &K3s) -> Option<Sheet> {
         Action::ProveVirtualIp { candidates, below } => shared::virtual_ip::prove(moment, candidates, *below),
         Action::StartVirtualIp { machine, priority } => shared::virtual_ip::start(moment, machine, *priority),
         Action::ReconfigureVirtualIp { machine, priority } => shared::virtual_ip::reconfigure(moment, machine, *priority),
-        Action::HandOverVirtualIp { leaving } => shared::virtual_ip::hand_over(moment, leaving, SERVER_SERVICE),
-        Action::PrepareWorkstation => shared::workstation::prepare(moment),
+        Action::HandOverVirtualIp { leaving } => shared::virtual_ip::hand_over(moment, leaving, Some(SERVER_SERVICE)),
+        Action::StartLoadBalancer { machine, upstreams } => shared::load_balancer::start(moment, machine, upstreams),
+        Action::ReconfigureLoadBalancer { machine, upstreams } => shared::load_balancer::reconfigure(moment, machine, upstreams),
+        Action::PrepareWorkstation => shared::workstation::prepare(moment).join(shared::load_balancer::prove(moment)),
         Action::RepointWorkstation { join } => shared::workstation::repoint(moment, join),
         Action::RunHook { hook } => shared::hook::run(moment, hook),
         Action::RecoverVolume { application, claim, from, to } => shared::storage::recover(moment, application, claim, [from, to]),
@@ -70,8 +72,9 @@ fn external(moment: &Moment<'_>, k3s: &K3s) -> Option<Sheet> {
         Action::RemoveNode { machine, .. } if moment.migration.is_failed(machine) => shared::failed::forget(moment, machine),
         Action::RemoveNode { machine, cordoned } => remove_node(moment, k3s, machine, cordoned),
         Action::DemoteControlPlane { .. }
-        | Action::StartLoadBalancer { .. }
-        | Action::ReconfigureLoadBalancer { .. }
+        | Action::AwaitLoadBalancer { .. }
+        | Action::IssueCertificate { .. }
+        | Action::PublishEndpoint
         | Action::RepointServiceProxies { .. }
         | Action::RepointNetwork { .. }
         | Action::PublishControlPlane { .. }

@@ -14,12 +14,14 @@ pub fn of_the_cluster(kubeadm: &Kubeadm) -> Value {
 
 /// With the endpoints of the moment, and an address and certificates for the virtual IP.
 pub fn with_datastore(moment: &Moment<'_>, kubeadm: &Kubeadm, datastore: &[MachineName]) -> Value {
-    let mut configuration = kubeadm.configuration.clone();
+    let mut configuration = kubeadm.configuration_of_the_target();
     let endpoints: Vec<String> = datastore.iter().map(|name| moment.client_url(name)).collect();
     if let Some(external) = configuration.pointer_mut("/etcd/external").and_then(Value::as_object_mut) {
         external.insert("endpoints".into(), json!(endpoints));
     }
-    if let (Some(map), Some(virtual_ip)) = (configuration.as_object_mut(), &moment.migration.cluster.virtual_ip) {
+    if let (Some(map), Some(virtual_ip)) =
+        (configuration.as_object_mut(), moment.migration.cluster.virtual_ip.as_ref().filter(|_| !kubeadm.is_stacked))
+    {
         let address = virtual_ip.address.value.address;
         let endpoint = std::net::SocketAddr::new(address, moment.migration.cluster.endpoint_port().get()).to_string();
         map.entry("controlPlaneEndpoint").or_insert(json!(endpoint));

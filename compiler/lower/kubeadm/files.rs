@@ -39,6 +39,12 @@ pub fn of_a_node(kubeadm: &Kubeadm, etcd: &EtcdSettings) -> Vec<String> {
     [besides_etcd(kubeadm, etcd, &[AUTHORITY]), of_a_control_plane(kubeadm, etcd)].concat()
 }
 
+/// What a control plane with stacked etcd has besides.
+pub fn of_a_stacked_member(kubeadm: &Kubeadm) -> Vec<String> {
+    let pairs = ["etcd/ca", "etcd/server", "etcd/peer", "etcd/healthcheck-client", "apiserver-etcd-client"];
+    pairs.iter().flat_map(|name| ["crt", "key"].map(|ending| format!("{}/{name}.{ending}", directory(kubeadm)))).collect()
+}
+
 /// What a machine has no use for that plays no role any more: etcd's files as well, where they lie in this directory.
 pub fn of_nobody(kubeadm: &Kubeadm, etcd: &EtcdSettings, machine: &MachineName) -> Vec<String> {
     let inside = format!("{}/", directory(kubeadm));

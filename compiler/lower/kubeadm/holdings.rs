@@ -3,7 +3,7 @@
 //! Does not know the commands; a test with lists of its own reads them (`tests/removals`).
 
 use super::{files, reset};
-use crate::ir::{Action, Step};
+use crate::ir::{Action, MachineRole, Step};
 use crate::lower::removal::{Holdings, Item, Part, Removal, Role};
 use crate::lower::shared::holdings as shared;
 use crate::model::{Kubeadm, MachineName, Migration};
@@ -20,6 +20,7 @@ impl Holdings for Machines<'_> {
     fn needs(&self, machine: &MachineName, role: Role) -> Vec<Item> {
         let cluster = &self.migration.cluster;
         match role {
+            Role::EtcdMember if self.kubeadm.moves_members() => [self.member(), vec![Item::unit("kubelet")]].concat(),
             Role::EtcdMember => shared::etcd_member(&cluster.etcd, machine),
             Role::ControlPlane => {
                 let manifests = PARTS.iter().map(|part| Item::path(format!("/etc/kubernetes/manifests/{part}.yaml")));
@@ -54,6 +55,11 @@ impl Machines<'_> {
                 removal(machine, Part::Rollback, "`kubeadm reset`", &[Role::ControlPlane, Role::Node], self.reset())
             }
             Action::AddWorker { machine, .. } => removal(machine, Part::Rollback, "`kubeadm reset`", &[Role::Node], self.reset()),
+            Action::JoinCluster { machine, roles, .. } => self.taken_back(machine, roles.contains(&MachineRole::EtcdMember)),
+            Action::LeaveCluster { machine, .. } => {
+                removal(machine, Part::Run, "`kubeadm reset`", Role::ALL, [self.removed(machine), self.member()].concat())
+            }
+            Action::ReinstallMachine { machine, .. } => removal(machine, Part::Run, "reinstalling", &[], vec![Item::path("/")]),
             Action::DemoteControlPlane { machine } => self.demoted(machine, Part::Run),
             Action::RemoveNode { machine, .. } => removal(
                 machine,
@@ -70,6 +76,9 @@ impl Machines<'_> {
             | Action::RepointWorker { .. }
             | Action::RepointServiceProxies { .. }
             | Action::RepointNetwork { .. }
+            | Action::AwaitLoadBalancer { .. }
+            | Action::IssueCertificate { .. }
+            | Action::PublishEndpoint
             | Action::PublishControlPlane { .. } => Vec::new(),
             Action::PrepareWorkstation
             | Action::ProveVirtualIp { .. }
@@ -89,9 +98,6 @@ impl Machines<'_> {
             | Action::RunHook { .. }
             | Action::PrepareInstaller
             | Action::ImportPackages { .. }
-            | Action::JoinCluster { .. }
-            | Action::LeaveCluster { .. }
-            | Action::ReinstallMachine { .. }
             | Action::ReorderInventory { .. }
             | Action::ApplyInventory
             | Action::InstallControlPlane { .. }
@@ -103,6 +109,19 @@ impl Machines<'_> {
             | Action::FenceMachine { .. }
             | Action::DescribeServer { .. } => return None,
         })
+    }
+
+    /// What a stacked member has.
+    fn member(&self) -> Vec<Item> {
+        let own = [format!("{}/member", self.migration.cluster.etcd.data_dir), "/etc/kubernetes/manifests/etcd.yaml".to_owned()];
+        paths([own.to_vec(), files::of_a_stacked_member(self.kubeadm)].concat()).collect()
+    }
+
+    /// By the rollback of a join, and before a control plane tries again.
+    fn taken_back(&self, machine: &MachineName, is_member: bool) -> Vec<Removal> {
+        let items = if is_member { [self.reset(), self.member()].concat() } else { self.reset() };
+        let removal = |part| Removal { machine: machine.clone(), part, by: "`kubeadm reset`", ended: Role::ALL, items: items.clone() };
+        [Part::Rollback].into_iter().chain(is_member.then_some(Part::Repeat)).map(removal).collect()
     }
 
     /// What makes a node a control plane. The node goes on, and knows the cluster by its authority.
@@ -121,15 +140,16 @@ impl Machines<'_> {
 
     /// With the load balancer of a control plane.
     fn removed(&self, machine: &MachineName) -> Vec<Item> {
-        let is_server = self.migration.source.is_control_plane(machine);
-        let balancer = self.migration.cluster.balancer.as_ref().filter(|_| is_server);
+        let is_balancer = [&self.migration.source, &self.migration.target].into_iter().any(|end| self.migration.is_balancer(end, machine));
+        let balancer = self.migration.cluster.balancer.as_ref().filter(|_| is_balancer);
         self.reset().into_iter().chain(shared::ended_balancer(balancer)).collect()
     }
 
     fn cleaned(&self, machine: &MachineName) -> Vec<Item> {
         let own = [Item::path("/etc/kubernetes"), Item::unit("kubelet"), Item::unit("etcd")];
         let files = paths(files::of_nobody(self.kubeadm, &self.migration.cluster.etcd, machine));
-        own.into_iter().chain(files).chain(shared::candidate()).collect()
+        let balancer = self.migration.cluster.balancer.iter().map(|balancer| Item::path(balancer.file.to_string()));
+        own.into_iter().chain(files).chain(shared::candidate()).chain(balancer).collect()
     }
 
     /// `kubeadm reset` as the plan calls it, and the node's own certificates by their names.

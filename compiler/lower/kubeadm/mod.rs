@@ -1,30 +1,33 @@
-//! kubeadm over an external etcd: static pods on control planes, behind nginx and a virtual IP. Or any kubeadm cluster, of which only
-//! workers change.
+//! kubeadm: static pods on control planes, over stacked or external etcd.
 //!
-//! A node becomes a control plane by phases of `kubeadm init` with the cluster's own configuration, so that nothing that the team set
-//! there is lost. Does not know etcd's, nginx's or keepalived's own steps.
+//! Over an external etcd a node becomes a control plane by phases of `kubeadm init` with the cluster's own configuration, so that nothing
+//! that the team set there is lost. Does not know the steps of an external etcd, of a load balancer or of keepalived.
 
 mod configuration;
+mod endpoint;
 mod files;
 mod flags;
 mod holdings;
 mod objects;
+mod prepare;
 mod reset;
+mod stacked;
 mod workers;
 
 pub use holdings::Machines;
 
 use serde_json::{Map, Value, json};
 
-use crate::ir::{Action, Step};
+use crate::ir::Action;
 use crate::lower::artifact::{Artifact, ArtifactKind, Body, Destination};
 use crate::lower::moment::Moment;
 use crate::lower::shared;
 use crate::lower::sheet::Sheet;
-use crate::model::{JoinAddress, Kubeadm, MachineName};
+use crate::model::{EtcdProcess, Host, JoinAddress, Kubeadm, MachineName, OperatingSystem};
 
 /// Where the plan lays kubeadm's configuration for its phases.
 const CONFIGURATION: &str = "/etc/kubernetes/replank/kubeadm.yaml";
+const JOIN: &str = "/etc/kubernetes/replank/join.yaml";
 /// A kubeconfig with the address and the authority of the cluster and a token for joining.
 const DISCOVERY: &str = "/etc/kubernetes/replank/discovery.conf";
 
@@ -39,35 +42,36 @@ pub fn lower(moment: &Moment<'_>, kubeadm: &Kubeadm) -> Option<Sheet> {
         Action::ProveVirtualIp { candidates, below } => shared::virtual_ip::prove(moment, candidates, *below),
         Action::StartVirtualIp { machine, priority } => shared::virtual_ip::start(moment, machine, *priority),
         Action::ReconfigureVirtualIp { machine, priority } => shared::virtual_ip::reconfigure(moment, machine, *priority),
-        Action::HandOverVirtualIp { leaving } => {
-            shared::virtual_ip::hand_over(moment, leaving, moment.migration.cluster.balancer.as_ref()?.program.service)
-        }
+        Action::HandOverVirtualIp { leaving } => shared::virtual_ip::hand_over(moment, leaving, None),
         Action::StartLoadBalancer { machine, upstreams } => shared::load_balancer::start(moment, machine, upstreams),
         Action::ReconfigureLoadBalancer { machine, upstreams } => shared::load_balancer::reconfigure(moment, machine, upstreams),
-        Action::PrepareWorkstation => prepare_workstation(moment, kubeadm),
-        Action::RepointWorkstation { join } => shared::workstation::repoint(moment, join),
+        Action::PrepareWorkstation => prepare::workstation(moment, kubeadm),
+        Action::AwaitLoadBalancer { upstreams } => shared::unmanaged_balancer::awaited(moment, upstreams),
+        Action::IssueCertificate { machine } => endpoint::issue_certificate(moment, kubeadm, machine)?,
+        Action::PublishEndpoint => endpoint::publish(moment, kubeadm)?,
+        Action::JoinCluster { machine, roles, .. } => stacked::join(moment, kubeadm, machine, roles),
+        Action::LeaveCluster { machine, leader_to, cordoned, .. } => stacked::leave(moment, kubeadm, machine, leader_to.as_ref(), cordoned),
+        Action::ReinstallMachine { machine, os } => reinstall(moment, machine, os),
+        Action::RepointWorkstation { join } => shared::workstation::repoint(moment, join).join(endpoint::other_clients(moment, kubeadm)),
         Action::RunHook { hook } => shared::hook::run(moment, hook),
         Action::RecoverVolume { application, claim, from, to } => shared::storage::recover(moment, application, claim, [from, to]),
-        Action::PrepareMachine { machine } => prepare_machine(moment, machine),
+        Action::PrepareMachine { machine } => prepare::machine(moment, kubeadm, machine),
         Action::CleanUp { machine } if moment.migration.is_failed(machine) => shared::failed::keep_away(moment, machine),
         Action::CleanUp { machine } => clean_up(moment, kubeadm, machine),
         Action::BackUpControlPlane { .. } => back_up_control_plane(moment),
         Action::AddControlPlane { machine, datastore, cordoned } => add_control_plane(moment, kubeadm, machine, datastore, cordoned),
         Action::RepointControlPlane { machine, datastore } => repoint_control_plane(moment, kubeadm, machine, datastore),
-        Action::DemoteControlPlane { machine } => demote_control_plane(moment, machine),
+        Action::DemoteControlPlane { machine } => endpoint::with_kube_vip(moment, kubeadm, demote_control_plane(moment, machine)),
         Action::AddWorker { machine, join } => add_worker(moment, kubeadm, machine, join),
-        Action::RepointWorker { join, .. } => repoint("kubeadm/repoint-worker", moment, join),
-        Action::RepointServiceProxies { join } => repoint("kubeadm/repoint-service-proxies", moment, join),
+        Action::RepointWorker { machine, join } => endpoint::repoint_node(moment, machine, join),
+        Action::RepointServiceProxies { join } => repoint_service_proxies(moment, join),
         Action::RepointNetwork { datastore } => repoint_network(moment, kubeadm, datastore),
         Action::PublishControlPlane { servers, datastore } => publish(moment, kubeadm, servers, datastore),
         Action::FenceMachine { machine } => shared::failed::fence(moment, machine),
         Action::RemoveNode { machine, .. } if moment.migration.is_failed(machine) => shared::failed::forget(moment, machine),
-        Action::RemoveNode { machine, cordoned } => remove_node(moment, machine, cordoned),
+        Action::RemoveNode { machine, cordoned } => remove_node(moment, kubeadm, machine, cordoned),
         Action::PrepareInstaller
         | Action::ImportPackages { .. }
-        | Action::JoinCluster { .. }
-        | Action::LeaveCluster { .. }
-        | Action::ReinstallMachine { .. }
         | Action::ReorderInventory { .. }
         | Action::ApplyInventory
         | Action::InstallControlPlane { .. }
@@ -80,64 +84,11 @@ pub fn lower(moment: &Moment<'_>, kubeadm: &Kubeadm) -> Option<Sheet> {
     })
 }
 
-/// The cluster's own configuration lies beside the commands that compare it with the cluster's.
-fn prepare_workstation(moment: &Moment<'_>, kubeadm: &Kubeadm) -> Sheet {
-    if let Some(workers_only) = &kubeadm.workers_only {
-        return shared::workstation::prepare(moment).join(workers::prove_cluster(moment, workers_only));
-    }
-    let own = Artifact {
-        name: "cluster-configuration.yaml",
-        kind: ArtifactKind::KubeadmConfig,
-        destination: Destination::InCluster { object: "configmaps/kubeadm-config".to_owned() },
-        body: Body::Yaml(configuration::of_the_cluster(kubeadm)),
-    };
-    let mut context = context(moment);
-    context.insert("daemon_sets".into(), daemon_sets(moment, kubeadm));
-    let writes = |step: &Step| matches!(step.action, Action::AddControlPlane { .. } | Action::RepointControlPlane { .. });
-    context.insert("writes_manifests".into(), json!(moment.later.iter().any(writes)));
-    context.insert("servers".into(), moment.machines(&moment.step.standing.api));
-    context.insert("flags".into(), flags::value(kubeadm));
-    let publishes = moment.later.iter().any(|step| matches!(step.action, Action::PublishControlPlane { .. }));
-    context.insert("monitoring".into(), if publishes { objects::monitoring(moment, kubeadm, &[]) } else { json!([]) });
-    shared::workstation::prepare(moment)
-        .join(Sheet::new("kubeadm/prepare-workstation", context).with(own))
-        .join(shared::load_balancer::prove(moment))
-}
-
-/// What later steps start anew on every node.
-fn daemon_sets(moment: &Moment<'_>, kubeadm: &Kubeadm) -> Value {
-    let mut found = Vec::new();
-    for step in moment.later {
-        match (&step.action, &kubeadm.calico) {
-            (Action::RepointServiceProxies { .. }, _) => found.push(json!({ "namespace": "kube-system", "name": "kube-proxy" })),
-            (Action::RepointNetwork { .. }, Some(calico)) => {
-                found.push(json!({ "namespace": calico.namespace, "name": calico.node_daemon_set }));
-            }
-            (_, _) => {}
-        }
-    }
-    found.dedup();
-    found.into()
-}
-
-fn prepare_machine(moment: &Moment<'_>, machine: &MachineName) -> Sheet {
-    let (source, target) = (&moment.migration.source, &moment.migration.target);
-    let mut sheet = shared::machine::prepare(moment, machine);
-    if !source.is_node(machine) && target.is_node(machine) {
-        sheet = sheet.join(Sheet::new("kubeadm/prepare-node", context(moment)));
-    }
-    if !moment.migration.facts().control_plane_is_described {
-        sheet = sheet.join(Sheet::new("kubeadm/reach-endpoint", Map::new()));
-    }
-    // Only an older etcd is removed; an older node stops the step.
-    if source.is_etcd_member(machine) || !target.is_etcd_member(machine) {
-        sheet.context.insert("remove_leftovers".into(), json!(false));
-    }
-    if !source.is_control_plane(machine) && target.is_control_plane(machine) {
-        sheet = sheet.join(Sheet::new("kubeadm/prepare-control-plane", context(moment)));
-        sheet = sheet.join(shared::load_balancer::prepare(moment));
-    }
-    sheet
+fn reinstall(moment: &Moment<'_>, machine: &MachineName, os: &OperatingSystem) -> Sheet {
+    let context = [("programs".to_owned(), json!(stacked::programs(moment, machine)))].into_iter().collect();
+    shared::machine::reinstall(moment, machine, os, &[])
+        .join(Sheet::new("kubeadm-stacked/reinstall", context))
+        .join(Sheet::new("machine/recent-backup", Map::new()))
 }
 
 fn back_up_control_plane(moment: &Moment<'_>) -> Sheet {
@@ -176,9 +127,9 @@ fn add_control_plane(
     let mut sheet = Sheet::new("kubeadm/add-control-plane", context).with(given(moment, kubeadm, machine, datastore));
     if !was_worker {
         let joiner = configuration::of_the_joiner(kubeadm, machine, DISCOVERY, &taints);
-        sheet = sheet.with(on_machine("join.yaml", machine, "/etc/kubernetes/replank/join.yaml", Body::Yaml(joiner)));
+        sheet = sheet.with(on_machine("join.yaml", machine, JOIN, Body::Yaml(joiner)));
     }
-    sheet
+    endpoint::with_kube_vip(moment, kubeadm, sheet)
 }
 
 fn repoint_control_plane(moment: &Moment<'_>, kubeadm: &Kubeadm, machine: &MachineName, datastore: &[MachineName]) -> Sheet {
@@ -194,7 +145,9 @@ fn demote_control_plane(moment: &Moment<'_>, machine: &MachineName) -> Sheet {
     context.insert("serving".into(), serving_without(moment, machine));
     context.insert("own_url".into(), json!(moment.api_url(machine)));
     // A candidate's ended with the hand-over.
-    let leads = moment.migration.cluster.balancer.is_some() && !moment.migration.source.is_virtual_ip_candidate(machine);
+    let has_balancer = moment.migration.is_balancer(&moment.migration.source, machine);
+    context.insert("has_balancer".into(), json!(has_balancer));
+    let leads = has_balancer && !moment.migration.source.is_virtual_ip_candidate(machine);
     context.insert("leads".into(), json!(leads));
     Sheet::new("kubeadm/demote-control-plane", context)
 }
@@ -203,14 +156,14 @@ fn add_worker(moment: &Moment<'_>, kubeadm: &Kubeadm, machine: &MachineName, joi
     let mut context = context(moment);
     context.insert("join_url".into(), json!(moment.join_url(join)));
     let joiner = configuration::of_the_joiner(kubeadm, machine, DISCOVERY, &json!([]));
-    let file = on_machine("join.yaml", machine, "/etc/kubernetes/replank/join.yaml", Body::Yaml(joiner));
+    let file = on_machine("join.yaml", machine, JOIN, Body::Yaml(joiner));
     Sheet::new("kubeadm/add-worker", context).with(file)
 }
 
-fn repoint(words: &'static str, moment: &Moment<'_>, join: &JoinAddress) -> Sheet {
+fn repoint_service_proxies(moment: &Moment<'_>, join: &JoinAddress) -> Sheet {
     let mut context = context(moment);
     context.insert("join_url".into(), json!(moment.join_url(join)));
-    Sheet::new(words, context)
+    Sheet::new("kubeadm/repoint-service-proxies", context)
 }
 
 fn repoint_network(moment: &Moment<'_>, kubeadm: &Kubeadm, datastore: &[MachineName]) -> Sheet {
@@ -238,6 +191,7 @@ fn publish(moment: &Moment<'_>, kubeadm: &Kubeadm, servers: &[MachineName], data
     context.insert("servers".into(), moment.machines(servers));
     let join = &moment.migration.target.join_address.value;
     context.insert("join_url".into(), json!(moment.join_url(join)));
+    context.insert("lists_members".into(), json!(!kubeadm.is_stacked));
     context.insert("cluster_status".into(), json!(kubeadm.lists_its_control_planes()));
     let mut sheet = Sheet::new("kubeadm/publish", context);
     if let Some(at) = at {
@@ -249,20 +203,25 @@ fn publish(moment: &Moment<'_>, kubeadm: &Kubeadm, servers: &[MachineName], data
     sheet
 }
 
-fn remove_node(moment: &Moment<'_>, machine: &MachineName, cordoned: &[MachineName]) -> Sheet {
+fn remove_node(moment: &Moment<'_>, kubeadm: &Kubeadm, machine: &MachineName, cordoned: &[MachineName]) -> Sheet {
     let mut context = context(moment);
     context.insert("is_server".into(), json!(moment.migration.source.is_control_plane(machine)));
     context.insert("is_member".into(), json!(moment.step.standing.etcd.contains(machine)));
     context.insert("serving".into(), serving_without(moment, machine));
     context.insert("leaving".into(), json!(cordoned));
-    let sheet = Sheet::new("kubeadm/remove-node", context);
+    context.insert("has_balancer".into(), json!(moment.migration.is_balancer(&moment.migration.source, machine)));
+    let sheet = endpoint::with_kube_vip(moment, kubeadm, Sheet::new("kubeadm/remove-node", context));
     if moment.migration.facts().control_plane_is_described { sheet } else { sheet.join(Sheet::new("kubeadm/only-a-worker", Map::new())) }
 }
 
 fn clean_up(moment: &Moment<'_>, kubeadm: &Kubeadm, machine: &MachineName) -> Sheet {
-    let was_node = moment.migration.source.is_node(machine);
-    let title = if was_node {
+    let migration = moment.migration;
+    let was_node = migration.source.is_node(machine) || migration.temporary.roles().any(|role| role.value == *machine);
+    let has_own_kubelet = migration.source.is_etcd_member(machine)
+        && matches!(&migration.cluster.etcd.process, EtcdProcess::StaticPod(pod) if pod.is_standalone);
+    let title = if was_node || has_own_kubelet {
         let mut context = context(moment);
+        context.insert("has_own_kubelet".into(), json!(has_own_kubelet));
         context.insert("files".into(), json!(files::of_nobody(kubeadm, &moment.migration.cluster.etcd, machine)));
         Sheet::new("kubeadm/clean-up", context)
     } else {
@@ -276,8 +235,12 @@ fn server(context: &mut Map<String, Value>, moment: &Moment<'_>, machine: &Machi
     context.insert("datastore".into(), json!(endpoints.join(",")));
     context.insert("datastore_members".into(), datastore.iter().map(|name| moment.member(name)).collect());
     context.insert("own_url".into(), json!(moment.api_url(machine)));
-    let virtual_ip = moment.migration.cluster.virtual_ip.as_ref();
-    context.insert("certificate_address".into(), json!(virtual_ip.map(|vip| vip.address.value.address.to_string())));
+    let host = moment.join_host(&JoinAddress::VirtualIp).or(moment.join_host(&JoinAddress::LoadBalancer)).unwrap_or_default();
+    let check = if matches!(Host::of(&host), Host::Name(_)) { "-checkhost" } else { "-checkip" };
+    context.insert("certificate_check".into(), json!(check));
+    context.insert("certificate_address".into(), json!(host));
+    context
+        .insert("lets_go".into(), json!(moment.migration.cluster.balancer.is_none() && moment.step.standing.virtual_ip.contains(machine)));
 }
 
 /// The addresses at which the API is published without a machine, sorted as text.
@@ -297,6 +260,7 @@ fn context(moment: &Moment<'_>) -> Map<String, Value> {
 /// What is the same for every step.
 pub fn surroundings(moment: &Moment<'_>, kubeadm: &Kubeadm) -> Map<String, Value> {
     let etcd = &moment.migration.cluster.etcd;
+    let (name, address) = endpoint::name_and_address(moment, kubeadm);
     let value = json!({
         "version": kubeadm.version.value.to_string(),
         "configuration": CONFIGURATION, "discovery": DISCOVERY,
@@ -309,8 +273,9 @@ pub fn surroundings(moment: &Moment<'_>, kubeadm: &Kubeadm) -> Map<String, Value
         },
         "labels": kubeadm.labels(), "taints": kubeadm.taints(),
         "knows_docker": kubeadm.knows_docker(),
-        "endpoint_name": kubeadm.endpoint_name().filter(|_| kubeadm.workers_only.is_none()),
-        "endpoint_address": moment.join_host(&moment.migration.target.join_address.value),
+        "endpoint_name": name, "endpoint_address": address,
+        "kube_vip": endpoint::kube_vip(kubeadm),
+        "cri_socket": kubeadm.cri_socket,
         "endpoint": moment.join_url(&moment.migration.target.join_address.value),
         "image_repository": kubeadm.configuration.get("imageRepository"),
         "cluster_name": kubeadm.configuration.get("clusterName").and_then(Value::as_str).unwrap_or("kubernetes"),

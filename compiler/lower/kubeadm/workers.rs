@@ -4,14 +4,14 @@ use serde_json::json;
 
 use crate::lower::moment::Moment;
 use crate::lower::sheet::Sheet;
-use crate::model::WorkersOnly;
+use crate::model::Kubeadm;
 
-pub fn prove_cluster(moment: &Moment<'_>, workers_only: &WorkersOnly) -> Sheet {
+pub fn prove_cluster(moment: &Moment<'_>, kubeadm: &Kubeadm) -> Sheet {
     let source = &moment.migration.source;
     let is_apart = source.etcd.len() != source.control_plane.len() || source.etcd.iter().any(|role| !source.is_control_plane(&role.value));
     let mut context = moment.context();
     context.insert("servers".into(), json!(moment.step.standing.api));
     // Members that are listed and are the control planes may be of either kind.
-    context.insert("etcd_kind".into(), json!(if workers_only.is_stacked { Some("stacked") } else { is_apart.then_some("external") }));
+    context.insert("etcd_kind".into(), json!(if kubeadm.is_stacked { Some("stacked") } else { is_apart.then_some("external") }));
     Sheet::new("kubeadm/prove-cluster", context)
 }

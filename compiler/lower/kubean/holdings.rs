@@ -115,6 +115,9 @@ impl Machines<'_> {
             | Action::DemoteControlPlane { .. }
             | Action::StartLoadBalancer { .. }
             | Action::ReconfigureLoadBalancer { .. }
+            | Action::AwaitLoadBalancer { .. }
+            | Action::IssueCertificate { .. }
+            | Action::PublishEndpoint
             | Action::RepointServiceProxies { .. }
             | Action::RepointNetwork { .. }
             | Action::PublishControlPlane { .. }

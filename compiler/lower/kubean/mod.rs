@@ -61,6 +61,9 @@ pub fn lower(moment: &Moment<'_>, kubean: &Kubean) -> Option<Sheet> {
         | Action::DemoteControlPlane { .. }
         | Action::StartLoadBalancer { .. }
         | Action::ReconfigureLoadBalancer { .. }
+        | Action::AwaitLoadBalancer { .. }
+        | Action::IssueCertificate { .. }
+        | Action::PublishEndpoint
         | Action::RepointServiceProxies { .. }
         | Action::RepointNetwork { .. }
         | Action::PublishControlPlane { .. }

@@ -77,7 +77,7 @@ impl Roles {
         let servers = source.control_plane.iter().map(|role| &role.value);
         let workers = source.workers.iter().map(|role| &role.value);
         let nodes = servers.clone().filter(|_| distribution.facts().control_planes_are_nodes).chain(workers);
-        let balancers = servers.clone().filter(|_| migration.cluster.balancer.is_some());
+        let balancers = migration.balancers(source).iter().map(|role| &role.value);
         source.etcd.iter().for_each(|role| roles.give(&role.value, Role::EtcdMember));
         source.virtual_ip.iter().for_each(|role| roles.give(&role.value, Role::VirtualIp));
         servers.for_each(|machine| roles.give(machine, Role::ControlPlane));
@@ -159,6 +159,9 @@ impl Roles {
             | Action::RepointBootstrap { .. }
             | Action::CleanUp { .. }
             | Action::ProveEtcd { .. }
+            | Action::AwaitLoadBalancer { .. }
+            | Action::IssueCertificate { .. }
+            | Action::PublishEndpoint
             | Action::RunHook { .. } => {}
         }
     }
@@ -166,7 +169,7 @@ impl Roles {
     /// No candidate any more, and no load balancer where nobody comes to it afterwards.
     fn let_go(&mut self, machine: &MachineName, migration: &Migration) {
         self.end(machine, &[Role::VirtualIp]);
-        if !migration.target.is_control_plane(machine) {
+        if !migration.is_balancer(&migration.target, machine) {
             self.end(machine, &[Role::LoadBalancer]);
         }
     }

@@ -11,7 +11,7 @@ use crate::ir::{Action, Step};
 use crate::lower::artifact::{Artifact, ArtifactKind, Body, Destination};
 use crate::lower::moment::Moment;
 use crate::lower::sheet::Sheet;
-use crate::model::{EtcdApi, EtcdJoin, EtcdProcess, EtcdSettings, MachineName};
+use crate::model::{EtcdApi, EtcdJoin, EtcdProcess, EtcdSettings, MachineName, RoleTravel};
 
 /// Where systemd looks first.
 const UNIT: &str = "/etc/systemd/system/etcd.service";
@@ -21,11 +21,13 @@ pub fn back_up(moment: &Moment<'_>, member: &MachineName) -> Sheet {
     context.insert("member".into(), moment.member(member));
     let (etcd, standing) = (&moment.migration.cluster.etcd, &moment.step.standing.etcd);
     let compared = |name| json!({ "machine": moment.machine(name), "flags": etcd_flags::further(moment, name) });
-    context.insert("compared".into(), standing.iter().map(compared).collect());
+    // New members get their flags from the spec only where the plan itself starts them.
+    let is_apart = moment.migration.facts().role_travel == RoleTravel::Apart;
+    context.insert("compared".into(), standing.iter().filter(|_| is_apart).map(compared).collect());
     // From where the data of a member is deleted when it leaves; a copy for the v2 API is made of a directory as well.
     let is_read = |name: &MachineName| etcd.api == EtcdApi::V2 && name == member;
     let leaving = standing.iter().filter(|name| is_read(name) || !moment.migration.target.is_etcd_member(name));
-    context.insert("leaving".into(), leaving.map(|name| json!({ "machine": moment.machine(name) })).collect());
+    context.insert("leaving".into(), leaving.filter(|_| is_apart).map(|name| json!({ "machine": moment.machine(name) })).collect());
     context.insert("own_settings".into(), etcd_flags::own(etcd));
     context.insert("own_flags".into(), json!(etcd_flags::names(etcd)));
     Sheet::new(words(moment, ["etcd/back-up", "etcd-v2/back-up"]), context)

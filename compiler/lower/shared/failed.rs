@@ -45,6 +45,8 @@ fn forgotten(moment: &Moment<'_>, machine: &MachineName) -> Map<String, Value> {
     let mut context = moment.context();
     context.insert("is_server".into(), json!(is_server));
     context.insert("carries_member".into(), json!(carries_member));
+    context.insert("node_takes_member".into(), json!(carries_member && !distribution.facts().servers_join_at_the_endpoint));
+    context.insert("member_goes_first".into(), json!(carries_member && distribution.facts().servers_join_at_the_endpoint));
     context.insert("has_password".into(), json!(has_password));
     context.insert("member".into(), moment.member(machine));
     context.insert("after".into(), moment.members(others));

@@ -55,7 +55,7 @@ pub fn removals(migration: &Migration, action: &Action) -> Option<Vec<Removal>> 
         }
         Action::HandOverVirtualIp { leaving } => {
             let stopped = |machine| removal(machine, Part::Run, "stopping keepalived", &[Role::VirtualIp], vec![Item::unit("keepalived")]);
-            let retiring = leaving.iter().filter(|machine| !migration.target.is_control_plane(machine));
+            let retiring = leaving.iter().filter(|machine| !migration.is_balancer(&migration.target, machine));
             let ended = |machine| {
                 removal(machine, Part::Run, "stopping the load balancer for good", &[Role::LoadBalancer], ended_balancer(migration.cluster.balancer.as_ref()))
             };

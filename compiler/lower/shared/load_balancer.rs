@@ -1,4 +1,4 @@
-//! A load balancer on control planes, which passes connections on to API servers.
+//! A load balancer behind the virtual IP, which passes connections on to API servers.
 //!
 //! Connections are passed on as they are: a balancer that ended TLS would lose the client certificates of kubelets. Does not
 //! decide whom it leads to.
@@ -25,10 +25,11 @@ pub fn reconfigure(moment: &Moment<'_>, machine: &MachineName, upstreams: &[Mach
 pub fn prove(moment: &Moment<'_>) -> Sheet {
     let changes = |step: &Step| matches!(step.action, Action::StartLoadBalancer { .. } | Action::ReconfigureLoadBalancer { .. });
     let is_told_later = moment.later.iter().any(|step| matches!(step.action, Action::ProveVirtualIp { .. }));
-    if moment.migration.cluster.balancer.is_none() || is_told_later || !moment.later.iter().any(changes) {
+    let balancers = moment.migration.balancers(&moment.migration.source);
+    if balancers.is_empty() || is_told_later || !moment.later.iter().any(changes) {
         return Sheet::default();
     }
-    let balancers = moment.migration.source.control_plane.iter().map(|role| &role.value).filter(|name| !moment.migration.is_failed(name));
+    let balancers = balancers.iter().map(|role| &role.value).filter(|name| !moment.migration.is_failed(name));
     let mut context = moment.context();
     context.insert("balancer".into(), value(moment));
     context.insert("balancers".into(), moment.machines(balancers));
@@ -55,9 +56,10 @@ pub fn value(moment: &Moment<'_>) -> Value {
         // Where the machine keeps the API's part while it leads nobody. Of this run alone, as everything there.
         "kept": format!("/var/backups/replank/{}{file}.removed-by-replank", moment.migration.name),
         "is_whole": is_whole(balancer),
-        // Whether an earlier step has looked at what else nginx serves.
+        // Whether an earlier step has looked at what else it serves.
         "is_proved": moment.before.iter().any(looks),
         "name": balancer.program.name,
+        "main_file": balancer.program.whole_file,
         "service": balancer.program.service,
         "artifact": balancer.program.artifact,
         "macros": format!("steps/load-balancer/_{}.j2", balancer.program.service),
@@ -96,7 +98,12 @@ fn configuration(moment: &Moment<'_>, balancer: &Balancer, machine: &MachineName
     let place = |name: &MachineName| moment.address(name).map(|address| format!("{}:{port}", bracketed(address)));
     let places: Vec<String> = upstreams.iter().filter_map(place).collect();
     let is_ipv6 = moment.address(machine).is_some_and(|address| address.is_ipv6());
-    let context = json!({ "port": balancer.port, "upstreams": places, "is_whole": is_whole(balancer), "is_ipv6": is_ipv6 });
+    // Four for each node, in steps, so that one more worker does not change the file.
+    let connections = (4 * moment.migration.machines.len()).next_multiple_of(8192);
+    let context = json!({
+        "port": balancer.port, "upstreams": places, "names": upstreams,
+        "connections": connections, "is_whole": is_whole(balancer), "is_ipv6": is_ipv6,
+    });
     Artifact {
         name: balancer.program.artifact,
         kind: ArtifactKind::BalancerConf(balancer.program.artifact_kind),

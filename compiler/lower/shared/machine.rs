@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use serde_json::{Value, json};
 
 use super::etcd::object;
-use super::{etcd, virtual_ip};
+use super::{etcd, load_balancer, virtual_ip};
 use crate::ir::Phase;
 use crate::lower::artifact::{Artifact, ArtifactKind, Body, Destination};
 use crate::lower::moment::Moment;
@@ -33,9 +33,12 @@ pub fn prepare(moment: &Moment<'_>, machine: &MachineName) -> Sheet {
         sheet = sheet.join(etcd::prepare(moment, machine));
     }
     let moves = !moment.migration.facts().virtual_ip_comes_with_servers();
-    let was_candidate = source.is_virtual_ip_candidate(machine) && !moment.migration.is_failed(machine);
+    let was_candidate = source.is_virtual_ip_candidate(machine) && !is_anew;
     if moves && target.is_virtual_ip_candidate(machine) && !was_candidate {
         sheet = sheet.join(virtual_ip::prepare(moment, machine));
+    }
+    if moment.migration.is_balancer(target, machine) && (is_anew || !moment.migration.is_balancer(source, machine)) {
+        sheet = sheet.join(load_balancer::prepare(moment));
     }
     sheet
 }

@@ -1,7 +1,7 @@
 //! What every backend shares: etcd, the virtual IP, the load balancer, the machines, the workstation, volumes, the team's own steps.
 
 pub mod etcd;
-mod etcd_flags;
+pub mod etcd_flags;
 pub mod failed;
 pub mod holdings;
 pub mod hook;

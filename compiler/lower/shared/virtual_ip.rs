@@ -44,13 +44,14 @@ pub fn reconfigure(moment: &Moment<'_>, machine: &MachineName, priority: u8) -> 
     with_password(moment, configured("virtual-ip/reconfigure", moment, machine, priority))
 }
 
-/// `service` is what serves the API on the candidates that leave; its connections must end before the address goes.
-pub fn hand_over(moment: &Moment<'_>, leaving: &[MachineName], service: &'static str) -> Sheet {
+/// Connections end before the address goes: those of the load balancer, or else of `api_server`, where that is a service.
+pub fn hand_over(moment: &Moment<'_>, leaving: &[MachineName], api_server: Option<&'static str>) -> Sheet {
+    let service = moment.migration.cluster.balancer.as_ref().map(|balancer| balancer.program.service).or(api_server);
     let mut context = context(moment);
     let staying = moment.step.standing.virtual_ip.iter().filter(|name| !leaving.contains(name));
     context.insert("everyone".into(), moment.machines(&moment.step.standing.virtual_ip));
     // Whose load balancer nobody comes to afterwards.
-    let retires = |name: &MachineName| !moment.migration.target.is_control_plane(name);
+    let retires = |name: &MachineName| !moment.migration.is_balancer(&moment.migration.target, name);
     let leaver = |name: &MachineName| {
         let mut machine = object(moment.machine(name));
         machine.insert("retires".into(), json!(retires(name)));
@@ -102,9 +103,9 @@ fn virtual_ip<'m>(moment: &Moment<'m>) -> Option<&'m VirtualIp> {
 
 fn value(moment: &Moment<'_>) -> Value {
     let Some(vip) = virtual_ip(moment) else { return Value::Null };
-    // One that has failed cannot be asked for the password.
-    let mut candidates = moment.migration.source.virtual_ip.iter().map(|role| &role.value);
-    let source = candidates.find(|name| !moment.migration.is_failed(name)).map_or(Value::Null, |name| moment.machine(name));
+    // Until the plan has started a first one, a new address has no candidate that knows the password.
+    let source = moment.step.standing.virtual_ip.first().map_or(Value::Null, |name| moment.machine(name));
+    let facts = moment.migration.facts();
     let (file, variable) = match &vip.password {
         Some(SecretReference::File(path)) => (path.as_str(), None),
         Some(SecretReference::Environment(name)) => ("/etc/keepalived/vrrp-password", Some(name.as_str())),
@@ -114,6 +115,8 @@ fn value(moment: &Moment<'_>) -> Value {
         "address": vip.address.value.address.to_string(),
         "host": bracketed(vip.address.value.address),
         "cidr": assigned(vip),
+        "name": facts.virtual_ip_name,
+        "is_certified": facts.former_endpoint().is_none(),
         "interface": vip.interface, "router_id": vip.router_id,
         "instance": vip.instance,
         "is_ipv6": vip.address.value.address.is_ipv6(),

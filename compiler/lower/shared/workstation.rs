@@ -78,6 +78,6 @@ fn named_until_now<'m>(moment: &Moment<'m>) -> Option<&'m MachineName> {
     });
     match repointed.unwrap_or(&moment.migration.source.join_address.value) {
         JoinAddress::Machine(name) => Some(name),
-        JoinAddress::VirtualIp | JoinAddress::LoadBalancer | JoinAddress::OwnProxy => None,
+        JoinAddress::VirtualIp | JoinAddress::LoadBalancer | JoinAddress::OwnProxy | JoinAddress::FormerEndpoint => None,
     }
 }

@@ -69,6 +69,9 @@ impl Machines<'_> {
             | Action::RewriteEtcdUnit { .. }
             | Action::StartLoadBalancer { .. }
             | Action::ReconfigureLoadBalancer { .. }
+            | Action::AwaitLoadBalancer { .. }
+            | Action::IssueCertificate { .. }
+            | Action::PublishEndpoint
             | Action::StartVirtualIp { .. }
             | Action::ReconfigureVirtualIp { .. }
             | Action::HandOverVirtualIp { .. }

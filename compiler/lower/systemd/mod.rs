@@ -47,6 +47,9 @@ pub fn lower(moment: &Moment<'_>, systemd: &Systemd) -> Option<Sheet> {
         | Action::HandOverVirtualIp { .. }
         | Action::StartLoadBalancer { .. }
         | Action::ReconfigureLoadBalancer { .. }
+        | Action::AwaitLoadBalancer { .. }
+        | Action::IssueCertificate { .. }
+        | Action::PublishEndpoint
         | Action::AddControlPlane { .. }
         | Action::DemoteControlPlane { .. }
         | Action::AddWorker { .. }

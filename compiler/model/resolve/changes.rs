@@ -77,7 +77,7 @@ fn check_leftovers(context: &mut Context<'_>, machines: &Machines) {
 pub(super) fn check_supported(context: &mut Context<'_>, cluster: &Cluster, machines: &Machines, ends: [&Roles; 2], temporary: &Temporary) {
     match cluster.distribution.facts().role_travel {
         RoleTravel::Together => return check_leftovers(context, machines),
-        RoleTravel::WithTheServer => return,
+        RoleTravel::WithTheServer => return check_with_the_server(context, cluster, machines, ends),
         RoleTravel::Apart => {}
     }
     failed::check(context, cluster, machines, ends);
@@ -99,5 +99,19 @@ pub(super) fn check_supported(context: &mut Context<'_>, cluster: &Cluster, mach
     let mut reported: BTreeSet<Span> = BTreeSet::new();
     for (place, label) in found.into_iter().filter(|(place, _)| reported.insert(place.span)) {
         context.find(Diagnostic::at(Code::M213, &place, label).help("add another machine, and let this one leave"));
+    }
+}
+
+fn check_with_the_server(context: &mut Context<'_>, cluster: &Cluster, machines: &Machines, [source, target]: [&Roles; 2]) {
+    if cluster.distribution.facts().servers_join_at_the_endpoint {
+        check_leftovers(context, machines);
+        failed::check_somebody_serves(context, cluster, machines, source);
+    }
+    let has_own_machines = cluster.balancer.as_ref().is_some_and(|balancer| balancer.has_own_machines);
+    let staying = source.virtual_ip.iter().filter(|role| has_own_machines && target.has(&role.value));
+    for machine in staying.filter_map(|role| machines.get(&role.value)).filter(|machine| machine.is_installed_anew()) {
+        let label = format!("expected the load balancer `{}` to keep its operating system, found that it is reinstalled", machine.name);
+        let diagnostic = Diagnostic::at(Code::M213, &operating_systems::place(context, &machine.name, End::Target), label);
+        context.find(diagnostic.help("write its own `os` under the machine; or add another machine, and let this one leave"));
     }
 }

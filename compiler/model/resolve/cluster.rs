@@ -8,7 +8,8 @@ use super::context::{Context, Machines};
 use super::kubean_checks::{self, Subject};
 use super::topology::Roles;
 use super::{
-    changes, embedded, etcd_flags, k3s, kubeadm, kubeadm_front, kubean, ocboot_checks, paths, ports, static_pods, systemd, virtual_ip,
+    balancer, changes, embedded, etcd_flags, k3s, kubeadm, kubeadm_stacked, kubean, ocboot_checks, paths, ports, static_pods, systemd,
+    virtual_ip,
 };
 use crate::diag::{Code, Diagnostic};
 use crate::model::{
@@ -21,9 +22,10 @@ use crate::spec::v1alpha1 as spec;
 pub(super) fn resolve(context: &mut Context<'_>, machines: &Machines) -> Option<Cluster> {
     let written = &context.document.migration.spec.cluster;
     let name = context.parse("/spec/cluster/name", &written.name.0, ClusterName::parse);
+    let balancer = balancer::resolve(context);
     if let Some(kubean) = &written.distribution.kubean {
         refuse_own_settings(context);
-        kubeadm_front::refuse_balancer(context);
+
         let kubean = kubean::resolve(context, kubean, &written.name.0, machines)?;
         let etcd = kubean::etcd(context, &kubean)?;
         let distribution = Distribution::Kubean(Box::new(kubean));
@@ -33,20 +35,14 @@ pub(super) fn resolve(context: &mut Context<'_>, machines: &Machines) -> Option<
     if written.distribution.systemd.is_none() {
         systemd::refuse_etcd_v2(context);
     }
-    let balancer = match (&written.load_balancer, &written.distribution.kubeadm) {
-        (Some(written), Some(_)) => Some(kubeadm_front::balancer(context, written)?),
-        (_, None) => {
-            kubeadm_front::refuse_balancer(context);
-            None
-        }
-        (None, Some(_)) => None,
-    };
     if written.distribution.kubeadm.is_none() {
         static_pods::refuse(context);
     }
-    let etcd = match distribution.as_ref().is_some_and(embedded::is_embedded) {
-        true => embedded::etcd(context, written.etcd.as_ref()),
-        false => etcd(context, written.etcd.as_ref(), machines),
+    let etcd = match &distribution {
+        Some(Distribution::Kubeadm(kubeadm)) if kubeadm.moves_members() => kubeadm_stacked::etcd(context, kubeadm),
+        Some(distribution) if embedded::is_embedded(distribution) => embedded::etcd(context),
+        None if kubeadm_stacked::is_written(context) => None,
+        Some(_) | None => etcd(context, written.etcd.as_ref(), machines),
     };
     let virtual_ip = written.virtual_ip.as_ref().map(|written| virtual_ip::resolve(context, written, machines));
     let virtual_ip = match virtual_ip {
@@ -95,7 +91,7 @@ pub(super) fn compare(context: &mut Context<'_>, cluster: &Cluster, machines: &M
             virtual_ip::compare(context, cluster.virtual_ip.as_ref(), source, target, machines);
             check_member_names(context, &cluster.etcd, source, target);
             kubeadm::check(context, cluster, kubeadm, machines, source, target);
-            if kubeadm.workers_only.is_none() {
+            if !kubeadm.workers_only && !kubeadm.is_stacked {
                 paths::check_hidden(context, &cluster.etcd);
                 static_pods::check(context, &cluster.etcd, machines, ends, temporary);
             }

@@ -1,4 +1,4 @@
-//! etcd inside k3s's servers: its settings are k3s's own, and every control plane is a member.
+//! etcd that comes with the control planes: its settings are the distribution's own, and every control plane is a member.
 //!
 //! Does not know when members join and leave; `plan` does.
 
@@ -18,7 +18,8 @@ const ETCD: &str = "/spec/cluster/etcd";
 const FREE: &str = "binaryDirectory";
 
 /// Everything else that `cluster.etcd` knows.
-const SET_BY_K3S: &[&str] = &["api", "runs", "clientPort", "peerPort", "dataDir", "clusterToken", "user", "tls", "memberNames", "flags"];
+const SET_BY_THE_DISTRIBUTION: &[&str] =
+    &["api", "runs", "clientPort", "peerPort", "dataDir", "clusterToken", "user", "tls", "memberNames", "flags"];
 
 pub(super) fn is_embedded(distribution: &Distribution) -> bool {
     distribution.facts().role_travel == RoleTravel::WithTheServer
@@ -31,36 +32,45 @@ pub(super) fn is_written(context: &Context<'_>) -> bool {
 }
 
 /// The etcd that every server of k3s runs (k3s v1.22 to v1.34, `pkg/etcd`): ports, directories and certificates are fixed.
-pub(super) fn etcd(context: &mut Context<'_>, written: Option<&spec::Etcd>) -> Option<EtcdSettings> {
-    let default = spec::Etcd::default();
-    let written = written.unwrap_or(&default);
-    for field in SET_BY_K3S {
+pub(super) fn etcd(context: &mut Context<'_>) -> Option<EtcdSettings> {
+    refuse_settings(context, "k3s sets up its embedded etcd", "set flags of the embedded etcd in `serverConfig`, under `etcd-arg`");
+    let file = |name: &str| MachinePath::parse(&format!("/var/lib/rancher/k3s/server/tls/etcd/{name}")).ok();
+    let tls = EtcdTls::Files(TlsFiles {
+        ca: file("server-ca.crt")?,
+        certificate: file("server-client.crt")?,
+        key: file("server-client.key")?,
+        client_certificate: file("client.crt")?,
+        client_key: file("client.key")?,
+    });
+    settings(context, AbsolutePath::parse("/var/lib/rancher/k3s/server/db/etcd").ok()?, tls, &spec::Etcd::default().binary_directory.0)
+}
+
+pub(super) fn refuse_settings(context: &mut Context<'_>, who: &str, instead: &str) {
+    for field in SET_BY_THE_DISTRIBUTION {
         let pointer = format!("{ETCD}/{field}");
         if context.document.has(&pointer) {
             let label = format!("expected only `{FREE}` with an embedded datastore, found `{field}`");
             let diagnostic = Diagnostic::at(Code::M214, &context.key(&pointer), label)
-                .why("k3s sets up its embedded etcd with its own ports, directories and certificates.");
-            context.find(diagnostic.help("remove the key; set flags of the embedded etcd in `serverConfig`, under `etcd-arg`"));
+                .why(format!("{who} with its own ports, directories and certificates."));
+            context.find(diagnostic.help(format!("remove the key; {instead}")));
         }
     }
-    let path = |text: &str| AbsolutePath::parse(text).ok();
-    let file = |name: &str| MachinePath::parse(&format!("/var/lib/rancher/k3s/server/tls/etcd/{name}")).ok();
+}
+
+/// `programs` is where `etcdctl` lies unless the spec says otherwise.
+pub(super) fn settings(context: &mut Context<'_>, data_dir: AbsolutePath, tls: EtcdTls, programs: &str) -> Option<EtcdSettings> {
+    let pointer = format!("{ETCD}/{FREE}");
+    let written = context.document.migration.spec.cluster.etcd.as_ref().filter(|_| context.document.has(&pointer));
     Some(EtcdSettings {
         api: EtcdApi::V3,
         process: EtcdProcess::Service,
         client_port: Port::ETCD_CLIENT,
         peer_port: Port::ETCD_PEER,
-        data_dir: path("/var/lib/rancher/k3s/server/db/etcd")?,
-        binary_directory: context.parse(&format!("{ETCD}/{FREE}"), &written.binary_directory.0, AbsolutePath::parse)?,
+        data_dir,
+        binary_directory: context.parse(&pointer, written.map_or(programs, |etcd| &etcd.binary_directory.0), AbsolutePath::parse)?,
         cluster_token: Token::parse("etcd-cluster").ok()?,
         user: UserName::parse("root").ok()?,
-        tls: EtcdTls::Files(TlsFiles {
-            ca: file("server-ca.crt")?,
-            certificate: file("server-client.crt")?,
-            key: file("server-client.key")?,
-            client_certificate: file("client.crt")?,
-            client_key: file("client.key")?,
-        }),
+        tls,
         member_names: indexmap::IndexMap::new(),
         flags: indexmap::IndexMap::new(),
         place: context.key(ETCD),
@@ -83,7 +93,8 @@ pub(super) fn members(
     control_plane: &[Located<MachineName>],
     listed: Vec<Located<MachineName>>,
 ) -> Vec<Located<MachineName>> {
-    if !is_written(context) && !super::kubeadm_workers::is_stacked(context) {
+    let is_stacked = super::kubeadm_stacked::is_written(context);
+    if !is_written(context) && !is_stacked {
         return listed;
     }
     let differs = |one: &[Located<MachineName>], other: &[Located<MachineName>]| {
@@ -92,9 +103,11 @@ pub(super) fn members(
     if let Some(role) = differs(&listed, control_plane).or_else(|| differs(control_plane, &listed).filter(|_| !listed.is_empty())) {
         let label =
             format!("expected `{word}.etcd` to list the same machines as `{word}.controlPlane`; `{}` is only in one of them", role.value);
-        let diagnostic = Diagnostic::at(Code::M214, &role.place, label)
+        let diagnostic = Diagnostic::at(if is_stacked { Code::M705 } else { Code::M214 }, &role.place, label)
             .why("with embedded or stacked etcd every control plane is a member, and no other machine can be one.");
-        context.find(diagnostic.help(format!("remove `etcd`: every machine of `{word}.controlPlane` is a member")));
+        let diagnostic = diagnostic.help(format!("remove `etcd`: every machine of `{word}.controlPlane` is a member"));
+        let instead = "kubeadm cannot make stacked etcd external; to give etcd better machines, replace the control planes";
+        context.find(if is_stacked { diagnostic.help(instead) } else { diagnostic });
     }
     control_plane.to_vec()
 }

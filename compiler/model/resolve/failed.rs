@@ -62,7 +62,7 @@ fn refuse_only_writer(context: &mut Context<'_>, systemd: &Systemd, machine: &Ma
 }
 
 /// Every step asks an API server, and whoever joins is sent to one.
-fn check_somebody_serves(context: &mut Context<'_>, cluster: &Cluster, machines: &Machines, source: &Roles) {
+pub(super) fn check_somebody_serves(context: &mut Context<'_>, cluster: &Cluster, machines: &Machines, source: &Roles) {
     let has_failed = |name: &MachineName| machines.get(name).is_some_and(|machine| machine.state == MachineState::Failed);
     let all_failed = |roles: &[Located<MachineName>]| !roles.is_empty() && roles.iter().all(|role| has_failed(&role.value));
     if all_failed(&source.control_plane) {
@@ -75,7 +75,14 @@ fn check_somebody_serves(context: &mut Context<'_>, cluster: &Cluster, machines:
         (JoinAddress::Machine(server), Distribution::Kubeadm(_)) if has_failed(server) => {
             refuse_silent_address(context, cluster, join, server)
         }
-        (JoinAddress::Machine(_) | JoinAddress::VirtualIp | JoinAddress::OwnProxy | JoinAddress::LoadBalancer, _) => {}
+        (
+            JoinAddress::Machine(_)
+            | JoinAddress::VirtualIp
+            | JoinAddress::OwnProxy
+            | JoinAddress::LoadBalancer
+            | JoinAddress::FormerEndpoint,
+            _,
+        ) => {}
     }
 }
 

@@ -7,8 +7,8 @@ use std::collections::BTreeSet;
 use serde_json::{Value, json};
 
 use super::context::{Context, Machines};
-use super::kubeadm_workers;
 use super::topology::Roles;
+use super::{kubeadm_endpoint, kubeadm_front, kubeadm_stacked, kubeadm_workers};
 use crate::diag::{Code, Diagnostic};
 use crate::model::{
     AbsolutePath, Calico, Cluster, EtcdSettings, Kubeadm, Label, Machine, MachineName, Monitoring, PodsOnControlPlanes, Port, Release,
@@ -57,6 +57,8 @@ pub(super) fn resolve(context: &mut Context<'_>, written: &spec::Kubeadm, machin
         tainted.extend(context.machine(&format!("{KUBEADM}/tainted/{index}"), &name.0, machines).map(|machine| machine.value));
     }
     let configuration = configuration(context, written, version);
+    let workers_only = kubeadm_workers::resolve(context, written);
+    let (endpoint, change) = kubeadm_endpoint::resolve(context, machines, port)?;
     Some(Kubeadm {
         version: Located::new(version, context.place(&pointer)),
         configuration: super::kubeadm_arguments::as_text(sorted(&configuration)),
@@ -69,7 +71,15 @@ pub(super) fn resolve(context: &mut Context<'_>, written: &spec::Kubeadm, machin
         tainted,
         calico,
         monitoring,
-        workers_only: kubeadm_workers::resolve(context, written, port),
+        workers_only,
+        is_stacked: kubeadm_stacked::is_written(context),
+        front: kubeadm_front::resolve(context, written, endpoint.as_ref(), machines)?,
+        endpoint,
+        change,
+        cri_socket: written
+            .cri_socket
+            .as_ref()
+            .and_then(|path| context.parse(&format!("{KUBEADM}/criSocket"), &path.0, AbsolutePath::parse)),
     })
 }
 
@@ -147,11 +157,17 @@ pub(super) fn check(
 ) {
     check_schema(context, kubeadm);
     check_words(context, kubeadm);
-    if kubeadm.workers_only.is_some() {
-        return kubeadm_workers::check(context, kubeadm, machines, [source, target]);
+    kubeadm_endpoint::check(context, kubeadm, machines, [source, target]);
+    if kubeadm.workers_only {
+        return;
     }
-    super::kubeadm_front::check(context, cluster, kubeadm, machines, [source, target]);
-    check_etcd(context, kubeadm, &cluster.etcd, machines, source);
+    kubeadm_front::check(context, cluster, kubeadm, machines, [source, target]);
+    if let Some(external) = kubeadm.configuration.pointer("/etcd/external") {
+        check_etcd(context, external, &cluster.etcd, machines, source);
+    } else {
+        let joins = |name: &MachineName| !source.has(name) || machines.get(name).is_some_and(Machine::is_installed_anew);
+        kubeadm_stacked::check(context, kubeadm, target.control_plane.iter().any(|role| joins(&role.value)));
+    }
     super::kubeadm_arguments::check(context, kubeadm, [source, target]);
 }
 
@@ -224,37 +240,14 @@ fn check_schema(context: &mut Context<'_>, kubeadm: &Kubeadm) {
     }
 }
 
-/// An etcd that kubeadm itself runs: written as `etcd.local`, or not at all, since that is its default.
-fn refuse_stacked_etcd(context: &mut Context<'_>, kubeadm: &Kubeadm) {
-    let has = |pointer: &str| kubeadm.configuration.pointer(pointer).is_some();
-    let (pointer, found) = match (has("/etcd/local"), has("/etcd")) {
-        (true, _) => ("/etcd/local", "`etcd.local`"),
-        (false, true) => ("/etcd", "none"),
-        (false, false) => ("", "no `etcd`, which means `etcd.local`"),
-    };
-    let place = context.key(&format!("{CONFIGURATION}{pointer}"));
-    let diagnostic = Diagnostic::at(Code::M705, &place, format!("expected `etcd.external`, found {found}")).why(
-        "with stacked etcd, `kubeadm join --control-plane` adds a member by itself and `kubeadm reset` removes it; this plan moves \
-         members separately from control planes, as services or as your own static pods.",
-    );
-    context.find(diagnostic.help(
-        "replank does not support this yet: use kubeadm directly, one machine at a time, and verify each new control plane before you \
-         reset an old one",
-    ).help(kubeadm_workers::HELP));
-}
-
 /// The endpoints are the members of the source, and the files those that the spec gives to clients of etcd.
 fn check_etcd(
     context: &mut Context<'_>,
-    kubeadm: &Kubeadm,
+    external: &Value,
     etcd: &EtcdSettings,
     machines: &indexmap::IndexMap<MachineName, Machine>,
     source: &Roles,
 ) {
-    let Some(external) = kubeadm.configuration.pointer("/etcd/external") else {
-        refuse_stacked_etcd(context, kubeadm);
-        return;
-    };
     let listed = external.get("endpoints").and_then(Value::as_array).map(Vec::as_slice).unwrap_or_default();
     let mut found: Vec<&str> = listed.iter().filter_map(Value::as_str).collect();
     found.sort_unstable();

@@ -28,7 +28,7 @@ pub(super) fn as_text(mut configuration: Value) -> Value {
             *value = Value::String(value.to_string());
         }
     };
-    for part in PARTS {
+    for part in PARTS.into_iter().chain(["etcd/local"]) {
         match configuration.pointer_mut(&format!("/{part}/extraArgs")) {
             Some(Value::Object(map)) => map.values_mut().for_each(quote),
             Some(Value::Array(list)) => list.iter_mut().filter_map(|entry| entry.get_mut("value")).for_each(quote),
@@ -124,7 +124,7 @@ fn check_health(context: &mut Context<'_>, name: &str, value: &str) {
 }
 
 /// Names and values, in either form.
-fn named(arguments: &Value) -> Vec<(&str, &str)> {
+pub(super) fn named(arguments: &Value) -> Vec<(&str, &str)> {
     match arguments {
         Value::Object(map) => map.iter().map(|(name, value)| (name.as_str(), value.as_str().unwrap_or_default())).collect(),
         Value::Array(list) => {

@@ -7,7 +7,7 @@ use crate::diag::{Code, Diagnostic, Findings};
 
 /// The first of them that was found is the one that is said.
 const LIMITS: &[Code] = &[
-    // kubeadm without its configuration; etcd inside kubeadm; on kubelets of its own; a load balancer of others;
+    // kubeadm without its configuration; etcd that leaves the control planes; on kubelets of two kinds; a proxy on every node;
     // API servers without a port that the plan can use.
     Code::M713,
     Code::M705,

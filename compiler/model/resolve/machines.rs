@@ -27,6 +27,7 @@ pub(super) fn resolve(context: &mut Context<'_>) -> Machines {
     check_addresses_differ(context, &machines);
     check_logins_differ(context, &machines);
     check_one_family(context, &machines);
+    check_dots(context, &machines);
     machines
 }
 
@@ -62,6 +63,22 @@ fn machine(context: &mut Context<'_>, name: &str, written: &spec::Machine) -> Op
         os: OperatingSystems::default(),
         place: context.key(&pointer),
     })
+}
+
+/// Further steps of a machine are called `NAME.something`.
+fn check_dots(context: &mut Context<'_>, machines: &Machines) {
+    let is_kubeadm = context.document.migration.spec.cluster.distribution.kubeadm.is_some();
+    for machine in machines.values() {
+        let Some((beginning, _)) = machine.name.as_str().rsplit_once('.') else { continue };
+        let (expected, help) = if !is_kubeadm {
+            ("a name without dots".to_owned(), "use the short name, which must be the node's name; dots are supported with `kubeadm` only")
+        } else if MachineName::parse(beginning).is_ok_and(|other| machines.contains_key(&other)) {
+            (format!("a name that does not look like a step of `{beginning}`"), "give the machine that joins another name")
+        } else {
+            continue;
+        };
+        context.find(Diagnostic::at(Code::S205, &machine.place, format!("expected {expected}, found `{}`", machine.name)).help(help));
+    }
 }
 
 /// A step is named after the machine that it acts on.

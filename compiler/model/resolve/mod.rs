@@ -3,6 +3,7 @@
 //! The only folder of `model` that knows `spec`. Each file resolves one part and words its own findings; all parts are
 //! looked at in one run. Does not judge safety.
 
+mod balancer;
 mod changes;
 mod cluster;
 mod context;
@@ -17,7 +18,9 @@ mod k3s_keys;
 mod k3s_version;
 mod kubeadm;
 mod kubeadm_arguments;
+mod kubeadm_endpoint;
 mod kubeadm_front;
+mod kubeadm_stacked;
 mod kubeadm_workers;
 mod kubean;
 mod kubean_checks;

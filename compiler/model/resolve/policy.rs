@@ -37,13 +37,17 @@ fn etcd_join(context: &mut Context<'_>, written: EtcdJoin, cluster: Option<&Clus
         }
         return Located::new(EtcdJoin::Voter, at);
     }
-    let Some(Distribution::Kubean(kubean)) = cluster.map(|cluster| &cluster.distribution) else { return Located::new(written, at) };
-    let (join, word) = if kubean.joins_as_learner() { (EtcdJoin::Learner, "learner") } else { (EtcdJoin::Voter, "voter") };
+    let of_kubeadm = "kubeadm adds each member as a learner from Kubernetes v1.29 on, and as a voter before.";
+    let (is_learner, why) = match cluster.map(|cluster| &cluster.distribution) {
+        Some(Distribution::Kubean(kubean)) => match kubean.etcd_deployment {
+            EtcdDeployment::Host => (kubean.joins_as_learner(), "every kubespray release adds each member as a voter."),
+            EtcdDeployment::Kubeadm => (kubean.joins_as_learner(), of_kubeadm),
+        },
+        Some(Distribution::Kubeadm(kubeadm)) if kubeadm.moves_members() => (kubeadm.joins_as_learner(), of_kubeadm),
+        Some(Distribution::Kubeadm(_) | Distribution::K3s(_) | Distribution::Systemd(_)) | None => return Located::new(written, at),
+    };
+    let (join, word) = if is_learner { (EtcdJoin::Learner, "learner") } else { (EtcdJoin::Voter, "voter") };
     if join != written && context.document.has(pointer) {
-        let why = match kubean.etcd_deployment {
-            EtcdDeployment::Host => "every kubespray release adds each member as a voter.",
-            EtcdDeployment::Kubeadm => "kubeadm adds each member as a learner from Kubernetes v1.29 on, and as a voter before.",
-        };
         let diagnostic =
             Diagnostic::at(Code::M612, &at, format!("expected `{word}`, which this installer uses; found the other value")).why(why);
         context.find(diagnostic.help_copy("set this value, or remove the key", format!("join: {word}")));

@@ -55,7 +55,9 @@ pub(super) fn check(context: &mut Context<'_>, cluster: &Cluster, machines: &Mac
         if servers.contains(&machine.name) {
             claims.push((cluster.distribution.facts().api_port.get(), API));
             claims.extend(SERVER);
-            claims.extend(cluster.balancer.as_ref().map(|balancer| (balancer.port.get(), BALANCER)));
+            claims.extend(
+                cluster.balancer.as_ref().filter(|balancer| !balancer.has_own_machines).map(|balancer| (balancer.port.get(), BALANCER)),
+            );
         } else if agents.contains(&machine.name) && cluster.distribution.facts().worker_access == WorkerAccess::OwnProxy {
             claims.push((cluster.distribution.facts().api_port.get(), PROXY));
         }

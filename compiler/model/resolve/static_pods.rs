@@ -17,7 +17,11 @@ pub(super) fn resolve(context: &mut Context<'_>, written: Option<&spec::EtcdRuns
     let Some(spec::EtcdRuns { static_pod: written }) = written else { return Some(EtcdProcess::Service) };
     let image = context.parse(&format!("{POD}/image"), &written.image.0, Image::parse);
     let manifest = context.parse(&format!("{POD}/manifest"), &written.manifest.0, AbsolutePath::parse);
-    Some(EtcdProcess::StaticPod(StaticPod { image: image?, manifest: manifest? }))
+    let spec::Spec { source, target, .. } = &context.document.migration.spec;
+    let members: std::collections::BTreeSet<_> = source.etcd.iter().chain(&target.etcd).collect();
+    let is_standalone =
+        ![source, target].into_iter().flat_map(|end| end.control_plane.iter().chain(&end.workers)).any(|node| members.contains(node));
+    Some(EtcdProcess::StaticPod(StaticPod { image: image?, manifest: manifest?, is_standalone }))
 }
 
 /// Static pods with a distribution whose kubelets the plan knows nothing of.
@@ -37,7 +41,9 @@ pub(super) fn check(context: &mut Context<'_>, etcd: &EtcdSettings, machines: &M
     match &etcd.process {
         EtcdProcess::Service => {}
         EtcdProcess::StaticPod(pod) => {
-            check_nodes(context, machines, ends, temporary);
+            if !pod.is_standalone {
+                check_nodes(context, machines, ends, temporary);
+            }
             check_pod(context, pod);
             check_settings(context, etcd);
         }
@@ -72,15 +78,13 @@ fn check_nodes(context: &mut Context<'_>, machines: &Machines, ends: [&Roles; 2]
 /// kubeadm's guide for an external etcd runs members as pods of kubelets that belong to no cluster (kubernetes.io, "Set up a High Availability
 /// etcd Cluster with kubeadm"). To make such a machine a node would end its kubelet and the member with it.
 fn refuse_own_kubelets(context: &mut Context<'_>, role: &Located<MachineName>) {
-    let label = format!("expected members that are nodes of the cluster, found `{}`, which is not a node", role.value);
-    let diagnostic = Diagnostic::at(Code::M711, &role.place, label).why(
-        "its kubelet runs only etcd, as in kubeadm's guide for an external etcd; the plan supports static pods only on the \
-              cluster's own nodes.",
-    );
+    let label = format!("expected all members to be nodes, or none; found `{}`, which is not a node", role.value);
+    let diagnostic = Diagnostic::at(Code::M711, &role.place, label)
+        .why("its kubelet runs only etcd, as in kubeadm's guide for an external etcd, and another member is or becomes a node.");
     context.find(
         diagnostic
             .help("if the members run as `etcd.service` and not as pods, remove `runs`")
-            .help("otherwise this is not supported yet; never join such a machine to the cluster: its etcd member would stop")
+            .help("otherwise keep all members off the nodes; never join such a machine to the cluster: its etcd member would stop")
             .help(super::kubeadm_workers::HELP),
     );
 }

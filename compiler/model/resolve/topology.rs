@@ -99,7 +99,8 @@ pub(super) fn resolve(context: &mut Context<'_>, end: End, machines: &Machines) 
         place: context.key(&format!("/spec/{}", end.word())),
         first_roles: IndexMap::new(),
     };
-    for role in roles.control_plane.iter().chain(&roles.workers).chain(&roles.etcd) {
+    let balancers = if super::balancer::has_own_machines(context) { roles.virtual_ip.as_slice() } else { &[] };
+    for role in roles.control_plane.iter().chain(&roles.workers).chain(&roles.etcd).chain(balancers) {
         roles.first_roles.entry(role.value.clone()).or_insert_with(|| role.place.clone());
     }
     check_members_are_listed(context, &roles);
@@ -159,7 +160,7 @@ fn join_address(context: &mut Context<'_>, written: &spec::End, roles: &Roles, m
         }
         return Some(Located::new(JoinAddress::VirtualIp, place));
     }
-    if name == "loadBalancer" && k3s_balancer(context).is_some() {
+    if name == "loadBalancer" && (k3s_balancer(context).is_some() || super::kubeadm_endpoint::join_address(context, roles).is_some()) {
         return Some(Located::new(JoinAddress::LoadBalancer, place));
     }
     let machine = context.machine(&pointer, name, machines)?;
@@ -186,8 +187,8 @@ fn default_join_address(context: &Context<'_>, roles: &Roles) -> Option<Located<
     if k3s_balancer(context).is_some() {
         return Some(Located::new(JoinAddress::LoadBalancer, context.key("/spec/cluster/distribution/k3s/loadBalancer")));
     }
-    if let Some((_, place)) = super::kubeadm_workers::endpoint(context) {
-        return Some(Located::new(JoinAddress::LoadBalancer, place));
+    if let Some(join) = super::kubeadm_endpoint::join_address(context, roles) {
+        return Some(join);
     }
     // kubeadm's nodes go by the endpoint of the cluster's own configuration, which is the virtual IP.
     let goes_by_endpoint = distribution.kubeadm.is_some();
@@ -204,9 +205,9 @@ fn default_join_address(context: &Context<'_>, roles: &Roles) -> Option<Located<
 
 /// What only both ends together show: changed roles, and machines without any.
 pub(super) fn compare(context: &mut Context<'_>, source: &Roles, target: &Roles, temporary: &Temporary, machines: &Machines) {
-    // Nodes of kubeadm change their roles where they are; kubean's are looked at with all their roles.
+    // Over an external etcd, nodes of kubeadm change their roles where they are; kubean's are looked at with all their roles.
     let distribution = &context.document.migration.spec.cluster.distribution;
-    if distribution.kubeadm.is_none() && distribution.kubean.is_none() {
+    if distribution.kubeadm.is_none() && distribution.kubean.is_none() || super::kubeadm_stacked::is_written(context) {
         // One that has both roles at an end changes nothing: which of them is meant has been asked already.
         let of_both: IndexSet<&MachineName> = [source, target].into_iter().flat_map(with_both_roles).collect();
         check_roles_stay(context, &source.control_plane, &target.workers, ["a control plane", "a worker"], &of_both);

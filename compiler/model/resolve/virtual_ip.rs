@@ -140,11 +140,12 @@ const EXAMPLE: &str = "virtualIp:
 fn check_candidates(context: &mut Context<'_>, roles: &Roles) {
     let end = roles.end.word();
     let control_plane: IndexSet<&MachineName> = roles.control_plane.iter().map(|role| &role.value).collect();
-    for candidate in roles.virtual_ip.iter().filter(|candidate| !control_plane.contains(&candidate.value)) {
+    let has_own_machines = super::balancer::has_own_machines(context);
+    for candidate in roles.virtual_ip.iter().filter(|candidate| !has_own_machines && !control_plane.contains(&candidate.value)) {
         let label = format!("expected a machine of `{end}.controlPlane`, found `{}`", candidate.value);
         let diagnostic = Diagnostic::at(Code::M406, &candidate.place, label)
             .why("the machine that holds the virtual IP must serve the API on it.")
-            .help("list only control planes");
+            .help("list only control planes or, with `cluster.loadBalancer`, only machines without another role");
         context.find(diagnostic);
     }
     if let Some(surplus) = roles.virtual_ip.get(MOST_CANDIDATES) {
@@ -193,7 +194,11 @@ fn check_priorities(context: &mut Context<'_>, described: &VirtualIp, source: &R
         if let Some(other) = owners.insert(*priority, machine).filter(|_| !ocboot::is_written(context)) {
             let there = context.place(&format!("{VIRTUAL_IP}/sourcePriorities/{other}"));
             let label = format!("expected a unique priority for `{machine}`, found {priority}, which `{other}` also has");
-            context.find(Diagnostic::at(Code::M409, &context.place(&pointer), label).related(there.span, format!("`{other}` has it")));
+            context.find(
+                Diagnostic::at(Code::M409, &context.place(&pointer), label)
+                    .related(there.span, format!("`{other}` has it"))
+                    .help("leave `sourcePriorities` out if all priorities are below 130, as in kubeadm's guide: the plan gives its own"),
+            );
         }
     }
 }

@@ -8,7 +8,7 @@ use crate::plan::draft::Draft;
 
 pub fn apply(change: &Change<'_>, draft: &mut Draft) {
     let target = &change.migration.target;
-    let gone = [&change.workers.gone, &change.control_plane.gone, &change.etcd.gone, &change.virtual_ip.gone];
+    let gone = [&change.workers.gone, &change.control_plane.gone, &change.etcd.gone, &change.virtual_ip.gone, &change.balancers.gone];
     let mut seen = BTreeSet::new();
     let machines = gone.into_iter().flatten().filter(|role| seen.insert(&role.value) && !target.has_role(&role.value));
     let steps: Vec<_> =

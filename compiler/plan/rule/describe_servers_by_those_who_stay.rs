@@ -11,8 +11,7 @@ use crate::plan::draft::Draft;
 use crate::source::Located;
 
 pub fn apply(change: &Change<'_>, draft: &mut Draft) {
-    // Whoever installs servers with the virtual IP has told each of them of it.
-    if change.migration.facts().virtual_ip_comes_with_servers() {
+    if change.migration.facts().servers_find_each_other() {
         return;
     }
     let control_plane = &change.control_plane;
@@ -32,7 +31,7 @@ pub fn apply(change: &Change<'_>, draft: &mut Draft) {
 /// Those that found nobody before.
 pub fn when_others_have_joined(change: &Change<'_>, draft: &mut Draft) {
     let target = &change.migration.target;
-    if change.control_plane.gone.is_empty() || change.migration.facts().virtual_ip_comes_with_servers() {
+    if change.control_plane.gone.is_empty() || change.migration.facts().servers_find_each_other() {
         return;
     }
     for role in target.control_plane.iter().filter(|role| draft.standing().api.contains(&role.value)).collect::<Vec<_>>() {

@@ -30,7 +30,9 @@ const MOST_VOTERS: usize = 7;
 /// serve, and then nobody of the old ones may hold it any more.
 fn all_at_first(change: &Change<'_>) -> bool {
     let voters = change.migration.source.etcd.len() + change.etcd.joining.len();
-    let stays = change.virtual_ip.is_nothing() || change.migration.facts().virtual_ip_comes_with_servers();
+    let stays = change.virtual_ip.is_nothing()
+        || change.migration.facts().virtual_ip_comes_with_servers()
+        || change.migration.endpoint_follows_each_server();
     match (change.migration.policy.order.value, stays) {
         (Order::RemoveThenAdd, _) | (Order::AddThenRemove, true) => false,
         (Order::AddThenRemove, false) => voters <= MOST_VOTERS,

@@ -14,17 +14,27 @@ use crate::source::Located;
 const PHASE: Phase = Phase::StartLoadBalancers;
 
 pub fn before_the_only_server_restarts(change: &Change<'_>, draft: &mut Draft) {
-    for role in told_early(change) {
+    if !is_early(change) {
+        return;
+    }
+    for role in change.balancers.staying.iter().chain(&change.balancers.leaving) {
         let action = Action::ReconfigureLoadBalancer { machine: role.value.clone(), upstreams: upstreams(change) };
         draft.then(Phase::RepointControlPlane, &format!("{}.load-balancer", role.value), action, &role.place);
     }
+    await_others(change, draft, Phase::RepointControlPlane);
 }
 
-/// The only control plane of the source, where it stays, restarts, and others have joined.
-fn told_early<'m>(change: &Change<'m>) -> Vec<&'m Located<MachineName>> {
+/// Whether the only control plane of the source stays and restarts, and others have joined.
+fn is_early(change: &Change<'_>) -> bool {
     let servers = &change.control_plane;
-    let is_alone = servers.staying.len() == 1 && servers.leaving.is_empty() && !servers.joining.is_empty();
-    if change.migration.cluster.balancer.is_some() && is_alone && repoint::is_needed(change) { servers.staying.clone() } else { Vec::new() }
+    servers.staying.len() == 1 && servers.leaving.is_empty() && !servers.joining.is_empty() && repoint::is_needed(change)
+}
+
+fn await_others(change: &Change<'_>, draft: &mut Draft, phase: Phase) {
+    if change.migration.facts().load_balancer_is_awaited {
+        let action = Action::AwaitLoadBalancer { upstreams: upstreams(change) };
+        draft.then(phase, "cluster.load-balancer", action, &change.migration.target.join_address.place);
+    }
 }
 
 fn upstreams(change: &Change<'_>) -> Vec<MachineName> {
@@ -32,20 +42,20 @@ fn upstreams(change: &Change<'_>) -> Vec<MachineName> {
 }
 
 pub fn apply(change: &Change<'_>, draft: &mut Draft) {
-    let changes = !change.control_plane.is_nothing() || change.migration.unsettled;
-    if change.migration.cluster.balancer.is_none() || !changes {
+    for role in &change.balancers.joining {
+        if !draft.balancers().contains_key(&role.value) {
+            let action = Action::StartLoadBalancer { machine: role.value.clone(), upstreams: upstreams(change) };
+            draft.then(PHASE, role.value.as_str(), action, &role.place);
+        }
+    }
+    if change.control_plane.is_nothing() && !change.migration.unsettled || is_early(change) {
         return;
     }
-    let (upstreams, told) = (upstreams(change), told_early(change));
-    for role in &change.control_plane.joining {
-        let action = Action::StartLoadBalancer { machine: role.value.clone(), upstreams: upstreams.clone() };
+    for role in change.balancers.staying.iter().copied().chain(those_that_go_on(change)) {
+        let action = Action::ReconfigureLoadBalancer { machine: role.value.clone(), upstreams: upstreams(change) };
         draft.then(PHASE, role.value.as_str(), action, &role.place);
     }
-    let staying = change.control_plane.staying.iter().copied().filter(|role| !told.contains(role));
-    for role in staying.chain(those_that_go_on(change)) {
-        let action = Action::ReconfigureLoadBalancer { machine: role.value.clone(), upstreams: upstreams.clone() };
-        draft.then(PHASE, role.value.as_str(), action, &role.place);
-    }
+    await_others(change, draft, PHASE);
 }
 
 /// Control planes that leave later than another one, and were no candidates: no hand-over stops theirs. They leave in this order: nodes

@@ -3,6 +3,7 @@
 pub mod add_control_planes_before_others_leave;
 pub mod add_workers_through_the_join_address;
 pub mod back_up_before_changing;
+pub mod change_the_endpoint_before_any_machine;
 pub mod change_workers_in_the_order_of_the_policy;
 pub mod clean_up_what_plays_no_role;
 pub mod demote_control_planes_that_stay_as_workers;

@@ -15,18 +15,21 @@ const PHASE: Phase = Phase::MoveVirtualIp;
 
 pub fn apply(change: &Change<'_>, draft: &mut Draft) {
     // Then it has moved with the servers, or moves when they leave.
-    if change.migration.facts().virtual_ip_comes_with_servers() {
+    if change.migration.facts().virtual_ip_comes_with_servers() || change.migration.endpoint_follows_each_server() {
         return;
     }
     if change.virtual_ip.is_nothing() && !change.virtual_ip_is_reordered() {
         return;
     }
-    let mut priorities = Priorities::of_source(change);
+    let mut priorities = Priorities::of_source(change, PHASE, "");
     if !are_as_they_should_be(change, &priorities) {
         lower_those_who_leave(change, draft, &mut priorities);
         settle_those_who_stay(change, draft, &mut priorities);
     }
-    let serves = |role: &&&Located<MachineName>| draft.standing().api.contains(&role.value);
+    let serves = |role: &&&Located<MachineName>| {
+        let name = &role.value;
+        (draft.standing().api.contains(name) || draft.balancers().contains_key(name)) && !draft.standing().virtual_ip.contains(name)
+    };
     for role in change.virtual_ip.joining.iter().filter(serves).copied().collect::<Vec<_>>() {
         start(change, draft, PHASE, role.value.as_str(), role);
     }
@@ -36,9 +39,18 @@ pub fn apply(change: &Change<'_>, draft: &mut Draft) {
     }
 }
 
+/// Where candidates come and go one by one, those of today get their priorities once, before the first of them.
+pub fn give_priorities(change: &Change<'_>, draft: &mut Draft, phase: Phase) {
+    if !draft.has_changed_candidates() {
+        let mut priorities = Priorities::of_source(change, phase, "virtual-ip/");
+        lower_those_who_leave(change, draft, &mut priorities);
+        settle_those_who_stay(change, draft, &mut priorities);
+    }
+}
+
 /// Candidates that joined when the address had moved already, because old control planes had to go before they came.
 pub fn when_others_have_joined(change: &Change<'_>, draft: &mut Draft) {
-    let moves = !change.migration.facts().virtual_ip_comes_with_servers();
+    let moves = !change.migration.facts().virtual_ip_comes_with_servers() && !change.migration.endpoint_follows_each_server();
     for role in change.virtual_ip.joining.iter().filter(|_| moves) {
         let standing = draft.standing();
         if standing.api.contains(&role.value) && !standing.virtual_ip.contains(&role.value) {
@@ -54,7 +66,7 @@ fn start(change: &Change<'_>, draft: &mut Draft, phase: Phase, step: &str, role:
 
 /// The priority of a candidate of the target: 250 for the first, so that its skew is 23 ms, and so far apart that two never
 /// race on a busy host (at 4 ms apart one run in four did; 40 ms never).
-fn final_priority(change: &Change<'_>, machine: &MachineName) -> u8 {
+pub fn final_priority(change: &Change<'_>, machine: &MachineName) -> u8 {
     let candidates = &change.migration.target.virtual_ip;
     let spacing = if candidates.len() <= 3 { 50 } else { 20 };
     let rank = candidates.iter().position(|role| role.value == *machine).unwrap_or(candidates.len());
@@ -82,28 +94,32 @@ pub fn lowest_priority(change: &Change<'_>) -> u8 {
     target.iter().map(|role| final_priority(change, &role.value)).min().unwrap_or(u8::MAX)
 }
 
-/// Known priorities of running candidates.
-struct Priorities(Vec<(MachineName, Option<u8>)>);
+/// Known priorities of running candidates, and where the steps stand that change them.
+struct Priorities {
+    known: Vec<(MachineName, Option<u8>)>,
+    phase: Phase,
+    folder: &'static str,
+}
 
 impl Priorities {
-    fn of_source(change: &Change<'_>) -> Self {
+    fn of_source(change: &Change<'_>, phase: Phase, folder: &'static str) -> Self {
         let declared = change.migration.cluster.virtual_ip.as_ref().map(|vip| &vip.source_priorities);
         let known = |name: &MachineName| declared.and_then(|priorities| priorities.get(name)).copied();
         // The priority of one that has failed is free.
         let running = change.migration.source.virtual_ip.iter().filter(|role| !change.migration.is_failed(&role.value));
-        Self(running.map(|role| (role.value.clone(), known(&role.value))).collect())
+        Self { known: running.map(|role| (role.value.clone(), known(&role.value))).collect(), phase, folder }
     }
 
     fn of(&self, machine: &MachineName) -> Option<u8> {
-        self.0.iter().find(|(name, _)| name == machine).and_then(|(_, priority)| *priority)
+        self.known.iter().find(|(name, _)| name == machine).and_then(|(_, priority)| *priority)
     }
 
     fn is_taken(&self, priority: u8, by_other_than: &MachineName) -> bool {
-        self.0.iter().any(|(name, known)| name != by_other_than && *known == Some(priority))
+        self.known.iter().any(|(name, known)| name != by_other_than && *known == Some(priority))
     }
 
     fn set(&mut self, machine: &MachineName, priority: u8) {
-        for (name, known) in &mut self.0 {
+        for (name, known) in &mut self.known {
             if name == machine {
                 *known = Some(priority);
             }
@@ -112,7 +128,7 @@ impl Priorities {
 
     /// The highest of 100, 90, 80 … that nobody has. Every final priority lies above 100.
     fn free_below_the_final_ones(&self) -> u8 {
-        let taken = |priority: &u8| self.0.iter().any(|(_, known)| known == &Some(*priority));
+        let taken = |priority: &u8| self.known.iter().any(|(_, known)| known == &Some(*priority));
         (1..=10_u8).rev().map(|tens| tens * 10).find(|priority| !taken(priority)).unwrap_or(5)
     }
 }
@@ -143,9 +159,9 @@ fn settle_those_who_stay(change: &Change<'_>, draft: &mut Draft, priorities: &mu
     }
 }
 
-/// `suffix` keeps apart two steps on one machine; a dot cannot stand in a machine's name.
+/// `suffix` keeps apart two steps on one machine.
 fn reconfigure(draft: &mut Draft, priorities: &mut Priorities, machine: &MachineName, priority: u8, suffix: &str, because: &Place) {
     priorities.set(machine, priority);
     let action = Action::ReconfigureVirtualIp { machine: machine.clone(), priority };
-    draft.then(PHASE, &format!("{machine}{suffix}"), action, because);
+    draft.then(priorities.phase, &format!("{}{machine}{suffix}", priorities.folder), action, because);
 }

@@ -23,6 +23,9 @@ pub fn apply(change: &Change<'_>, draft: &mut Draft) {
     let mut seen = BTreeSet::new();
     let all = source.control_plane.iter().chain(&source.etcd).chain(&source.workers);
     let failed: Vec<_> = all.filter(|role| change.migration.is_failed(&role.value) && seen.insert(&role.value)).collect();
+    for role in change.failed_balancers() {
+        draft.then(PHASE, &format!("{}.fence", role.value), Action::FenceMachine { machine: role.value.clone() }, &role.place);
+    }
     for role in &failed {
         if !change.migration.facts().has_inventory() {
             // Without an installer between them a machine that comes up again speaks to the others at once.

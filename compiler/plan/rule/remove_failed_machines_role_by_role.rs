@@ -15,7 +15,9 @@ const PHASE: Phase = Phase::RecoverFailed;
 
 pub fn apply(change: &Change<'_>, draft: &mut Draft) {
     let mut seen = BTreeSet::new();
-    for role in change.failed_members().chain(change.failed_nodes()).filter(|role| seen.insert(&role.value)) {
+    for role in
+        change.failed_members().chain(change.failed_nodes()).chain(change.failed_balancers()).filter(|role| seen.insert(&role.value))
+    {
         draft.then(PHASE, &format!("{}.fence", role.value), Action::FenceMachine { machine: role.value.clone() }, &role.place);
     }
     for role in change.failed_members() {

@@ -22,7 +22,7 @@ pub fn apply(change: &Change<'_>, draft: &mut Draft) {
     let was_interrupted = change.migration.unsettled && source.value != target.value;
     let concerns_clients =
         !change.control_plane.gone.is_empty() || is_new || change.migration.names_another_join_address() || was_interrupted;
-    if !concerns_clients || stays || source.value == JoinAddress::VirtualIp {
+    if !concerns_clients || stays || matches!(source.value, JoinAddress::VirtualIp | JoinAddress::FormerEndpoint) {
         return;
     }
     let join = &target.value;
@@ -30,7 +30,7 @@ pub fn apply(change: &Change<'_>, draft: &mut Draft) {
     let is_to_come = match join {
         JoinAddress::Machine(server) => !standing.api.contains(server),
         JoinAddress::VirtualIp => standing.virtual_ip.is_empty(),
-        JoinAddress::OwnProxy | JoinAddress::LoadBalancer => false,
+        JoinAddress::OwnProxy | JoinAddress::LoadBalancer | JoinAddress::FormerEndpoint => false,
     };
     if is_to_come {
         // Whoever leaves meanwhile sends its clients to another one.

@@ -8,7 +8,7 @@ use serde::Deserialize;
 
 use crate::rehearse::finding::Result;
 use crate::rehearse::stage::Stage;
-use crate::render::document::{DistributionDocument, FrameDocument};
+use crate::render::document::FrameDocument;
 
 /// Whom a program goes by that was told when it started, as the stand-in for the kubelet notes it: URLs.
 const USES: &str = "rehearsal/uses";
@@ -51,18 +51,19 @@ enum Named {
 
 /// Whoever has failed is named until the step that tells a program otherwise; `named` looks again at the end.
 pub fn differences(stage: &Stage<'_>, row: &FrameDocument) -> Result<Vec<String>> {
-    let failed = of_failed_machines(stage)?;
+    let failed = to_be_replaced(stage)?;
     gone(stage, row, |url| !failed.contains(url))
 }
 
 /// Programs that still use machines that have failed.
 pub fn named(stage: &Stage<'_>, row: &FrameDocument) -> Result<Vec<String>> {
-    let failed = of_failed_machines(stage)?;
+    let failed = to_be_replaced(stage)?;
     gone(stage, row, |url| failed.contains(url))
 }
 
-fn of_failed_machines(stage: &Stage<'_>) -> Result<BTreeSet<String>> {
-    let mut urls = BTreeSet::new();
+/// The URLs of machines that have failed, and the endpoint of before.
+fn to_be_replaced(stage: &Stage<'_>) -> Result<BTreeSet<String>> {
+    let mut urls = BTreeSet::from_iter(stage.former_url());
     for (machine, address) in stage.addresses.iter().filter(|(machine, _)| stage.has_failed(machine)) {
         urls.extend([stage.client_url(machine)?, stage.api_url(address, stage.api_port())]);
     }
@@ -71,13 +72,15 @@ fn of_failed_machines(stage: &Stage<'_>) -> Result<BTreeSet<String>> {
 
 /// Who uses a URL of this kind, at which there is nobody.
 fn gone(stage: &Stage<'_>, row: &FrameDocument, is_asked_for: impl Fn(&String) -> bool) -> Result<Vec<String>> {
-    let DistributionDocument::Kubeadm(_) = &stage.cluster().distribution else { return Ok(Vec::new()) };
-    let members: BTreeSet<String> = stage.client_urls(&row.etcd.voters)?.into_iter().collect();
+    let Some(kubeadm) = stage.kubeadm() else { return Ok(Vec::new()) };
+    let own = ["https://127.0.0.1:2379", "https://[::1]:2379"].into_iter().filter(|_| kubeadm.is_stacked).map(str::to_owned);
+    let members: BTreeSet<String> = stage.client_urls(&row.etcd.voters)?.into_iter().chain(own).collect();
     let mut servers: BTreeSet<String> = BTreeSet::new();
     for machine in &row.api_servers {
         servers.insert(stage.api_url(&stage.address(machine)?, stage.api_port()));
     }
-    servers.extend(stage.virtual_ip().map(|address| stage.api_url(&address, stage.endpoint_port())));
+    servers
+        .extend(stage.virtual_ip().into_iter().chain(stage.virtual_host()).map(|address| stage.api_url(&address, stage.endpoint_port())));
     servers.extend(stage.cluster().distribution.unmanaged_endpoint().map(|(host, port)| stage.api_url(&host, port)));
     let mut found = Vec::new();
     for key in ["/registry/minions/", "/registry/pods/"] {

@@ -7,6 +7,8 @@ mod balancers;
 mod binaries;
 mod clients;
 mod etcd;
+mod haproxy;
+mod nginx;
 mod nodes;
 mod storage;
 mod virtual_ip;

@@ -89,7 +89,11 @@ pub fn differences(stage: &Stage<'_>, row: Option<&VirtualIpFrameDocument>) -> R
         unread.map(|each| format!("virtual IP: keepalived on {} was not reloaded since its configuration was written", each.machine)),
     );
     // ocboot gives all but one the same, and no plan can change that.
-    found.extend(equal_priorities(&seen).filter(|_| stage.ocboot().is_none()));
+    // Nor does a plan answer for priorities that the spec does not declare.
+    let is_known =
+        |each: &Candidate| row.candidates.iter().any(|candidate| candidate.machine == each.machine && candidate.priority.is_some());
+    let known: Vec<Candidate> = seen.into_iter().filter(is_known).collect();
+    found.extend(equal_priorities(&known).filter(|_| stage.ocboot().is_none()));
     Ok(found)
 }
 

@@ -9,9 +9,16 @@ pub fn start(stage: &Stage<'_>) -> Result<()> {
     let Some(virtual_ip) = &stage.cluster().virtual_ip else { return Ok(()) };
     hand_out(stage)?;
     let candidates = &stage.plan.topology.source.virtual_ip;
+    // kubeadm's guide has one MASTER, which takes the address back, and equal backups (kubernetes/kubeadm, docs/ha-considerations.md).
+    let is_of_the_guide = stage.kubeadm().is_some_and(|kubeadm| kubeadm.is_stacked) && virtual_ip.source_priorities.is_empty();
     for (index, machine) in candidates.iter().enumerate() {
-        let priority = virtual_ip.source_priorities.get(machine).copied().map_or(100_usize.saturating_sub(10 * index), usize::from);
-        stage.world.write(machine, "/etc/keepalived/keepalived.conf", "0644", &configuration(stage, virtual_ip, priority))?;
+        let (usual, state) = match (is_of_the_guide, index) {
+            (true, 0) => (101, "MASTER"),
+            (true, _) => (100, "BACKUP"),
+            (false, _) => (100_usize.saturating_sub(10 * index), "BACKUP\n    nopreempt"),
+        };
+        let priority = virtual_ip.source_priorities.get(machine).copied().map_or(usual, usize::from);
+        stage.world.write(machine, "/etc/keepalived/keepalived.conf", "0644", &configuration(stage, virtual_ip, priority, state))?;
         stage.shell(machine, "systemctl enable --now keepalived")?;
     }
     Ok(())
@@ -32,7 +39,7 @@ pub fn hand_out(stage: &Stage<'_>) -> Result<()> {
     candidates.try_for_each(|machine| stage.world.write(machine, path, "0600", &format!("{VRRP_PASSWORD}\n")))
 }
 
-fn configuration(stage: &Stage<'_>, virtual_ip: &VirtualIpDocument, priority: usize) -> String {
+fn configuration(stage: &Stage<'_>, virtual_ip: &VirtualIpDocument, priority: usize, state: &str) -> String {
     let topology = &stage.plan.topology;
     // Where candidates stay, the spec names the instance as it is; otherwise nothing depends on its name.
     let stays = topology.source.virtual_ip.iter().any(|machine| topology.target.virtual_ip.contains(machine));
@@ -42,7 +49,7 @@ fn configuration(stage: &Stage<'_>, virtual_ip: &VirtualIpDocument, priority: us
         None => String::new(),
     };
     format!(
-        "vrrp_instance {instance} {{\n    state BACKUP\n    nopreempt\n    interface {interface}\n    virtual_router_id {id}\n    \
+        "vrrp_instance {instance} {{\n    state {state}\n    interface {interface}\n    virtual_router_id {id}\n    \
          priority {priority}\n    advert_int 1\n{authentication}    virtual_ipaddress {{\n        {address}\n    }}\n}}\n",
         interface = virtual_ip.interface,
         id = virtual_ip.router_id,

@@ -1,4 +1,4 @@
-//! The source's kubeadm: static pods on control planes over an etcd of its own, behind an nginx that somebody wrote by hand.
+//! The source's kubeadm: static pods on control planes over stacked or external etcd.
 //!
 //! `stand_ins/kubeadm/deploy.py` sets the cluster up, from what plan.json says; this file brings up what stands around it.
 
@@ -15,11 +15,16 @@ use super::{certificates, deploy, etcd, join_url, keepalived, seed, trust};
 
 pub fn build(stage: &Stage<'_>) -> Result<()> {
     keepalived::start(stage)?;
-    certificates::make(stage)?;
-    etcd::start(stage)?;
+    let authority = if stage.kubeadm().is_some_and(|kubeadm| kubeadm.is_stacked) {
+        Some(certificates::make_authority(stage)?)
+    } else {
+        certificates::make(stage)?;
+        etcd::start(stage)?;
+        None
+    };
     let members = stage.plan.topology.source.etcd.iter().map(|machine| Ok((machine, etcd::flags(stage, machine)?)));
     let members = members.collect::<Result<BTreeMap<_, _>>>()?;
-    deploy(stage, "kubeadm", &json!({ "plan": stage.plan, "members": members, "server": join_url(stage)? }))?;
+    deploy(stage, "kubeadm", &json!({ "plan": stage.plan, "members": members, "etcdAuthority": authority, "server": join_url(stage)? }))?;
     trust(stage, &stage.world.read(WORKSTATION, "/run/authority/ca.crt")?)?;
     // A node that has failed keeps its pods, and they are never ready again: so they are waited for while everybody runs.
     seed(stage)?;
@@ -30,4 +35,9 @@ pub fn build(stage: &Stage<'_>) -> Result<()> {
 fn wait_for_pods(stage: &Stage<'_>) -> Result<()> {
     let question = "kubectl -n kube-system rollout status daemonset/kube-proxy --timeout=1s";
     stage.wait_until("kube-proxy runs on every node", || Ok(stage.world.run(WORKSTATION, question, Duration::from_secs(30))?.succeeded()))
+}
+
+/// The packages alone, on a machine that was installed anew.
+pub fn install(stage: &Stage<'_>, machine: &str) -> Result<()> {
+    deploy(stage, "kubeadm", &json!({ "plan": stage.plan, "server": join_url(stage)?, "reinstalled": machine }))
 }

@@ -1,6 +1,6 @@
 //! The cluster before the plan, as people leave clusters: etcd from hand-written units, k3s configured by flags and the
 //! environment, keepalived without a health check, remains of an older k3s on machines that are used again; all that kubespray sets up; static pods of
-//! kubeadm behind an nginx of somebody's own; or binaries under units that somebody's scripts wrote.
+//! kubeadm behind a load balancer of somebody's own; or binaries under units that somebody's scripts wrote.
 //!
 //! It is built from what plan.json says of the source, and is not to be confused with what the plan makes of it.
 
@@ -15,6 +15,7 @@ mod kubeadm;
 mod kubean;
 mod neighbour;
 mod ocboot;
+mod own_balancers;
 mod systemd;
 
 pub use failed::{switch_off, switch_on};
@@ -39,6 +40,7 @@ pub fn build(stage: &mut Stage<'_>) -> Result<()> {
     stage.world.must("sh", &["-euc", PROGRAMS], None)?;
     together::each(stage.world.machines(), |machine| login::admit(stage, machine))?;
     balancer::start(stage)?;
+    own_balancers::start(stage)?;
     match &stage.plan.cluster.distribution {
         DistributionDocument::K3s(k3s) => k3s::build(stage, k3s),
         DistributionDocument::Kubean(kubean) => kubean::build(stage, kubean),
@@ -72,6 +74,10 @@ fn deploy(stage: &Stage<'_>, distribution: &str, order: &serde_json::Value) -> R
 
 /// What the spec says that lies on every machine, put there again by whoever has installed the machine anew.
 pub fn supply(stage: &Stage<'_>, machine: &str) -> Result<()> {
+    own_balancers::install(stage, machine)?;
+    if stage.kubeadm().is_some() {
+        return kubeadm::install(stage, machine);
+    }
     let DistributionDocument::K3s(given) = &stage.cluster().distribution else { return Ok(()) };
     k3s::bring_media_to(stage, given, machine)?;
     match given.datastore {
@@ -111,7 +117,10 @@ fn trust(stage: &Stage<'_>, authority: &str) -> Result<()> {
 
 /// Where agents and the operator reach the API of the source.
 fn join_url(stage: &Stage<'_>) -> Result<String> {
-    Ok(match (stage.plan.topology.source.api.as_str(), balancer::place(stage), stage.virtual_ip()) {
+    if let Some(url) = stage.former_url() {
+        return Ok(url);
+    }
+    Ok(match (stage.plan.topology.source.api.as_str(), balancer::place(stage), stage.virtual_host()) {
         ("loadBalancer", Some((host, port)), _) => stage.api_url(&host, port),
         ("virtualIp", _, Some(address)) => stage.api_url(&address, stage.endpoint_port()),
         (machine, _, _) => stage.api_url(&stage.address(machine)?, stage.api_port()),

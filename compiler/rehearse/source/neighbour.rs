@@ -17,6 +17,18 @@ pub fn appear(stage: &Stage<'_>, host: &str) -> Result<()> {
         return stage.world.must("ip", &["address", "replace", host, "dev", "br0", "nodad"], None);
     }
     let address = if stage.addresses.first().is_some_and(|(_, address)| address.is_ipv6()) { ADDRESS_OF_IPV6 } else { ADDRESS };
+    name(stage, host, address)
+}
+
+/// Beside the hosts, /etc/hosts is this machine's own: it is covered by a copy, in the mount namespace of the rehearsal alone.
+const NAME_BESIDE: &str = r#"[ -e names ] || { cp /etc/hosts names; mount --bind names /etc/hosts; }; echo "$1 $2" >>names"#;
+
+/// A name leads to an address, on every host and beside them.
+pub fn name(stage: &Stage<'_>, host: &str, address: &str) -> Result<()> {
+    if host.parse::<IpAddr>().is_ok() {
+        return Ok(());
+    }
+    stage.world.must("sh", &["-euc", NAME_BESIDE, "sh", address, host], None)?;
     let machines = stage.world.machines().chain([WORKSTATION]);
     together::each(machines, |machine| stage.shell(machine, &format!("echo '{address} {host}' >>/etc/hosts"))).map(|_| ())
 }

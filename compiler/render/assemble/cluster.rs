@@ -3,13 +3,14 @@
 //! Takes the model's types apart field by field: a new field of theirs does not compile until it is decided here whether a plan says it.
 
 use crate::model::{
-    Balancer, BalancerConfiguration, Cluster, Datastore, Distribution, EtcdApi, EtcdDeployment, EtcdProcess, EtcdSettings, EtcdTls, K3s,
-    Kubeadm, Kubean, MachineName, MachinePath, Migration, PodsOnControlPlanes, Runtime, SecretReference, StaticPod, TlsFiles, VirtualIp,
+    Balancer, BalancerConfiguration, BalancerProgram, Cluster, Datastore, Distribution, EtcdApi, EtcdDeployment, EtcdProcess, EtcdSettings,
+    EtcdTls, Front, K3s, Kubeadm, Kubean, MachineName, MachinePath, Migration, PodsOnControlPlanes, Runtime, SecretReference, StaticPod,
+    TlsFiles, VirtualIp,
 };
 use crate::render::document::{
     CalicoDocument, ClusterDocument, DatastoreDocument, DistributionDocument, EtcdApiDocument, EtcdDeploymentDocument, EtcdDocument,
-    K3sDocument, KubeadmDocument, KubeanDocument, LoadBalancerDocument, RuntimeDocument, SecretDocument, StaticPodDocument,
-    TakesPodsDocument, TlsDocument, VirtualIpDocument, WorkersOnlyDocument,
+    K3sDocument, KubeVipDocument, KubeadmDocument, KubeanDocument, LoadBalancerDocument, RuntimeDocument, SecretDocument,
+    StaticPodDocument, TakesPodsDocument, TlsDocument, VirtualIpDocument, WorkersOnlyDocument,
 };
 
 pub fn cluster(migration: &Migration) -> ClusterDocument {
@@ -117,7 +118,22 @@ fn kubean(kubean: &Kubean) -> KubeanDocument {
 }
 
 fn kubeadm(kubeadm: &Kubeadm) -> KubeadmDocument {
-    let Kubeadm { version, configuration, api_server_port, takes_pods, tainted, calico, monitoring, workers_only } = kubeadm;
+    let Kubeadm {
+        version,
+        configuration,
+        api_server_port,
+        takes_pods,
+        tainted,
+        calico,
+        monitoring,
+        workers_only,
+        is_stacked,
+        endpoint,
+        front,
+        change,
+        cri_socket,
+    } = kubeadm;
+    let endpoint = endpoint.as_ref().filter(|_| *front != Front::Keepalived).map(ToString::to_string);
     KubeadmDocument {
         version: version.value.to_string(),
         configuration: configuration.clone(),
@@ -136,20 +152,27 @@ fn kubeadm(kubeadm: &Kubeadm) -> KubeadmDocument {
             controllers_deployment: calico.controllers_deployment.to_string(),
         }),
         monitoring: monitoring.iter().map(|each| format!("{}/{}", each.namespace, each.name)).collect(),
-        workers_only: workers_only.as_ref().map(|only| WorkersOnlyDocument {
-            endpoint: kubeadm.facts().unmanaged_endpoint.map(|(host, port)| format!("{host}:{port}")),
-            is_stacked: only.is_stacked,
-        }),
+        workers_only: workers_only.then(|| WorkersOnlyDocument { endpoint: endpoint.clone(), is_stacked: *is_stacked }),
+        is_stacked: kubeadm.moves_members(),
+        load_balancer: endpoint.filter(|_| !workers_only),
+        kube_vip: match front {
+            Front::KubeVip(own) => Some(KubeVipDocument { address: own.address.to_string(), manifest: own.manifest.to_string() }),
+            Front::ApiServer | Front::Keepalived | Front::Unmanaged => None,
+        },
+        former_endpoint: kubeadm.facts().former_endpoint().map(ToString::to_string),
+        certificate_names: change.as_ref().map(|change| change.names.clone()),
+        cri_socket: cri_socket.as_ref().map(ToString::to_string),
     }
 }
 
 fn load_balancer(balancer: &Balancer) -> LoadBalancerDocument {
-    let Balancer { program: _, port, configuration, file, place: _ } = balancer;
+    let Balancer { program, port, configuration, file, has_own_machines, place: _ } = balancer;
     let is_whole = match configuration {
         BalancerConfiguration::Whole => true,
         BalancerConfiguration::Included => false,
     };
-    LoadBalancerDocument { port: port.get(), is_whole, file: file.to_string() }
+    let program = (**program != BalancerProgram::NGINX).then(|| program.service.to_owned());
+    LoadBalancerDocument { port: port.get(), program, has_own_machines: *has_own_machines, is_whole, file: file.to_string() }
 }
 
 fn etcd(migration: &Migration, etcd: &EtcdSettings) -> EtcdDocument {
@@ -189,7 +212,7 @@ fn etcd(migration: &Migration, etcd: &EtcdSettings) -> EtcdDocument {
         flags: flags.iter().map(|(name, value)| (name.to_string(), value.to_string())).collect(),
         static_pod: match process {
             EtcdProcess::Service => None,
-            EtcdProcess::StaticPod(StaticPod { image, manifest }) => {
+            EtcdProcess::StaticPod(StaticPod { image, manifest, is_standalone: _ }) => {
                 Some(StaticPodDocument { image: image.as_str().to_owned(), manifest: manifest.to_string() })
             }
         },
@@ -213,6 +236,7 @@ fn virtual_ip(migration: &Migration, virtual_ip: &VirtualIp) -> VirtualIpDocumen
     let priorities = migration.machines.keys().filter_map(|machine| Some((machine.to_string(), *source_priorities.get(machine)?)));
     VirtualIpDocument {
         address: address.value.to_string(),
+        name: migration.facts().virtual_ip_name.map(str::to_owned),
         interface: interface.to_string(),
         router_id: router_id.get(),
         instance: instance.to_string(),

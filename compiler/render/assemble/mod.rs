@@ -132,6 +132,7 @@ fn topology(topology: &Topology) -> TopologyDocument {
             JoinAddress::Machine(name) => name.to_string(),
             JoinAddress::OwnProxy => "ownProxy".into(),
             JoinAddress::LoadBalancer => "loadBalancer".into(),
+            JoinAddress::FormerEndpoint => "formerEndpoint".into(),
         },
     }
 }

@@ -41,12 +41,28 @@ impl DistributionDocument {
         let place = match self {
             Self::K3s(k3s) => &k3s.load_balancer,
             Self::Kubean(kubean) => &kubean.load_balancer,
-            Self::Kubeadm(kubeadm) => &kubeadm.workers_only.as_ref()?.endpoint,
+            Self::Kubeadm(kubeadm) => kubeadm.workers_only.as_ref().map_or(&kubeadm.load_balancer, |only| &only.endpoint),
             Self::Systemd(_) => &None,
         };
-        let (host, port) = place.as_ref()?.rsplit_once(':')?;
-        Some((host.trim_matches(['[', ']']), port.parse().ok()?))
+        host_and_port(place.as_ref()?)
     }
+
+    /// Host and port that clients use before the plan gives them another endpoint.
+    pub fn former_endpoint(&self) -> Option<(&str, u16)> {
+        host_and_port(self.kubeadm()?.former_endpoint.as_ref()?)
+    }
+
+    pub fn kubeadm(&self) -> Option<&KubeadmDocument> {
+        match self {
+            Self::Kubeadm(kubeadm) => Some(kubeadm),
+            Self::K3s(_) | Self::Kubean(_) | Self::Systemd(_) => None,
+        }
+    }
+}
+
+fn host_and_port(place: &str) -> Option<(&str, u16)> {
+    let (host, port) = place.rsplit_once(':')?;
+    Some((host.trim_matches(['[', ']']), port.parse().ok()?))
 }
 
 /// Control planes and nodes as kubeadm sets them up. Since 1.3.
@@ -72,6 +88,33 @@ pub struct KubeadmDocument {
     /// step uses. Since 1.9.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub workers_only: Option<WorkersOnlyDocument>,
+    /// Whether control planes join and leave with their members of etcd. Since 1.10.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub is_stacked: bool,
+    /// `host:port` of the target's endpoint, where that is not keepalived's virtual IP and more than workers may change. Since 1.10.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub load_balancer: Option<String>,
+    /// Since 1.10.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub kube_vip: Option<KubeVipDocument>,
+    /// `host:port` that clients use before the plan, where they get another endpoint. Since 1.10.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub former_endpoint: Option<String>,
+    /// `apiServer.certSANs` after the plan, where it issues new certificates. Since 1.10.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub certificate_names: Option<Vec<String>>,
+    /// The socket of the container runtime on machines that join. Since 1.10.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub cri_socket: Option<String>,
+}
+
+/// kube-vip as a static pod on every control plane.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
+pub struct KubeVipDocument {
+    /// The address that it holds.
+    pub address: String,
+    /// An absolute path.
+    pub manifest: String,
 }
 
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
@@ -106,16 +149,29 @@ pub struct CalicoDocument {
     pub controllers_deployment: String,
 }
 
-/// nginx on every control plane, in front of all API servers. Since 1.3.
+/// A service behind the virtual IP, in front of all API servers. Since 1.3.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "camelCase")]
 pub struct LoadBalancerDocument {
     /// The TCP port at which clients reach the API through it.
     pub port: u16,
-    /// Whether nginx does nothing else.
+    /// `haproxy`. Absent: `nginx`. Since 1.10.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub program: Option<String>,
+    /// Whether it runs on the candidates for the virtual IP instead of on every control plane. Since 1.10.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub has_own_machines: bool,
+    /// Whether the program does nothing else.
     pub is_whole: bool,
     /// The file of its configuration that the plan writes: an absolute path.
     pub file: String,
+}
+
+impl LoadBalancerDocument {
+    /// The name of its process, its unit and its package.
+    pub fn program(&self) -> &'static str {
+        if self.program.as_deref() == Some("haproxy") { "haproxy" } else { "nginx" }
+    }
 }
 
 /// A cluster that kubean's operator manages with kubespray, from another cluster. Since 1.2.
@@ -295,6 +351,9 @@ pub struct TlsDocument {
 pub struct VirtualIpDocument {
     /// The address with the prefix length of its network, such as `10.20.0.100/24`.
     pub address: String,
+    /// The DNS name by which clients of the target know it. Since 1.10.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub name: Option<String>,
     /// The interface that carries the address on every candidate.
     pub interface: String,
     /// VRRP's `virtual_router_id`: 1 to 255.

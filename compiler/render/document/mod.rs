@@ -17,8 +17,8 @@ use serde::{Deserialize, Serialize};
 
 pub use cluster::{
     CalicoDocument, ClusterDocument, DatastoreDocument, DistributionDocument, EtcdApiDocument, EtcdDeploymentDocument, EtcdDocument,
-    K3sDocument, KubeadmDocument, KubeanDocument, LoadBalancerDocument, RuntimeDocument, SecretDocument, StaticPodDocument,
-    TakesPodsDocument, TlsDocument, VirtualIpDocument, WorkersOnlyDocument,
+    K3sDocument, KubeVipDocument, KubeadmDocument, KubeanDocument, LoadBalancerDocument, RuntimeDocument, SecretDocument,
+    StaticPodDocument, TakesPodsDocument, TlsDocument, VirtualIpDocument, WorkersOnlyDocument,
 };
 pub use impact::{ChangeWindowDocument, Disruption, Impact, Pause, ScheduleDocument};
 pub use ledger::{CandidateDocument, EtcdFrame, ExposureDocument, FrameDocument, VirtualIpFrameDocument};
@@ -32,8 +32,9 @@ pub use systemd::{ComponentDocument, DnsDocument, FlannelDocument, SettingDocume
 /// `kubeadm` and `systemd`, the load balancer, and etcd's `api`; 1.4 k3s with an embedded `datastore`, ocboot,
 /// and `storage`; 1.5 which steps are `destructive`, and the `policy`; 1.6 settings of single machines, and accepted
 /// risks in Chinese; 1.7 the `scripts` of the steps; 1.8 the command that says whether an application's
-/// volumes are `healed`; 1.9 `schedule`, `phases`, `nodes`, kubeadm's `workersOnly`, and the `impact` of each step.
-pub const FORMAT_VERSION: &str = "1.9";
+/// volumes are `healed`; 1.9 `schedule`, `phases`, `nodes`, kubeadm's `workersOnly`, and the `impact` of each step; 1.10 stacked etcd,
+/// and who answers at the endpoint.
+pub const FORMAT_VERSION: &str = "1.10";
 
 /// A compiled migration plan.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]

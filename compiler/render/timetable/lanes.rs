@@ -176,7 +176,9 @@ pub fn of<'a>(plan: &'a PlanDocument, columns: &[Column<'a>]) -> Vec<Lane<'a>> {
 }
 
 fn fates<'a>(plan: &'a PlanDocument) -> IndexMap<&'a str, Fate> {
-    let machines = |end: &'a TopologyDocument| [&end.control_plane, &end.workers, &end.etcd].into_iter().flatten().map(String::as_str);
+    let machines = |end: &'a TopologyDocument| {
+        [&end.control_plane, &end.workers, &end.etcd, &end.virtual_ip].into_iter().flatten().map(String::as_str)
+    };
     let mut fates: IndexMap<&str, Fate> = machines(&plan.topology.source).map(|name| (name, Fate::Leaves)).collect();
     for name in machines(&plan.topology.target) {
         let fate = fates.entry(name).or_insert(Fate::Joins);

@@ -22,11 +22,11 @@ pub struct Cluster {
     /// How Kubernetes was installed: exactly one of the distributions.
     pub distribution: Distribution,
     /// The etcd that runs outside of Kubernetes. Leave it out with `kubean`, with k3s where `datastore` is `embedded`, and with
-    /// kubeadm where only workers change. Everywhere else write at least `tls`.
+    /// kubeadm where etcd is stacked or only workers change. Everywhere else write at least `tls`.
     pub etcd: Option<Etcd>,
     /// The virtual IP that keepalived holds in front of the API servers. Leave it out where there is none.
     pub virtual_ip: Option<VirtualIp>,
-    /// nginx on every control plane, in front of all API servers. Only with `kubeadm`.
+    /// nginx or HAProxy behind the virtual IP. With `kubeadm`, and on machines of its own also with `k3s`.
     pub load_balancer: Option<Balancer>,
 }
 
@@ -43,7 +43,7 @@ pub struct Distribution {
     pub k3s: Option<K3s>,
     /// A cluster that kubean's operator deployed with kubespray, from another cluster.
     pub kubean: Option<Kubean>,
-    /// A cluster that kubeadm set up. With stacked etcd, which is kubeadm's default, only workers can change.
+    /// A cluster that kubeadm set up, with stacked or external etcd.
     pub kubeadm: Option<Kubeadm>,
     /// Kubernetes v1.2 to v1.19 as binaries under systemd, with an API server that listens on a port without TLS.
     pub systemd: Option<Systemd>,
@@ -71,7 +71,7 @@ pub struct Etcd {
     #[serde(default = "data_dir")]
     pub data_dir: word::AbsolutePath,
     /// The directory of `etcd` and `etcdctl` on every member. Where members are static pods, or etcd is embedded in k3s, only `etcdctl`
-    /// is needed there.
+    /// is needed there. With stacked etcd the plan copies it out of the pod, by default to `/opt/replank/bin`.
     #[serde(default = "binary_directory")]
     pub binary_directory: word::AbsolutePath,
     /// The value of `--initial-cluster-token`. It is not a secret.
@@ -125,12 +125,12 @@ pub enum EtcdApi {
 #[derive(Debug, Clone, Serialize, Deserialize, JsonSchema)]
 #[serde(deny_unknown_fields, rename_all = "camelCase")]
 pub struct EtcdRuns {
-    /// A static pod on every member. The machines must be nodes of the cluster before and after the migration. To kubeadm such an etcd is
-    /// external too.
+    /// A static pod on every member. Either all members are nodes before and after the migration, or none is: then each has a kubelet of
+    /// its own, as in kubeadm's guide for an external etcd.
     pub static_pod: StaticPod,
 }
 
-/// A member of etcd that runs as a static pod of the cluster's own kubelet. The machine needs `etcdctl` in `binaryDirectory`, but no
+/// A member of etcd that runs as a static pod. The machine needs `etcdctl` in `binaryDirectory`, but no
 /// `etcd`.
 #[derive(Debug, Clone, Serialize, Deserialize, JsonSchema)]
 #[serde(deny_unknown_fields, rename_all = "camelCase")]
@@ -207,10 +207,10 @@ pub struct TlsFiles {
     pub client_key: word::MachinePath,
 }
 
-const KUBE_VIP: &str = "the plan moves addresses that keepalived holds; with k3s, take `virtualIp` away, and write the address that kube-vip holds as `loadBalancer` under `k3s`";
+const KUBE_VIP: &str = "`virtualIp` is for keepalived: take it away, and write the address that kube-vip holds as `kubeVip` under `kubeadm`, or as `loadBalancer` under `k3s`";
 
 /// A virtual IP that keepalived moves between control planes with VRRP. An address that kube-vip holds is not described here: with k3s
-/// and with kubean it is `loadBalancer`.
+/// and with kubean it is `loadBalancer`, with kubeadm `kubeVip`.
 #[derive(Debug, Clone, Serialize, Deserialize, JsonSchema)]
 #[serde(deny_unknown_fields, rename_all = "camelCase")]
 #[schemars(extend("x-instead" = {"kubevip": KUBE_VIP}))]

@@ -8,8 +8,8 @@ use serde::{Deserialize, Serialize};
 
 use super::word;
 
-/// A cluster that kubeadm set up. Its workers can change with any etcd and any load balancer. Other changes need an external etcd, nginx on
-/// every control plane (`cluster.loadBalancer`) and a virtual IP (`cluster.virtualIp`).
+/// A cluster that kubeadm set up, with stacked or external etcd. Without `cluster.virtualIp` and `kubeVip`, `controlPlaneEndpoint` is taken for
+/// an address that others manage.
 #[derive(Debug, Clone, Serialize, Deserialize, JsonSchema)]
 #[serde(deny_unknown_fields, rename_all = "camelCase")]
 pub struct Kubeadm {
@@ -24,6 +24,13 @@ pub struct Kubeadm {
     /// The host and port at which nodes reach the API, such as `api.example.org:6443`. Default: the one in `clusterConfiguration`, or else
     /// the only control plane.
     pub control_plane_endpoint: Option<String>,
+    /// What is different after the migration: the endpoint, or the names in the certificates of the API servers.
+    pub target: Option<KubeadmTarget>,
+    /// kube-vip, where it holds the address of the API as a static pod on every control plane.
+    pub kube_vip: Option<KubeVip>,
+    /// The socket of the container runtime on machines that join, such as `/var/run/cri-dockerd.sock`. Default: `runtime-endpoint` of
+    /// /etc/crictl.yaml, or else the only runtime on the machine.
+    pub cri_socket: Option<word::AbsolutePath>,
     /// The port on which every API server listens: `bindPort`. `kubectl get endpoints kubernetes` shows it.
     #[serde(default = "api_server_port")]
     #[schemars(range(min = 1, max = 65535))]
@@ -42,6 +49,33 @@ pub struct Kubeadm {
     /// `Endpoints` objects that list the API servers for a monitoring system. The plan keeps their addresses up to date.
     #[serde(default)]
     pub monitoring: Vec<Monitoring>,
+}
+
+/// Settings that the plan changes before any machine joins or leaves.
+#[derive(Debug, Clone, Serialize, Deserialize, JsonSchema)]
+#[serde(deny_unknown_fields, rename_all = "camelCase")]
+pub struct KubeadmTarget {
+    /// The new host and port of the API. `cluster.virtualIp`, `cluster.loadBalancer` and `kubeVip` describe what answers there. Today's
+    /// endpoint must keep working until the plan has reconfigured every client.
+    pub control_plane_endpoint: Option<String>,
+    /// The whole new list of `apiServer.certSANs`. The names of the machine and of both endpoints are always in the certificate.
+    #[serde(rename = "certSANs")]
+    pub cert_sans: Option<Vec<String>>,
+}
+
+/// kube-vip in ARP mode. A control plane that joins gets the manifest of one that runs.
+#[derive(Debug, Clone, Serialize, Deserialize, JsonSchema)]
+#[serde(deny_unknown_fields, rename_all = "camelCase")]
+pub struct KubeVip {
+    /// The address that it holds: `address` or `vip_address` in its manifest.
+    pub address: word::Address,
+    /// The manifest on every control plane.
+    #[serde(default = "kube_vip_manifest")]
+    pub manifest: word::AbsolutePath,
+}
+
+fn kube_vip_manifest() -> word::AbsolutePath {
+    word::AbsolutePath("/etc/kubernetes/manifests/kube-vip.yaml".into())
 }
 
 /// Which control planes run ordinary pods.
@@ -93,30 +127,45 @@ pub struct Monitoring {
     pub port: Option<u16>,
 }
 
-/// nginx on every control plane, which passes connections on to all API servers.
+/// A service behind the virtual IP that passes connections on to all API servers. It runs on every control plane or, where the candidates for
+/// the virtual IP have no other role, on those.
 #[derive(Debug, Clone, Serialize, Deserialize, JsonSchema)]
 #[serde(deny_unknown_fields, rename_all = "camelCase")]
 pub struct Balancer {
-    /// The port on which nginx listens for clients of the API. It is the port in `controlPlaneEndpoint`.
+    /// The program.
+    #[serde(default)]
+    pub program: BalancerProgram,
+    /// The port on which it listens for clients of the API. It is the port in `controlPlaneEndpoint`.
     #[schemars(range(min = 1, max = 65535))]
     pub port: u16,
-    /// How much of nginx's configuration the plan may replace.
+    /// How much of its configuration the plan may replace.
     #[serde(default)]
     pub configuration: BalancerConfiguration,
-    /// The file that the plan writes; its name must end in `.conf`. Default: `/etc/nginx/nginx.conf` for `whole`,
-    /// `/etc/nginx/stream.d/kube-apiserver.conf` for `included`.
+    /// The file that the plan writes. Default for `whole`: `/etc/nginx/nginx.conf` or `/etc/haproxy/haproxy.cfg`; for `included`:
+    /// `/etc/nginx/stream.d/kube-apiserver.conf` or `/etc/haproxy/conf.d/kube-apiserver.cfg`.
     pub file: Option<word::AbsolutePath>,
 }
 
-/// How much of nginx's configuration the plan may replace.
+/// How much of its configuration the plan may replace.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "camelCase")]
 pub enum BalancerConfiguration {
-    /// The whole configuration, since nginx does nothing else on these machines.
+    /// The whole configuration, since the program does nothing else on these machines.
     #[default]
     Whole,
-    /// One file, which the `stream` block of the existing configuration includes.
+    /// One file, which the `stream` block of nginx includes, or in a directory that HAProxy is given with `-f`.
     Included,
+}
+
+/// The program of a load balancer.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Default, Serialize, Deserialize, JsonSchema)]
+#[serde(rename_all = "camelCase")]
+pub enum BalancerProgram {
+    /// nginx with its stream module.
+    #[default]
+    Nginx,
+    /// HAProxy 1.8 or later.
+    Haproxy,
 }
 
 fn api_server_port() -> u16 {

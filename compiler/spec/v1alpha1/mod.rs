@@ -22,7 +22,7 @@ use serde::{Deserialize, Serialize};
 pub use cluster::{Cluster, Distribution, Etcd, EtcdApi, EtcdRuns, NoTls, Secret, Tls, TlsFiles, VirtualIp};
 pub use flag::FlagValue;
 pub use k3s::{ConfigKeys, Datastore, K3s, K3sLoadBalancer, Media, Runtime};
-pub use kubeadm::{Balancer, BalancerConfiguration, Calico, Kubeadm, Monitoring, TakesPods};
+pub use kubeadm::{Balancer, BalancerConfiguration, BalancerProgram, Calico, KubeVip, Kubeadm, KubeadmTarget, Monitoring, TakesPods};
 pub use kubean::{Around, EtcdDeployment, HookMoment, HookScope, Import, ImportTool, Kubean, LoadBalancer, Offline, PlaybookHook};
 pub use ocboot::{Database, Network, Ocboot, Stack};
 pub use policy::{Accept, Command, EtcdJoin, EtcdPolicy, Hook, HookAt, HookTitle, Order, Policy};

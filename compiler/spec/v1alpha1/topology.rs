@@ -8,7 +8,7 @@ use serde::{Deserialize, Serialize};
 use super::word;
 
 /// A machine, whatever its roles are. Its name in the spec must be the name of its node in the cluster, as `kubectl get nodes` shows it.
-/// Names with dots, such as `master1.example.com`, are not supported. A machine that runs etcd alone can have any name.
+/// Names with dots, such as `master1.example.com`, are supported with `kubeadm`. A machine that runs etcd alone can have any name.
 #[derive(Debug, Clone, Serialize, Deserialize, JsonSchema)]
 #[serde(deny_unknown_fields, rename_all = "camelCase")]
 pub struct Machine {
@@ -126,14 +126,14 @@ pub struct End {
     #[serde(default)]
     pub etcd: Vec<word::MachineName>,
     /// The control planes on which keepalived may hold the virtual IP, the one with the highest priority first. Needed where
-    /// `cluster.virtualIp` is written.
+    /// `cluster.virtualIp` is written. With `cluster.loadBalancer` they can instead be machines without another role.
     #[serde(default)]
     pub virtual_ip: Vec<word::MachineName>,
     /// Where nodes reach the API: `virtualIp`, `loadBalancer`, or the name of a control plane. Default: `loadBalancer` where k3s or
     /// kubean has one; else the virtual IP, under `source` only with `kubeadm`; else the first control plane.
     pub join_address: Option<String>,
     /// The operating system of all machines, such as `ubuntu-22.04`. Where it differs between `source` and `target`, machines that stay
-    /// are reinstalled one by one; only with `kubean`, and with k3s where `datastore` is `embedded`. Otherwise leave it out.
+    /// are reinstalled one by one; only with `kubean`, with k3s's embedded etcd and with kubeadm's stacked etcd. Otherwise leave it out.
     pub os: Option<word::OperatingSystem>,
 }
 

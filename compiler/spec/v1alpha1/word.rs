@@ -43,9 +43,9 @@ words! {
     /// The name of a Kubernetes object.
     ObjectName 253 "^[a-z0-9]([a-z0-9-]*[a-z0-9])?(\\.[a-z0-9]([a-z0-9-]*[a-z0-9])?)*$" "expected an object's name: 1 to 253 of a-z, 0-9, `-` and `.`, each part beginning and ending with a letter or digit";
     /// The name of a machine.
-    MachineName 63 "^[a-z0-9]([a-z0-9-]*[a-z0-9])?$" "expected a machine's name: 1 to 63 of a-z, 0-9 and `-`, beginning and ending with a letter or digit"
-        because "the name is a part of the names of steps, files and nodes, each a DNS label: it has no dots and no capital letters."
-        instead "use the short name, which must be the node's name in the cluster; a member of etcd may be called otherwise: `etcd.memberNames`";
+    MachineName 63 "^[a-z0-9]([a-z0-9-]*[a-z0-9])?(\\.[a-z0-9]([a-z0-9-]*[a-z0-9])?)*$" "expected a machine's name: 1 to 63 of a-z, 0-9, `-` and `.`, each part beginning and ending with a letter or digit"
+        because "the name is a part of the names of steps, files and nodes: it has no capital letters."
+        instead "use the node's name in the cluster; a member of etcd may be called otherwise: `etcd.memberNames`";
     /// A plain word.
     PlainWord 128 "^[A-Za-z0-9][A-Za-z0-9._-]*$" "expected letters, digits, `.`, `_` or `-`, beginning with a letter or digit";
     /// A flag without its dashes.

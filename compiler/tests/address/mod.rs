@@ -1,6 +1,7 @@
 //! What else a machine does beside the cluster, by keepalived, nginx or under its own name, is left alone, or stops the plan before anything changes.
 //! The plan's own commands run against real configurations.
 
+mod haproxy;
 mod keepalived;
 mod kept;
 mod machine;

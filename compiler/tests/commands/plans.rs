@@ -8,6 +8,7 @@ use replank::source::SourceFile;
 
 use super::alike::{self, Step};
 use super::templates::{self, Call};
+use crate::kubeadm::clusters::{Front, cluster};
 use crate::{kubeadm, ocboot, removals, storage, systemd};
 
 /// Every step that calls a program, each kind once; and calls of templates that none of them has.
@@ -44,6 +45,8 @@ fn others() -> Vec<(&'static str, Tree)> {
     let leaves = ocboot::spec::Servers { failed: 0, leaving: 1, staying: 2, joining: 1, stack: "virt", order: "addThenRemove" };
     let mut others = vec![
         ("kubeadm v1.20", of(kubeadm::compiled::at_release("v1.20.15", "v1beta2").files)),
+        ("kube-vip as a new endpoint", tree(&cluster(Front::KubeVip, "a", "b").new_endpoint().text())),
+        ("kubeadm behind a load balancer of others", tree(&cluster(Front::Unmanaged, "abc", "bcd").text())),
         ("binaries v1.19", of(systemd::at_release("v1.19.16").files)),
         ("k3s behind a load balancer", tree(&BEHIND.replace("lb.example.org", "192.0.2.50"))),
         ("a server of ocboot that leaves", tree(&leaves.text())),

@@ -18,6 +18,7 @@ const SAYABLE: &[(&str, usize, usize)] = &[
     ("k3s-replace-dead-server", 9, 13),
     ("k3s-replace-one", 20, 20),
     ("kubeadm-relocate-masters", 33, 38),
+    ("kubeadm-stacked-replace", 16, 20),
     ("kubeadm-workers", 5, 5),
     ("kubean-os-in-place", 16, 27),
     ("kubean-replace-nodes", 32, 35),
@@ -75,6 +76,22 @@ fn after_every_step_there_is_a_true_spec_or_a_reason() {
         })
         .collect();
     assert_eq!(found, SAYABLE);
+}
+
+#[test]
+fn a_new_endpoint_and_other_load_balancers_can_be_continued() {
+    use crate::kubeadm::clusters::{Front, cluster};
+    for cluster in [
+        cluster(Front::Haproxy, "a", "ab").new_endpoint(),
+        cluster(Front::OwnMachines("qr"), "a", "b"),
+        cluster(Front::Unmanaged, "a", "b").new_endpoint(),
+    ] {
+        let example = Example::compiled("stacked", &cluster.text());
+        let last = example.plan.steps.len() - 1;
+        let interrupted = Interrupted::read(&example.spec, &example.plan, last).ok().unwrap();
+        let sayable: Vec<_> = (0..=last).filter(|step| is_sayable(&example, &interrupted, *step)).collect();
+        assert!(sayable.contains(&(example.step("40-add-control-plane/m-b") - 1)) && sayable.contains(&last), "{cluster:?}: {sayable:?}");
+    }
 }
 
 fn is_sayable(example: &Example, interrupted: &Interrupted<'_>, step: usize) -> bool {

@@ -4,14 +4,8 @@
 
 use super::base::edited_kubeadm;
 use super::cases::{Case, edit};
-use crate::kubeadm::workers;
-
-const EXTERNAL: &str = "            external:
-              caFile: \"\"
-              certFile: \"\"
-              keyFile: \"\"
-              endpoints: [http://10.20.0.11:2379, http://10.20.0.12:2379, http://10.20.0.13:2379]
-";
+use crate::kubeadm::clusters::{Front, cluster};
+use crate::kubeadm::{stacked, workers};
 
 const NO_TLS: &str = "    etcd: {tls: none}\n";
 const PODS: &str = "    etcd: {runs: {staticPod: {image: \"registry.k8s.io/etcd:3.5.9-0\"}}, tls: none}\n";
@@ -34,12 +28,9 @@ pub fn all() -> Vec<Case> {
             &[("        version: v1.27.16", "        version: v1.14.10"), ("kubernetesVersion: v1.27.16", "kubernetesVersion: v1.14.10")],
         ),
         kubeadm("M702", &[("http://10.20.0.13:2379]", "http://10.20.0.14:2379]"), ("10.20.0.100:443", "10.20.0.100:6443")]),
-        kubeadm(
-            "M703",
-            &[("    loadBalancer: {port: 443}\n", ""), ("controlPlaneEndpoint: 10.20.0.100:443", "controlPlaneEndpoint: 10.20.0.100:6443")],
-        ),
+        Case { code: "M703", text: stacked::SPEC.replace("controlPlaneEndpoint:", "#") },
         kubeadm("M704", &[("version: v3.26.4", "version: v2.6.12")]),
-        kubeadm("M705", &[(EXTERNAL, "            local: {dataDir: /var/lib/etcd}\n")]),
+        Case { code: "M705", text: format!("{}    etcd: [worker-1]\n", stacked::SPEC) },
         edit("M706", &[("    etcd:\n      clientPort", "    loadBalancer: {port: 443}\n    etcd:\n      clientPort")]),
         edit(
             "M707",
@@ -55,6 +46,7 @@ pub fn all() -> Vec<Case> {
             &[
                 ("    loadBalancer: {port: 443}\n", ""),
                 (VIRTUAL_IP, ""),
+                ("10.20.0.100:443", "127.0.0.1:443"),
                 ("    virtualIp: [old-1, old-2, old-3]\n", ""),
                 ("    virtualIp: [new-1, new-2, new-3]\n", ""),
             ],
@@ -63,5 +55,7 @@ pub fn all() -> Vec<Case> {
         kubeadm("M712", &[("{authorization-mode: \"Node,RBAC\"}", "{bind-address: 10.20.0.11}")]),
         Case { code: "M713", text: workers::SPEC.replacen(", control-3]", "]", 1) },
         Case { code: "M714", text: workers::SPEC.replace(workers::ENDPOINT, "") },
+        Case { code: "M715", text: stacked::SPEC.replace("v1.34.4", "v1.34.1") },
+        Case { code: "M716", text: cluster(Front::Unmanaged, "abc", "bcd").new_endpoint().first_failed().text() },
     ]
 }

@@ -82,13 +82,13 @@ fn options_that_differ_from_machine_to_machine_are_refused() {
 fn the_endpoint_is_an_address_or_a_name_with_its_port_and_nothing_more() {
     for (endpoint, expected) in [
         ("api.example.org:443", ""),
-        ("https://10.20.0.100:443", "M702"),
-        ("https://api.example.org:443", "M702"),
+        ("https://10.20.0.100:443", "M714"),
+        ("https://api.example.org:443", "M714"),
         ("10.20.0.101:443", "M702"),
     ] {
         finds(&[("10.20.0.100:443", endpoint)], expected);
     }
-    finds(&[("    loadBalancer: {port: 443}\n", "")], "M703");
+    finds(&[("    loadBalancer: {port: 443}\n", "")], "M702");
 }
 
 /// Whatever else is wrong: nothing that is mended would lead to a plan.
@@ -99,28 +99,11 @@ fn who_has_a_cluster_that_is_not_planned_is_told_that_alone() {
         (external, "            local: {dataDir: /var/lib/etcd}\n"),
         ("    etcd: {tls: none}\n", ""),
         ("    etcd: [old-1, old-2, old-3]\n", ""),
-        ("    etcd: [new-1, new-2, new-3]\n", ""),
+        ("    etcd: [new-1, new-2, new-3]\n", "    etcd: [old-1, old-2, old-3]\n"),
         ("    virtualIp: [old-1, old-2, old-3]\n", "    virtualIp: [new-1, new-2]\n"),
     ];
     finds(&stacked, "M705");
     finds(&[&stacked[..4], &[("    loadBalancer: {port: 443}\n", ""), (kubeadm_cases::VIRTUAL_IP, "")]].concat(), "M705");
-}
-
-/// nginx beside an API server has a port of its own, so that the advice to describe it would lead nowhere.
-#[test]
-fn a_load_balancer_is_described_with_the_port_at_which_the_cluster_is_reached() {
-    let found = |endpoint: &str| {
-        let case = kubeadm_cases::all().into_iter().find(|case| case.code == "M710").unwrap();
-        human(&case.text.replace("10.20.0.100:443", endpoint))
-    };
-    assert!(
-        found("10.20.0.100:8443").contains("loadBalancer: {port: 8443}\n")
-            && found("10.20.0.100:8443").contains("address: \"10.20.0.100/24\"")
-    );
-    assert!(
-        !found("10.20.0.100:6443").contains("loadBalancer: {")
-            && found("10.20.0.100:6443").contains("load balancers are not supported yet")
-    );
 }
 
 #[test]

@@ -128,7 +128,12 @@ impl Story {
             controllers_deployment: label("calico-kube-controllers"),
         };
         let kubeadm = Kubeadm {
-            workers_only: None,
+            workers_only: false,
+            is_stacked: false,
+            endpoint: None,
+            front: replank::model::Front::Keepalived,
+            change: None,
+            cri_socket: None,
             version: book.located("/spec/cluster/distribution", "v1.27.16", Release::new(1, 27, 16)),
             configuration: serde_json::Value::Null,
             api_server_port: Port::KUBERNETES,
@@ -138,6 +143,7 @@ impl Story {
             monitoring: Vec::new(),
         };
         let balancer = Balancer {
+            has_own_machines: false,
             program: &BalancerProgram::NGINX,
             port: Port::new(443).unwrap(),
             configuration: BalancerConfiguration::Whole,

@@ -12,7 +12,7 @@ use super::show::{clean, only};
 fn with_pods(mut story: Story) -> Story {
     let image = Image::parse("registry.k8s.io/etcd:3.5.9-0").unwrap();
     let manifest = AbsolutePath::parse("/etc/kubernetes/manifests/etcd.yaml").unwrap();
-    story.migration.cluster.etcd.process = EtcdProcess::StaticPod(StaticPod { image, manifest });
+    story.migration.cluster.etcd.process = EtcdProcess::StaticPod(StaticPod { image, manifest, is_standalone: false });
     story
 }
 

@@ -10,8 +10,9 @@ const JOIN: &str = "/etc/kubernetes/replank/join.yaml";
 const SOCKET: &str = "/var/run/cri-dockerd.sock";
 
 /// What kubeadm was given on a machine with these sockets.
-fn given(sockets: &[&str]) -> serde_json::Value {
+fn given(sockets: &[&str], key: &str) -> serde_json::Value {
     let fresh = edited(&[
+        ("      kubeadm:\n", &format!("      kubeadm:\n        {key}\n")),
         ("    workers: [master-1, master-2, master-3, node-1, node-2]", "    workers: [master-1, master-2, master-3, node-1]"),
         ("certificatesDir: /etc/kubernetes/pki", "certificatesDir: /etc/kubernetes/ssl"),
     ]);
@@ -41,14 +42,20 @@ fn given(sockets: &[&str]) -> serde_json::Value {
 
 #[test]
 fn a_machine_with_several_container_runtimes_joins_with_the_one_of_its_crictl() {
-    let given = given(&["/var/run/containerd/containerd.sock", SOCKET]);
+    let given = given(&["/var/run/containerd/containerd.sock", SOCKET], "");
     assert!(given["nodeRegistration"]["criSocket"].as_str().unwrap().ends_with(SOCKET), "{given}");
     assert_eq!(given["nodeRegistration"]["name"], "node-2");
 }
 
 #[test]
 fn of_one_container_runtime_kubeadm_is_told_nothing() {
-    let given = given(&["/var/run/containerd/containerd.sock"]);
+    let given = given(&["/var/run/containerd/containerd.sock"], "");
     assert_eq!(given["nodeRegistration"].get("criSocket"), None);
     assert_eq!(given["caCertPath"], "/etc/kubernetes/ssl/ca.crt");
+}
+
+#[test]
+fn the_socket_of_the_spec_goes_before_that_of_crictl() {
+    let given = given(&["/var/run/crio/crio.sock", SOCKET], "criSocket: /var/run/crio/crio.sock");
+    assert!(given["nodeRegistration"]["criSocket"].as_str().unwrap().ends_with("/crio.sock"), "{given}");
 }

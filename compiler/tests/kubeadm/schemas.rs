@@ -184,7 +184,8 @@ impl Schema {
         }
         let mut discovery = object(discovery);
         discovery["required"] = json!(["file"]);
-        let fields = json!({"nodeRegistration": self.registration(), "caCertPath": text(), "discovery": discovery});
+        let server = object(json!({"localAPIEndpoint": place(), "certificateKey": text()}));
+        let fields = json!({"nodeRegistration": self.registration(), "caCertPath": text(), "discovery": discovery, "controlPlane": server});
         joined(fields, self.later())
     }
 }

@@ -19,7 +19,7 @@ fn with_external_etcd() -> String {
         .replace("workers: [", "etcd: [store], workers: [")
 }
 
-fn codes(spec: &str) -> String {
+pub fn codes(spec: &str) -> String {
     let findings = match judge(&SourceFile::new("migration.yaml", spec)) {
         Ok(judged) => judged.warnings,
         Err(Refusal::Spec(findings) | Refusal::Unsafe { findings, .. }) => findings,

@@ -28,7 +28,8 @@ fn joins_and_leaves_lead_from_the_nodes_of_the_source_to_those_of_the_target() {
 fn pods_are_evicted_where_a_command_drains_a_node() {
     // kubespray drains inside of its playbook.
     for step in PLANS.iter().flat_map(|plan| &plan.steps).filter(|step| step.operation.is_none()) {
-        let drains = step.run.iter().any(|command| command.shell.contains(" drain '"));
+        // A second attempt to join drains only what the first has left.
+        let drains = step.run.iter().any(|command| command.shell.contains(" drain '") && !command.shell.contains("no attempt has failed"));
         assert_eq!(step.impact().disruptions.contains(&Disruption::PodsEvicted), drains, "{}", step.id);
     }
 }

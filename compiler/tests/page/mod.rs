@@ -58,6 +58,6 @@ fn irregular_fleet() -> PlanDocument {
 /// The examples, fleets, and random plans of every distribution.
 static PLANS: LazyLock<Vec<PlanDocument>> = LazyLock::new(|| {
     let examples = crate::house::files("examples").into_iter().filter(|(path, _)| path.ends_with("/migration.yaml"));
-    let random = (100..100 + RANDOM).map(|number| crate::properties::any::drawn(number, 80).1.tree.document().unwrap());
+    let random = (100..100 + RANDOM).chain(1000..1005).map(|number| crate::properties::any::drawn(number, 80).1.tree.document().unwrap());
     examples.map(|(_, text)| plan(&text)).chain([rebuilt_fleet(), irregular_fleet()]).chain(random).collect()
 });

@@ -28,6 +28,7 @@ mod ocboot_test;
 mod random_test;
 mod readers_test;
 mod settings_test;
+mod stacked_test;
 mod stand_ins_test;
 mod static_pods_test;
 mod storage_test;

@@ -6,7 +6,7 @@ use rayon::prelude::*;
 use replank::rehearse::{Options, Report, page, rehearse};
 
 use super::rehearsing::{Plan, QUICK, SAMPLED, able};
-use crate::properties::any::{KINDS, drawn};
+use crate::properties::any::{drawn, kind_of};
 
 /// A row: what was moved, how long it took, and what was found.
 fn row(number: usize, plan: &Plan, report: &Report) -> String {
@@ -17,7 +17,7 @@ fn row(number: usize, plan: &Plan, report: &Report) -> String {
     let ledger = &report.ledger;
     let mut row = format!(
         "| {number} | {} | {} | {} | {:.0} | {} | {} of {} | {} of {} | ",
-        KINDS[number % KINDS.len()],
+        kind_of(number),
         sizes.join(", "),
         report.steps.iter().filter(|step| step.played).count(),
         report.seconds,
@@ -88,11 +88,11 @@ fn a_random_topology_of_kubean_is_played_as_promised() {
 
 /// `REPLANK_REHEARSALS=10-14` plays those alone. The table is in `target/rehearsals/table.md`.
 #[test]
-#[ignore = "an hour; before a release: cargo test --locked -- --ignored many_random_topologies"]
+#[ignore = "two hours; before a release: cargo test --locked -- --ignored many_random_topologies"]
 fn many_random_topologies_are_played_as_promised() {
-    let asked = std::env::var("REPLANK_REHEARSALS").unwrap_or_else(|_| "5-34".to_owned());
-    let (first, last) = asked.split_once('-').unwrap_or((&asked, &asked));
-    let numbers: Vec<usize> = (first.parse().unwrap()..=last.parse().unwrap()).collect();
+    let asked = std::env::var("REPLANK_REHEARSALS").unwrap_or_else(|_| "5-34,1000-1011".to_owned());
+    let ranges = asked.split(',').map(|range| range.split_once('-').unwrap_or((range, range)));
+    let numbers: Vec<usize> = ranges.flat_map(|(first, last)| first.parse().unwrap()..=last.parse().unwrap()).collect();
     let pool = rayon::ThreadPoolBuilder::new().num_threads(3).build().unwrap();
     let rows: Vec<_> = pool.install(|| numbers.par_iter().with_max_len(1).map(|number| played(*number, 26, &SAMPLED)).collect());
     let mut table =

@@ -41,6 +41,10 @@ impl Plan {
         Self { place, document: serde_json::from_str(&text).unwrap() }
     }
 
+    pub fn of_text(spec: &str) -> Self {
+        Self::compiled(&replank::pipeline::compile(&replank::source::SourceFile::new("migration.yaml", spec), &[]).unwrap())
+    }
+
     pub fn of_example(name: &str) -> Self {
         Self::of(&Path::new(env!("CARGO_MANIFEST_DIR")).join("examples").join(name).join("migration.yaml"))
     }
@@ -137,7 +141,7 @@ pub fn spec_plays_as_promised(file: &str, options: &Options) -> Option<Report> {
     whole(&Plan::of(&Path::new(env!("CARGO_MANIFEST_DIR")).join("compiler/tests/proof").join(file)), options)
 }
 
-fn whole(plan: &Plan, options: &Options) -> Option<Report> {
+pub fn whole(plan: &Plan, options: &Options) -> Option<Report> {
     if !able(&plan.document) {
         return None;
     }

@@ -11,10 +11,17 @@ use super::{embedded, generate::spec, safety::accepting, spec::Spec, systemd};
 use crate::proof::kubean::generate;
 
 /// What is drawn: k3s with an etcd of its own or inside its servers, kubeadm, binaries, kubean.
-pub const KINDS: [&str; 5] = ["k3s, external", "k3s, embedded", "kubeadm", "systemd", "kubean"];
+const KINDS: [&str; 5] = ["k3s, external", "k3s, embedded", "kubeadm", "systemd", "kubean"];
 
 /// A rehearsal of more takes long, and shows nothing else.
 const MACHINES: usize = 12;
+
+const STACKED: &str = "kubeadm, stacked";
+
+/// The kinds in turn, and from 1000 on kubeadm with stacked etcd.
+pub fn kind_of(number: usize) -> &'static str {
+    if number < 1000 { KINDS[number % KINDS.len()] } else { STACKED }
+}
 
 fn kind(plan: &PlanDocument) -> &'static str {
     match &plan.cluster.distribution {
@@ -27,12 +34,13 @@ fn kind(plan: &PlanDocument) -> &'static str {
 
 /// The spec that a number stands for, always the same, and its plan: of its kind, with at most so many steps.
 pub fn drawn(number: usize, most: usize) -> (String, Compiled) {
-    let wanted = KINDS[number % KINDS.len()];
+    let wanted = kind_of(number);
     let mut seed = [7; 32];
     seed[..8].copy_from_slice(&(number as u64).to_le_bytes());
     let mut runner = TestRunner::new_with_rng(Config::default(), TestRng::from_seed(RngAlgorithm::ChaCha, &seed));
     loop {
         let text = match wanted {
+            STACKED => crate::kubeadm::clusters::random().new_tree(&mut runner).unwrap().current().accepting(),
             "kubean" => generate::spec((0..1000_usize).new_tree(&mut runner).unwrap().current()),
             "k3s, embedded" => embedded::draw().new_tree(&mut runner).unwrap().current().accepting(),
             _ => {
@@ -44,7 +52,7 @@ pub fn drawn(number: usize, most: usize) -> (String, Compiled) {
         let Ok(compiled) = compile(&SourceFile::new("migration.yaml", &text), &[]) else { continue };
         if (3..=most).contains(&compiled.plan.steps.len()) {
             let plan = compiled.tree.document().unwrap();
-            if plan.machines.len() <= MACHINES && (wanted == KINDS[1] || kind(&plan) == wanted) {
+            if plan.machines.len() <= MACHINES && ([KINDS[1], STACKED].contains(&wanted) || kind(&plan) == wanted) {
                 return (text, compiled);
             }
         }

@@ -101,6 +101,7 @@ const HARMLESS: &[&str] = &[
     "mkdir",
     "mktemp",
     "mountpoint",
+    "haproxy",
     "nginx",
     "nl",
     "nproc",
@@ -159,6 +160,7 @@ pub fn of(call: &Call, settings: &Settings<'_>) -> Vec<Act> {
     let written = call.writes.iter().filter(|path| (path.starts_with('/') || is_open(path)) && !path.starts_with("/dev/"));
     let mut acts: Vec<Act> = written.map(|path| Act::Replaces(path.clone(), source.clone())).collect();
     let plain: Vec<&str> = rest.iter().map(String::as_str).filter(|word| !word.starts_with('-')).collect();
+    let kube_vip = settings.cluster().distribution.kubeadm().and_then(|kubeadm| kubeadm.kube_vip.as_ref());
     match program {
         "rm" | "unlink" | "shred" => acts.extend(plain.iter().map(|path| removes(path))),
         "truncate" => acts.extend(plain.last().map(|path| removes(path))),
@@ -210,6 +212,10 @@ pub fn of(call: &Call, settings: &Settings<'_>) -> Vec<Act> {
         }
         "k3s" | "etcd" if rest.iter().any(|word| word.starts_with("--cluster-reset") || word == "--force-new-cluster") => {
             acts.push(Act::Unclear)
+        }
+        // The address of kube-vip belongs to its pod.
+        "ip" if kube_vip.is_some_and(|pod| plain == ["addr", "flush", "to", &pod.address]) => {
+            acts.extend(kube_vip.map(|pod| removes(&pod.manifest)))
         }
         "ip" if plain.iter().any(|word| ["del", "delete", "flush"].contains(word)) => acts.push(Act::Unclear),
         _ if HARMLESS.contains(&program) => {}

@@ -64,6 +64,9 @@ pub fn all() -> Vec<Cluster> {
         with(pods, "/etcd/runs", json!({"staticPod": {"image": "registry.k8s.io/etcd:3.5.9-0"}})),
         only_workers("kubeadm, only workers, external etcd"),
         Cluster { etcd: Etcd::Inside, machines: WITHOUT_MEMBERS, ..only_workers("kubeadm, only workers, stacked etcd") },
+        with(stacked("kubeadm, stacked etcd, HAProxy"), "/loadBalancer/program", json!("haproxy")),
+        kube_vip(Cluster { plans: 10, ..stacked("kubeadm, stacked etcd, kube-vip") }),
+        kube_vip(Cluster { asks_all: false, plans: 30, ..kubeadm("kubeadm, external etcd, kube-vip", "v1.27.16", &own_certificates()) }),
         k3s(),
         embedded("k3s with embedded etcd", json!({})),
         embedded(
@@ -108,6 +111,24 @@ fn kubeadm(name: &'static str, version: &str, tls: &Value) -> Cluster {
         asks_all: true,
         plans: 80,
     }
+}
+
+fn stacked(name: &'static str) -> Cluster {
+    let mut cluster = Cluster {
+        etcd: Etcd::Inside,
+        machines: WITHOUT_MEMBERS,
+        replaces_server: true,
+        plans: 16,
+        ..kubeadm(name, "v1.30.14", &own_certificates())
+    };
+    cluster.described.as_object_mut().unwrap().remove("etcd");
+    with(cluster, "/distribution/kubeadm/clusterConfiguration/etcd", json!({"local": {}}))
+}
+
+fn kube_vip(mut cluster: Cluster) -> Cluster {
+    cluster.described.as_object_mut().unwrap().retain(|key, _| key != "loadBalancer" && key != "virtualIp");
+    let cluster = with(Cluster { has_address: false, ..cluster }, "/distribution/kubeadm/kubeVip", json!({"address": "192.0.2.100"}));
+    with(cluster, "/distribution/kubeadm/clusterConfiguration/controlPlaneEndpoint", json!("192.0.2.100:6443"))
 }
 
 fn only_workers(name: &'static str) -> Cluster {

@@ -29,6 +29,7 @@ pub const GUARDS: &[Guard] = &[
     Guard { sentence: "Its API server was asked for a minute, and does not serve.", holds: does_not_serve },
     Guard { sentence: "The service is disabled only where this run has noted that it was not enabled before.", holds: was_not_enabled },
     Guard { sentence: "The disk of k3s's data is mounted again, where k3s' script has unmounted it.", holds: is_mounted_again },
+    Guard { sentence: "The machine has no note that `kubeadm join` has succeeded there.", holds: has_failed_to_join },
 ];
 
 pub fn protects(taken: &Taken<'_>) -> bool {
@@ -111,4 +112,9 @@ fn is_mounted_again(taken: &Taken<'_>) -> bool {
     let Act::Mounts(folder) = taken.act else { return false };
     let asks = format!("! mountpoint -q \"{folder}\"");
     folder == "/var/lib/rancher/k3s" && taken.call.known.iter().any(|known| **known == *asks)
+}
+
+fn has_failed_to_join(taken: &Taken<'_>) -> bool {
+    let asks = ["if ssh ", taken.address(), "test -e /etc/kubernetes/replank/joined' </dev/null; then ", "exit 0; fi"];
+    matches!(taken.role, Role::Server | Role::Node) && taken.knows(&asks)
 }

@@ -38,7 +38,7 @@ use losses::{Loss, Part};
 use walk::Known;
 
 /// The plan of a spec, with every risk accepted that can be; `None` where it is refused all the same.
-fn planned(mut spec: Value) -> Option<Compiled> {
+pub fn planned(spec: &mut Value) -> Option<Compiled> {
     let mut accepted = BTreeSet::new();
     loop {
         let text = spec.to_string();
@@ -60,8 +60,8 @@ fn planned(mut spec: Value) -> Option<Compiled> {
 /// The plan of one cluster and one combination, by their names.
 pub fn plan(cluster: &str, combination: &str) -> Tree {
     let cluster = clusters::all().into_iter().find(|known| known.name == cluster).expect("a cluster of this name");
-    let spec = combinations::of(&cluster).into_iter().find(|known| known.name == combination).expect("a combination of this name").spec;
-    planned(spec).expect("a plan").tree
+    let mut spec = combinations::of(&cluster).into_iter().find(|known| known.name == combination).expect("a combination of this name").spec;
+    planned(&mut spec).expect("a plan").tree
 }
 
 /// So many combinations are named for each kind of loss.
@@ -102,8 +102,8 @@ fn tried(cluster: &Cluster) -> (usize, String) {
     let known = Known::default();
     let found: Vec<(String, Vec<Loss>)> = combinations::of(cluster)
         .into_par_iter()
-        .filter_map(|combination| {
-            let compiled = planned(combination.spec)?;
+        .filter_map(|mut combination| {
+            let compiled = planned(&mut combination.spec)?;
             let plan = compiled.tree.document().unwrap();
             Some((combination.name, losses::of(&plan, &compiled.tree, &known)))
         })

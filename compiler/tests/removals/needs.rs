@@ -94,7 +94,9 @@ pub fn laid_ready(role: Role, machine: &str, settings: &Settings<'_>) -> Vec<Thi
             let files = [&k3s.binary, &k3s.install_script].into_iter().chain(&k3s.images);
             files.map(|path| Thing::Path(path.clone())).collect()
         }
-        (DistributionDocument::K3s(_) | DistributionDocument::Kubeadm(_), Role::Member) if !settings.is_embedded() => {
+        (DistributionDocument::K3s(_) | DistributionDocument::Kubeadm(_), Role::Member)
+            if !settings.is_embedded() && !settings.is_stacked() =>
+        {
             certificates(machine, settings)
         }
         _ => Vec::new(),
@@ -154,7 +156,10 @@ fn server(machine: &str, settings: &Settings<'_>) -> Vec<Thing> {
             let client = settings.cluster().etcd.tls.iter().flat_map(|tls| [&tls.ca, &tls.client_certificate, &tls.client_key]);
             let client = client.map(|path| Thing::Path(path.replace("{machine}", machine))).collect();
             let configurations = paths("/etc/kubernetes", &["admin.conf", "controller-manager.conf", "scheduler.conf"]);
-            [paths("/etc/kubernetes/manifests", &manifests), configurations, paths(settings.certificates(), &keys), client].concat()
+            let kube_vip = settings.cluster().distribution.kubeadm().and_then(|kubeadm| kubeadm.kube_vip.as_ref());
+            let kube_vip = kube_vip.iter().map(|pod| Thing::Path(pod.manifest.clone())).collect();
+            [paths("/etc/kubernetes/manifests", &manifests), configurations, paths(settings.certificates(), &keys), client, kube_vip]
+                .concat()
         }
     }
 }
@@ -201,7 +206,7 @@ fn candidate(settings: &Settings<'_>) -> Vec<Thing> {
         needs.extend(paths("/etc/keepalived", &["auth.conf"]));
     }
     if let Some(balancer) = &settings.cluster().load_balancer {
-        needs.extend([Thing::Unit("nginx".into()), Thing::Path(balancer.file.clone())]);
+        needs.extend([Thing::Unit(balancer.program().into()), Thing::Path(balancer.file.clone())]);
     }
     needs
 }

@@ -245,6 +245,14 @@ const GUARDED: &[[&str; 6]] = &[
         "disk=/var/lib/rancher/k3s\nif ! mountpoint -q \"$disk\"; then",
         "mount /var/lib/rancher/k3s",
     ],
+    [
+        "kubeadm, stacked etcd, HAProxy",
+        "nothing → control plane",
+        "40-add-control-plane/x",
+        "workstation",
+        "if ssh root@192.0.2.16 'test -e /etc/kubernetes/replank/joined' </dev/null; then exit 0; fi",
+        "ssh root@192.0.2.16 'rm -f /etc/kubernetes/manifests/kube-apiserver.yaml'",
+    ],
 ];
 
 const HAS_NO_DATA: &str = r#"read -r id state <<< "$(awk -F', ' -v own='https://192.0.2.19:2380' '$4 == own { print $1, $2 }' <<< "$members")"

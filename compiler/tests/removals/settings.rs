@@ -27,8 +27,13 @@ impl<'a> Settings<'a> {
         let of_kubespray = |kubean: &replank::render::document::KubeanDocument| kubean.etcd_deployment == EtcdDeploymentDocument::Kubeadm;
         match &self.cluster().distribution {
             DistributionDocument::Kubean(kubean) if of_kubespray(kubean) => Some("/etc/kubernetes/manifests/etcd.yaml"),
+            _ if self.is_stacked() => Some("/etc/kubernetes/manifests/etcd.yaml"),
             _ => self.cluster().etcd.static_pod.as_ref().map(|pod| pod.manifest.as_str()),
         }
+    }
+
+    pub fn is_stacked(&self) -> bool {
+        self.cluster().distribution.kubeadm().is_some_and(|kubeadm| kubeadm.is_stacked)
     }
 
     /// By which other members know a machine.

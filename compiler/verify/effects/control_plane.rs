@@ -36,3 +36,9 @@ pub fn demote(state: &mut State, machine: &MachineName, migration: &Migration, o
     observe(state, While("its API server is gone and the node does not use another one yet", "其 API server 已停止、节点尚未切换"));
     state.nodes.change_role(machine, NodeRole::Worker, Some(&migration.target.join_address.value), migration);
 }
+
+/// The API server reads it while it serves.
+pub fn issue_certificate(state: &mut State, machine: &MachineName) {
+    state.api.certify(machine);
+    state.records.certified.insert(machine.clone());
+}

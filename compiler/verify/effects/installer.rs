@@ -96,6 +96,7 @@ pub fn leave_cluster(
         state.etcd.wipe(machine);
     }
     state.api.remove(machine);
+    state.balancers.remove(machine);
     state.storage.lose(machine);
     observe(state, While("the machine is reset and its node is not yet deleted", "机器已重置、节点尚未删除"));
     state.nodes.delete(machine);

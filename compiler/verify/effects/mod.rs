@@ -45,6 +45,9 @@ pub fn apply(action: &Action, state: &mut State, migration: &Migration, observe:
         Action::StartLoadBalancer { machine, upstreams } | Action::ReconfigureLoadBalancer { machine, upstreams } => {
             state.balancers.set(machine, upstreams);
         }
+        Action::AwaitLoadBalancer { upstreams } => state.awaited = Some(upstreams.clone()),
+        Action::IssueCertificate { machine } => control_plane::issue_certificate(state, machine),
+        Action::PublishEndpoint => state.records.endpoint_published = true,
         Action::RepointControlPlane { machine, datastore } => repoint_control_plane(state, machine, datastore, migration, observe),
         Action::StartVirtualIp { machine, priority } => state.virtual_ip.start(machine, *priority),
         Action::ReconfigureVirtualIp { machine, priority } => state.virtual_ip.reconfigure(machine, *priority),
@@ -130,7 +133,7 @@ fn describe_server(state: &mut State, machine: &MachineName, join: &JoinAddress,
     let finds_others = match join {
         JoinAddress::Machine(other) => other != machine && migration.target.is_control_plane(other),
         JoinAddress::VirtualIp | JoinAddress::LoadBalancer => true,
-        JoinAddress::OwnProxy => false,
+        JoinAddress::OwnProxy | JoinAddress::FormerEndpoint => false,
     };
     if finds_others {
         state.records.servers_described.insert(machine.clone());
@@ -176,7 +179,7 @@ fn hand_over(state: &mut State, leaving: &[MachineName], migration: &Migration, 
         state.virtual_ip.possible_holders = std::iter::once(holder.clone()).collect();
         state.virtual_ip.stop(&backups);
         observe(state, While("the backups that leave have stopped", "即将下线的备节点已停止"));
-        let served = state.serves(holder) && migration.cluster.balancer.is_none();
+        let served = state.serves(holder) && migration.cluster.balancer.is_none() && migration.facts().api_server_restarts_for_a_hand_over;
         state.virtual_ip.stop(leaving);
         if served {
             stop(state, holder, migration);
@@ -187,7 +190,7 @@ fn hand_over(state: &mut State, leaving: &[MachineName], migration: &Migration, 
         }
     }
     // Nobody comes to their load balancers any more: they stop for good.
-    leaving.iter().filter(|name| !migration.target.is_control_plane(name)).for_each(|name| state.balancers.remove(name));
+    leaving.iter().filter(|name| !migration.is_balancer(&migration.target, name)).for_each(|name| state.balancers.remove(name));
     state.virtual_ip = before;
     state.virtual_ip.stop(leaving);
     if !holders.is_empty() {

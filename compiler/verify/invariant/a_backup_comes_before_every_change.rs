@@ -43,6 +43,7 @@ fn adds_control_planes(scene: &Scene<'_>) -> bool {
         Action::AddControlPlane { .. }
             | Action::RepointControlPlane { .. }
             | Action::DemoteControlPlane { .. }
+            | Action::IssueCertificate { .. }
             | Action::HandOverControlPlane { .. }
     );
     installed || changes

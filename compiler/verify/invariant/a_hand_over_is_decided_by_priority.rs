@@ -13,8 +13,18 @@ pub fn check(scene: &Scene<'_>, report: &mut Report) {
     let Action::HandOverVirtualIp { leaving } = &scene.step.action else { return };
     let virtual_ip = &scene.state.virtual_ip;
     let (goes, stays): (Vec<_>, Vec<_>) = virtual_ip.candidates.iter().partition(|(name, _)| leaving.contains(name));
+    if stays.is_empty() && scene.migration.endpoint_follows_each_server() {
+        let finding = scene
+            .finding(Code::V305, format!("expected another running candidate to take the virtual IP from {}; found none", listed(leaving)));
+        let help = "List a control plane that stays, or the one that joins first, in `target.virtualIp`, and add machines before others are removed.";
+        report.at(scene, "alone", finding.help(help));
+    }
     if stays.is_empty() {
         // The address is given up, or it is left without a candidate, which is found as such.
+        return;
+    }
+    // A single one has no other that leaves to pass the address to.
+    if leaving.len() == 1 && scene.migration.endpoint_follows_each_server() {
         return;
     }
     let lowest = stays.iter().filter_map(|(_, candidate)| candidate.priority).min();

@@ -9,9 +9,12 @@ use crate::diag::Code;
 use crate::model::MachineName;
 use crate::verify::scene::{Report, Role, Scene, Whole, listed};
 
+const UNMANAGED: &str = "the endpoint";
+
 pub fn check(scene: &Scene<'_>, report: &mut Report) {
     let state = scene.state;
-    for (machine, upstreams) in state.balancers.iter() {
+    let own = state.balancers.iter().map(|(machine, upstreams)| (machine.as_str(), upstreams));
+    for (machine, upstreams) in own.chain(state.awaited.iter().map(|upstreams| (UNMANAGED, upstreams))) {
         let has_failed = |upstream: &MachineName| scene.migration.is_failed(upstream);
         let gone: Vec<_> = upstreams.iter().filter(|upstream| !state.serves(upstream) && !has_failed(upstream)).collect();
         if !gone.is_empty() || upstreams.is_empty() {
@@ -24,7 +27,7 @@ pub fn check(scene: &Scene<'_>, report: &mut Report) {
             let finding = scene.finding(Code::V104, text).why("Connections to a removed machine hang until they time out.");
             report.at(
                 scene,
-                machine.as_str(),
+                machine,
                 finding.help(
                     "Reconfigure it for the API servers that stay before the others are \
                                                              removed, or stop it first.",
@@ -36,19 +39,21 @@ pub fn check(scene: &Scene<'_>, report: &mut Report) {
 
 pub fn check_the_end(whole: &Whole<'_>, report: &mut Report) {
     let target = &whole.migration.target;
-    if whole.migration.cluster.balancer.is_none() {
-        return;
-    }
     let wanted: BTreeSet<_> = Role::ControlPlane.names(target).collect();
-    for name in Role::ControlPlane.names(target) {
-        let found: BTreeSet<_> = whole.end.balancers.upstreams(name).unwrap_or_default().iter().collect();
+    let own = whole
+        .migration
+        .balancers(target)
+        .iter()
+        .map(|role| (Some(&role.value), whole.end.balancers.upstreams(&role.value).unwrap_or_default()));
+    for (machine, found) in own.chain(whole.end.awaited.as_deref().map(|upstreams| (None, upstreams))) {
+        let (name, found) = (machine.map_or(UNMANAGED, MachineName::as_str), BTreeSet::from_iter(found));
         if found != wanted {
             let text = format!(
                 "expected the load balancer on {name} to have the upstreams {}; it has {}",
                 listed(wanted.iter().copied()),
                 listed(found)
             );
-            report.whole(format!("load balancer on {name}"), Role::ControlPlane.finding(Code::V501, target, Some(name), text));
+            report.whole(format!("load balancer on {name}"), Role::ControlPlane.finding(Code::V501, target, machine, text));
         }
     }
 }

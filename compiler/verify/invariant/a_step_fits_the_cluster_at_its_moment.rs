@@ -11,7 +11,11 @@ use crate::verify::scene::{Report, Scene, listed};
 use crate::verify::state::{Contents, NodeRole, State};
 
 pub fn check(scene: &Scene<'_>, report: &mut Report) {
-    let misfit = unknown(scene).or_else(|| misfit(scene.state, &scene.step.action)).or_else(|| no_node(scene)).or_else(|| no_volume(scene));
+    let misfit = unknown(scene)
+        .or_else(|| misfit(scene.state, &scene.step.action))
+        .or_else(|| no_node(scene))
+        .or_else(|| no_volume(scene))
+        .or_else(|| no_control_plane(scene));
     if let Some(text) = misfit {
         report.at(scene, scene.step.id.as_str(), scene.finding(Code::V405, text));
     }
@@ -39,6 +43,13 @@ fn no_node(scene: &Scene<'_>) -> Option<String> {
     }
 }
 
+/// A load balancer without machines of its own stands beside an API server.
+fn no_control_plane(scene: &Scene<'_>) -> Option<String> {
+    let Action::StartLoadBalancer { machine, .. } = &scene.step.action else { return None };
+    let has_own_machines = scene.migration.cluster.balancer.as_ref().is_some_and(|balancer| balancer.has_own_machines);
+    not_serving(scene.state, machine).filter(|_| !has_own_machines)
+}
+
 /// A volume is made anew from where it lies, on a node that takes pods. On the machine itself only after that was made anew as well.
 fn no_volume(scene: &Scene<'_>) -> Option<String> {
     let Action::RecoverVolume { application, claim, from, to } = &scene.step.action else { return None };
@@ -56,7 +67,7 @@ fn no_volume(scene: &Scene<'_>) -> Option<String> {
 fn misfit(state: &State, action: &Action) -> Option<String> {
     match action {
         Action::PrepareWorkstation | Action::AddEtcdMember { .. } | Action::RemoveEtcdMember { .. } | Action::RunHook { .. } => None,
-        Action::RecoverVolume { .. } => None,
+        Action::RecoverVolume { .. } | Action::AwaitLoadBalancer { .. } | Action::PublishEndpoint => None,
         Action::CleanUp { .. } | Action::PrepareInstaller | Action::ImportPackages { .. } | Action::ApplyInventory => None,
         Action::JoinCluster { machine, roles, .. } => {
             has_role(state, machine).or_else(|| roles.is_empty().then(|| format!("expected a role for {machine}; found none")))
@@ -85,8 +96,8 @@ fn misfit(state: &State, action: &Action) -> Option<String> {
         }
         Action::BackUpControlPlane { machine } | Action::RepointControlPlane { machine, .. } => not_serving(state, machine),
         Action::AddControlPlane { machine, .. } => is_control_plane(state, machine),
-        Action::DemoteControlPlane { machine } => not_serving(state, machine),
-        Action::StartLoadBalancer { machine, .. } => balances(state, machine).or_else(|| not_serving(state, machine)),
+        Action::DemoteControlPlane { machine } | Action::IssueCertificate { machine } => not_serving(state, machine),
+        Action::StartLoadBalancer { machine, .. } => balances(state, machine),
         Action::ReconfigureLoadBalancer { machine, .. } => match balances(state, machine) {
             Some(_) => None,
             None => Some(format!("expected a machine with a load balancer; {machine} has none")),
@@ -198,6 +209,10 @@ fn unreachable(state: &State, join: &JoinAddress) -> Option<String> {
         JoinAddress::Machine(machine) if !state.serves(machine) => {
             Some(format!("expected an address with a running API server; {machine} has none"))
         }
-        JoinAddress::VirtualIp | JoinAddress::Machine(_) | JoinAddress::OwnProxy | JoinAddress::LoadBalancer => None,
+        JoinAddress::VirtualIp
+        | JoinAddress::Machine(_)
+        | JoinAddress::OwnProxy
+        | JoinAddress::LoadBalancer
+        | JoinAddress::FormerEndpoint => None,
     }
 }

@@ -36,11 +36,10 @@ pub fn check(scene: &Scene<'_>, report: &mut Report) {
 /// The voter that an installer adds to a single member, while it is registered and has not started.
 fn starting_second<'s>(scene: &Scene<'s>) -> Option<&'s MachineName> {
     let etcd = &scene.state.etcd;
+    let has_no_choice = scene.migration.facts().has_inventory() || scene.migration.facts().servers_join_at_the_endpoint;
     let is_starting = scene.moment != Moment::Before && etcd.voter_count() == 2 && etcd.live_count() == 1;
     match &scene.step.action {
-        Action::JoinCluster { machine, join: EtcdJoin::Voter, .. } if is_starting && scene.migration.facts().has_inventory() => {
-            Some(machine)
-        }
+        Action::JoinCluster { machine, join: EtcdJoin::Voter, .. } if is_starting && has_no_choice => Some(machine),
         _ => None,
     }
 }
@@ -53,8 +52,8 @@ fn wait_for(scene: &Scene<'_>, second: &MachineName, report: &mut Report) {
     let chinese = format!("{second} 加入期间 etcd 停止服务：有两个投票成员时二者都须运行，在 {second} 启动之前无法达到法定人数");
     let why = "The API does not respond during that time. If the second member never starts, the first has to be restored by hand as a \
                cluster of one member.";
-    let help = "Do it during a maintenance window. It cannot be avoided while members join as voters, which `etcdDeployment` and the \
-                release decide.";
+    let help = "Do it during a maintenance window. It cannot be avoided while members join as voters, which the release and the way in \
+                which etcd is deployed decide.";
     report.at(scene, "the second member starts", scene.finding(Code::V211, text).chinese(chinese).why(why).help(help));
 }
 

@@ -29,7 +29,7 @@ pub fn check(scene: &Scene<'_>, report: &mut Report) {
     for address in workers.chain(std::iter::once(&state.workstation)) {
         let machine = match address {
             JoinAddress::Machine(machine) => machine,
-            JoinAddress::OwnProxy | JoinAddress::LoadBalancer => {
+            JoinAddress::OwnProxy | JoinAddress::LoadBalancer | JoinAddress::FormerEndpoint => {
                 if state.reachable().next().is_none() {
                     let text = format!("expected a running API server to which the workers' proxies point{}; found none", scene.when());
                     let chinese = format!("工作节点的代理所指向的 API server 均未运行{}", scene.aside_in_chinese());

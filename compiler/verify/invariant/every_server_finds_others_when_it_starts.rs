@@ -9,8 +9,7 @@ use crate::verify::scene::{Report, Role, Whole, listed};
 
 pub fn check(whole: &Whole<'_>, report: &mut Report) {
     let (migration, target) = (whole.migration, &whole.migration.target);
-    // Whoever installs servers with the virtual IP tells each of them of it, and is asked again before one is begun anew.
-    let is_told = migration.facts().virtual_ip_comes_with_servers();
+    let is_told = migration.facts().servers_find_each_other();
     let look_for_others = migration.facts().role_travel == RoleTravel::WithTheServer && !is_told;
     let somebody_leaves = Role::ControlPlane.names(&migration.source).any(|name| !target.is_control_plane(name));
     let is_alone = target.control_plane.len() == 1;

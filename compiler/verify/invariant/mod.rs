@@ -36,6 +36,7 @@ mod the_cluster_says_who_is_there;
 mod the_end_is_proved;
 mod the_end_is_the_target;
 mod the_end_is_the_target_for_clients;
+mod the_endpoint_changes_in_its_order;
 mod the_installer_asks_who_stays;
 mod the_installer_lists_who_is_there;
 mod the_leader_moves_to_a_member_that_stays;
@@ -58,6 +59,7 @@ pub fn before(scene: &Scene<'_>, report: &mut Report) {
     a_hand_over_is_decided_by_priority::check(scene, report);
     a_control_plane_is_no_candidate_when_it_is_removed::check(scene, report);
     a_machine_is_cleaned_up_when_it_has_no_role_left::check(scene, report);
+    the_endpoint_changes_in_its_order::check(scene, report);
     the_installer_asks_who_stays::check(scene, report);
     the_installer_lists_who_is_there::check(scene, report);
     who_failed_is_fenced_before_it_is_forgotten::check(scene, report);
@@ -101,6 +103,7 @@ pub fn of_the_whole(whole: &Whole<'_>, report: &mut Report) {
     the_cluster_says_who_is_there::check(whole, report);
     controllers_wait_for_every_node::check_the_end(whole, report);
     what_is_drained_finds_room::check_those_that_are_drained_later(whole, report);
+    the_endpoint_changes_in_its_order::check_the_end(whole, report);
     the_end_is_proved::check(whole, report);
     the_end_is_the_target::check(whole, report);
     the_end_is_the_target_for_clients::check(whole, report);

@@ -89,6 +89,7 @@ fn exists(address: &JoinAddress, target: &Topology) -> bool {
         JoinAddress::VirtualIp => !target.virtual_ip.is_empty(),
         JoinAddress::Machine(machine) => target.is_control_plane(machine),
         JoinAddress::OwnProxy | JoinAddress::LoadBalancer => true,
+        JoinAddress::FormerEndpoint => false,
     }
 }
 
@@ -98,5 +99,6 @@ fn shown(address: &JoinAddress) -> String {
         JoinAddress::Machine(machine) => machine.to_string(),
         JoinAddress::OwnProxy => "its own proxy".to_owned(),
         JoinAddress::LoadBalancer => "the load balancer".to_owned(),
+        JoinAddress::FormerEndpoint => "the old endpoint".to_owned(),
     }
 }

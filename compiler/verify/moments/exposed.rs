@@ -20,7 +20,7 @@ impl Exposed {
     pub fn at(state: &State, migration: &Migration) -> Self {
         let mut exposed = Self::default();
         for host in critical(state, migration) {
-            let api = !api_survives(state, host) || state.endpoint_machine.as_ref() == Some(host);
+            let api = !api_survives(state, host) || state.endpoint_machines().any(|name| name == host);
             if api {
                 exposed.fatal_to_api.push(host.clone());
             }
@@ -36,7 +36,7 @@ impl Exposed {
 fn critical<'a>(state: &'a State, migration: &Migration) -> Vec<&'a MachineName> {
     let api = state.api.iter().map(|(name, _)| name);
     let mut hosts: Vec<_> =
-        state.etcd.voters().chain(api).chain(state.virtual_ip.candidates.keys()).chain(&state.endpoint_machine).collect();
+        state.etcd.voters().chain(api).chain(state.virtual_ip.candidates.keys()).chain(state.endpoint_machines()).collect();
     hosts.sort_by_cached_key(|host| (migration.machines.get_index_of(*host), *host));
     hosts.dedup();
     hosts

@@ -114,7 +114,7 @@ fn volumes(name: &Label, application: &StoredApplication) -> StorageFrame {
 
 /// Whom clients are led to: by the proxies of workers, or by the load balancers on those who may hold the virtual IP.
 fn upstreams(state: &State) -> Vec<MachineName> {
-    if let Some(known) = &state.installer.proxies {
+    if let Some(known) = state.installer.proxies.as_ref().or(state.awaited.as_ref()) {
         return known.clone();
     }
     let led_to = state.virtual_ip.possible_holders.iter().filter_map(|holder| state.balancers.upstreams(holder)).flatten();

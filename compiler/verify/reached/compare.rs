@@ -29,6 +29,8 @@ impl Reached<'_> {
         let obstacles = [
             self.between_leaving_and_joining(),
             self.not_started(),
+            self.between_endpoints(),
+            self.balancer_without_the_address(),
             self.listed_and_gone(),
             self.bootstrap_is_gone(),
             self.volumes_on_no_node(),
@@ -62,6 +64,17 @@ impl Reached<'_> {
         let is_away = |name: &&MachineName| self.migration.facts().has_inventory() || !self.state.records.reinstalled.contains_key(*name);
         let name = self.migration.machines.keys().filter(comes_back).find(is_away)?;
         Some(format!("{name} has left the cluster to be reinstalled, and has not joined again"))
+    }
+
+    fn between_endpoints(&self) -> Option<String> {
+        let has_begun = !self.state.records.certified.is_empty();
+        (has_begun && !self.endpoint_is_changed()).then(|| "the change of the endpoint and the certificates is half done".to_owned())
+    }
+
+    /// A machine that only runs a load balancer is listed as a candidate, or not at all.
+    fn balancer_without_the_address(&self) -> Option<String> {
+        let (name, _) = self.state.balancers.iter().find(|(name, _)| self.state.role_of(name).is_none())?;
+        Some(format!("{name} runs a load balancer, and is not a candidate for the virtual IP yet"))
     }
 
     fn not_started(&self) -> Option<String> {
@@ -154,7 +167,8 @@ impl Reached<'_> {
         let proxies = proxies.is_some_and(|(now, said)| differ(now, said));
         let (now, said) = (&self.state.installer, &source.installer);
         let installer = !now.is_applied || now.bootstrap != said.bootstrap;
-        servers || balancers || network || dns || published || proxies || installer
+        let awaited = self.state.awaited.as_ref().zip(source.awaited.as_ref()).is_some_and(|(now, said)| differ(now, said));
+        servers || balancers || awaited || network || dns || published || proxies || installer
     }
 
     /// Whether members of etcd have changed without what follows: their units, and the proof that they hold the same data.
@@ -172,7 +186,7 @@ impl Reached<'_> {
 
     /// Whether a server that starts finds somebody who is there: one that joined, or was told, since others came.
     fn finds_others(&self, server: &MachineName) -> bool {
-        let installs_all = self.migration.facts().virtual_ip_comes_with_servers();
+        let installs_all = self.migration.facts().servers_find_each_other();
         let nobody_leaves = self.migration.source.control_plane.iter().all(|role| self.migration.target.is_control_plane(&role.value));
         installs_all || nobody_leaves || self.state.records.servers_described.contains(server)
     }

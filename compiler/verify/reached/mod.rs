@@ -150,6 +150,11 @@ impl Reached<'_> {
         (*now != Published::of(self.migration)).then_some(&now.datastore)
     }
 
+    /// Whether certificates, the cluster's own objects and all clients have the endpoint and the names of the target.
+    pub fn endpoint_is_changed(&self) -> bool {
+        self.state.records.endpoint_published && !self.state.is_used(&JoinAddress::FormerEndpoint)
+    }
+
     /// The row of the ledger.
     pub fn frame(&self) -> Frame {
         frame(&self.state, &Exposed::at(&self.state, self.migration), self.migration)

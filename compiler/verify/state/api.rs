@@ -74,6 +74,12 @@ impl ApiServers {
         self.0.values_mut().for_each(|server| server.datastore = datastore.to_vec());
     }
 
+    pub fn certify(&mut self, machine: &MachineName) {
+        if let Some(server) = self.0.get_mut(machine) {
+            server.certificate = Certificate::CoversVirtualIp;
+        }
+    }
+
     pub fn set_serving(&mut self, machine: &MachineName, serving: Serving) {
         if let Some(server) = self.0.get_mut(machine) {
             server.serving = serving;

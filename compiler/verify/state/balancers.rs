@@ -11,15 +11,12 @@ use crate::model::{MachineName, Migration};
 pub struct Balancers(IndexMap<MachineName, Vec<MachineName>>);
 
 impl Balancers {
-    /// Every control plane of the source has one, and each leads to all: also to one that has failed, whose own has failed with it. An earlier plan may
-    /// have stopped those of candidates that left; of such a cluster only those count to which the address leads.
+    /// Each leads to all control planes of the source, also to one that has failed.
     pub fn of(migration: &Migration) -> Self {
-        if migration.cluster.balancer.is_none() {
-            return Self::default();
-        }
         let names: Vec<MachineName> = migration.source.control_plane.iter().map(|role| role.value.clone()).collect();
         let runs = |name: &&MachineName| migration.has_balancer(name) && !migration.is_failed(name);
-        Self(names.iter().filter(runs).map(|name| (name.clone(), names.clone())).collect())
+        let machines = migration.balancers(&migration.source).iter().map(|role| &role.value).filter(runs);
+        Self(machines.map(|name| (name.clone(), names.clone())).collect())
     }
 
     pub fn upstreams(&self, machine: &MachineName) -> Option<&[MachineName]> {

@@ -39,6 +39,8 @@ pub struct State {
     pub nodes: Nodes,
     pub installer: Installer,
     pub balancers: Balancers,
+    /// Whom a load balancer that others manage leads to; `None` where the plan does not follow one, or it does not answer yet.
+    pub awaited: Option<Vec<MachineName>>,
     pub network: Network,
     /// `None` where the cluster's DNS keeps nothing in etcd.
     pub dns: Option<Dns>,
@@ -52,6 +54,8 @@ pub struct State {
     pub workstation: JoinAddress,
     /// The machine whose own address is the endpoint of all nodes: without it, no API server is reached.
     pub endpoint_machine: Option<MachineName>,
+    /// The same for those who still use the endpoint of before.
+    former_endpoint_machine: Option<MachineName>,
     pub storage: Storage,
     pub records: Records,
 }
@@ -60,6 +64,7 @@ impl State {
     /// The source at rest.
     pub fn source(migration: &Migration) -> Self {
         let (source, facts) = (&migration.source, migration.facts());
+        let former = facts.former_endpoint();
         let at_endpoint = migration.machines.values().find(|machine| facts.is_endpoint(machine));
         Self {
             etcd: Etcd::of(migration),
@@ -68,10 +73,15 @@ impl State {
             nodes: Nodes::of(migration),
             installer: Installer::of(migration),
             balancers: Balancers::of(migration),
+            awaited: (facts.load_balancer_is_awaited && former.is_none())
+                .then(|| source.control_plane.iter().map(|role| role.value.clone()).collect()),
+            former_endpoint_machine: former
+                .and_then(|at| migration.machines.values().find(|machine| at.is_at(machine)))
+                .map(|machine| machine.name.clone()),
             network: Network::of(migration),
             dns: Dns::of(migration),
             writers: Writers::of(migration),
-            service_proxies: migration.facts().publishes_its_control_plane.then(|| source.join_address.value.clone()),
+            service_proxies: (facts.publishes_its_control_plane || former.is_some()).then(|| source.join_address.value.clone()),
             published: Published::of(migration),
             workstation: source.join_address.value.clone(),
             endpoint_machine: at_endpoint.map(|machine| machine.name.clone()),
@@ -95,7 +105,12 @@ impl State {
 
     /// The API servers that serve and that clients know of.
     pub fn reachable(&self) -> impl Iterator<Item = &MachineName> {
-        self.api.serving().filter(|name| self.installer.proxies.as_ref().is_none_or(|known| known.contains(name)))
+        self.api.serving().filter(|name| self.installer.proxies.as_ref().or(self.awaited.as_ref()).is_none_or(|known| known.contains(name)))
+    }
+
+    /// The machines at whose own addresses clients reach the API.
+    pub fn endpoint_machines(&self) -> impl Iterator<Item = &MachineName> {
+        self.former_endpoint_machine.iter().filter(|_| self.is_used(&JoinAddress::FormerEndpoint)).chain(&self.endpoint_machine)
     }
 
     /// Whether the machine plays any role at this moment.

@@ -18,6 +18,9 @@ pub struct Records {
     /// Workers that stay and were given an address.
     pub workers_repointed: BTreeSet<MachineName>,
     pub workstation_repointed: bool,
+    /// Control planes whose certificate has the names of the target.
+    pub certified: BTreeSet<MachineName>,
+    pub endpoint_published: bool,
     pub service_proxies_repointed: bool,
     /// Machines of which a person has made sure that they do not come up again.
     pub fenced: BTreeSet<MachineName>,

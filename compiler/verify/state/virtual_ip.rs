@@ -111,10 +111,12 @@ impl VirtualIpState {
         self.candidates.retain(|name, _| !leaving.contains(name));
         let before = self.possible_holders.len();
         self.possible_holders.retain(|name| !leaving.contains(name));
-        if self.possible_holders.len() < before
-            && let Some((top, _)) = self.top()
-        {
-            self.possible_holders.insert(top.clone());
+        if self.possible_holders.len() < before {
+            match self.top() {
+                Some((top, Some(_))) => drop(self.possible_holders.insert(top.clone())),
+                // No priority is known: any of them may win.
+                Some((_, None)) | None => self.possible_holders.extend(self.candidates.keys().cloned()),
+            }
         }
     }
 

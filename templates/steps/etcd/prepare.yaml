@@ -80,7 +80,11 @@ preconditions:
       {{ shell.here(here) }}
       systemctl is-active --quiet kubelet || { echo 'the kubelet does not run' >&2; exit 1; }
       crictl info > /dev/null || { echo 'the container runtime does not answer to crictl' >&2; exit 1; }
-      grep -qx 'staticPodPath: "\{0,1\}{{ etcd.pod.directory }}"\{0,1\}' /var/lib/kubelet/config.yaml || { echo 'the kubelet of {{ here.name }} does not read {{ etcd.pod.directory }}' >&2; exit 1; }
+      pid=$(systemctl show -p MainPID kubelet | cut -d = -f 2)
+      flags=$({{ settings.of_process() }})
+      configuration=$(sed -n 's/^config=//p' <<< "$flags")
+      grep -qxE 'pod-manifest-path={{ etcd.pod.directory }}/?' <<< "$flags" ||
+        grep -qxE 'staticPodPath: "?{{ etcd.pod.directory }}/?"?' "${configuration:-/var/lib/kubelet/config.yaml}" || { echo 'the kubelet of {{ here.name }} does not read {{ etcd.pod.directory }}' >&2; exit 1; }
       test -d {{ etcd.pod.directory }}
       echo 'the kubelet reads {{ etcd.pod.directory }}'
     expect: the kubelet reads

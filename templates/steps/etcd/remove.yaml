@@ -40,16 +40,7 @@ run:
     shell: |
       set -euo pipefail
       etcdctl() { {{ etcd.ctl }} --endpoints='{{ etcd.others.endpoints }}' "$@"; }
-      for _ in $(seq 6); do
-        leader=$({ {{ etcd.ctl }} --endpoints='{{ etcd.voters.endpoints }}' endpoint status -w fields 2>/dev/null || true; } |
-          awk -F' : ' '/^"MemberID"/ { member = $2 } /^"Leader"/ { leader = $2 } /^"Endpoint"/ { gsub(/"/, "", $2); if (member == leader) print $2 }')
-        if [ -n "$leader" ] && [ "$leader" != '{{ leaver.client_url }}' ]; then echo "the leader is $leader"; exit 0; fi
-        heir=$(etcdctl member list | awk -F', ' -v url='{{ heir.peer_url }}' '$4 == url { print $1 }')
-        if [ -n "$leader" ]; then {{ etcd.ctl }} --endpoints='{{ leaver.client_url }}' move-leader "$heir" || true; fi
-        sleep 2
-      done
-      echo '{{ leaver.name }} still leads' >&2
-      exit 1
+      {{ store.leader_moved(etcd, leaver, heir) }}
     timeoutSeconds: 240
     expect: the leader is
   - note: {en: "Remove the member", zh: "移除成员"}
@@ -57,17 +48,7 @@ run:
     shell: |
       set -euo pipefail
       etcdctl() { {{ etcd.ctl }} --endpoints='{{ etcd.others.endpoints }}' "$@"; }
-      for _ in $(seq 12); do
-        id=$(etcdctl member list | awk -F', ' -v own='{{ leaver.peer_url }}' '$4 == own { print $1 }')
-        if [ -z "$id" ]; then echo '{{ leaver.name }} is no member'; exit 0; fi
-        if message=$(etcdctl member remove "$id" 2>&1); then continue; fi
-        case $message in
-          *'unhealthy cluster'* | *'timed out'* | *'deadline exceeded'*) echo "waiting: $message" >&2; sleep 5 ;;
-          *) echo "$message" >&2; exit 1 ;;
-        esac
-      done
-      echo 'not removed within a minute' >&2
-      exit 1
+      {{ store.member_removed(leaver.name, leaver.peer_url) }}
     timeoutSeconds: 300
     expect: is no member
   - note: {en: "The other members work without it and accept writes", zh: "其余成员在没有它的情况下正常运行且可写"}

@@ -125,7 +125,7 @@ rollback:
     shell: |
       set -euo pipefail
       etcdctl() { {{ etcd.ctl }} --endpoints='{{ etcd.voters.endpoints }}' "$@"; }
-      {{ server.member_removed(here.name, joiner.peer_url) }}
+      {{ store.member_removed(here.name, joiner.peer_url) }}
     timeoutSeconds: 300
     expect: is no member
   - note: {en: "Stop and uninstall k3s, and delete the data of this server", zh: "停止并卸载 k3s，删除该 server 的数据"}

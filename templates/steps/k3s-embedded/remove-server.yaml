@@ -75,16 +75,7 @@ run:
     shell: |
       set -euo pipefail
       etcdctl() { {{ etcd.ctl }} --endpoints='{{ after.endpoints }}' "$@"; }
-      for _ in $(seq 6); do
-        leader=$({ {{ etcd.ctl }} --endpoints='{{ etcd.voters.endpoints }}' endpoint status -w fields 2>/dev/null || true; } |
-          awk -F' : ' '/^"MemberID"/ { member = $2 } /^"Leader"/ { leader = $2 } /^"Endpoint"/ { gsub(/"/, "", $2); if (member == leader) print $2 }')
-        if [ -n "$leader" ] && [ "$leader" != '{{ member.client_url }}' ]; then echo "the leader is $leader"; exit 0; fi
-        heir=$(etcdctl member list | awk -F', ' -v url='{{ heir.peer_url }}' '$4 == url { print $1 }')
-        if [ -n "$leader" ]; then {{ etcd.ctl }} --endpoints='{{ member.client_url }}' move-leader "$heir" || true; fi
-        sleep 2
-      done
-      echo '{{ here.name }} still leads' >&2
-      exit 1
+      {{ store.leader_moved(etcd, member, heir) }}
     timeoutSeconds: 240
     expect: the leader is
   - note: {en: "Prevent k3s from restarting there: without its member, it would join etcd again as a new one", zh: "禁止该机器上的 k3s 自动重启：成员移除后若再次启动，它会作为新成员重新加入"}
@@ -100,7 +91,7 @@ run:
     shell: |
       set -euo pipefail
       etcdctl() { {{ etcd.ctl }} --endpoints='{{ after.endpoints }}' "$@"; }
-      {{ server.member_removed(here.name, member.peer_url) }}
+      {{ store.member_removed(here.name, member.peer_url) }}
     timeoutSeconds: 300
     expect: is no member
   - note: {en: "Stop and disable k3s there, and delete its etcd data", zh: "停止并禁用该机器上的 k3s，删除其 etcd 数据"}

@@ -1,8 +1,8 @@
 # Sets up another control plane with kubeadm's own phases and the cluster's own configuration.
 title: {en: "{% if was_worker %}Promote {{ here.name }} to control plane{% else %}Add {{ here.name }} as a control plane{% endif %}", zh: "{% if was_worker %}将 {{ here.name }} 提升为控制平面节点{% else %}将 {{ here.name }} 作为控制平面节点加入{% endif %}"}
 why:
-  en: "{% if was_worker %}{{ here.name }} is a worker today. Its pods move to other nodes first, because it will not run them any more. {% else %}{{ here.name }} joins the cluster. {% endif %}It gets the CA certificates and keys and the service account key, and no other file, from {{ api.machine.name }}; kubeadm issues new certificates for the machine's own names and the virtual IP. Its API server uses these etcd members, which all stay: {{ datastore }}."
-  zh: "{% if was_worker %}{{ here.name }} 目前是工作节点。它今后不再运行这些 Pod，因此先将其迁移到其他节点。{% else %}{{ here.name }} 加入集群。{% endif %}只从 {{ api.machine.name }} 复制 CA 证书与私钥以及 service account 密钥，不复制其他文件；kubeadm 会为该机器自身的名称与虚拟 IP 签发新证书。其 API server 使用以下 etcd 成员，它们均不会下线：{{ datastore }}。"
+  en: "{% if was_worker %}{{ here.name }} is a worker today. Its pods move to other nodes first, because it will not run them any more. {% else %}{{ here.name }} joins the cluster. {% endif %}It gets the CA certificates and keys and the service account key, and no other file, from {{ api.machine.name }}; kubeadm issues new certificates for the machine's own names and the endpoint of the API. Its API server uses these etcd members, which all stay: {{ datastore }}."
+  zh: "{% if was_worker %}{{ here.name }} 目前是工作节点。它今后不再运行这些 Pod，因此先将其迁移到其他节点。{% else %}{{ here.name }} 加入集群。{% endif %}只从 {{ api.machine.name }} 复制 CA 证书与私钥以及 service account 密钥，不复制其他文件；kubeadm 会为该机器自身的名称与 API 地址签发新证书。其 API server 使用以下 etcd 成员，它们均不会下线：{{ datastore }}。"
 preconditions:
   - note: {en: "The API is available", zh: "API 可用"}
     on: workstation
@@ -31,7 +31,7 @@ preconditions:
     expect: the datastore is in reach
     timeoutSeconds: 60
   - when: was_worker
-    note: {en: "It reaches the API at the virtual IP, and the certificate covers that address", zh: "它可通过虚拟 IP 访问 API，且证书包含该地址"}
+    note: {en: "It reaches the API at its endpoint, and the certificate covers that address", zh: "它可通过 API 地址访问 API，且证书包含该地址"}
     on: "{{ here.name }}"
     shell: |
       set -euo pipefail
@@ -108,7 +108,7 @@ run:
         kubeadm init phase certs "$certificate" --config "$config"
       done
       # From v3.2 on openssl ends with 1 where the certificate does not cover the address (apps/x509.c).
-      names=$(openssl x509 -in {{ kubeadm.certificates }}/apiserver.crt -noout -checkip {{ certificate_address }}) || [ -n "$names" ]
+      names=$(openssl x509 -in {{ kubeadm.certificates }}/apiserver.crt -noout {{ certificate_check }} {{ certificate_address }}) || [ -n "$names" ]
       case $names in *'does match certificate'*) ;; *) echo "its certificate does not cover {{ certificate_address }}; one of an earlier day lies there" >&2; exit 1 ;; esac
       for file in admin controller-manager scheduler; do
         kubeadm init phase kubeconfig "$file" --config "$config"
@@ -119,7 +119,7 @@ run:
     timeoutSeconds: 420
     expect: the API server is ready
   - when: was_worker
-    note: {en: "Point its kubelet at the virtual IP instead of a single control plane", zh: "将其 kubelet 改为使用虚拟 IP，不再依赖单个控制平面节点"}
+    note: {en: "Point its kubelet at the endpoint of the API instead of a single control plane", zh: "将其 kubelet 改为使用 API 地址，不再依赖单个控制平面节点"}
     on: "{{ here.name }}"
     shell: |
       set -euo pipefail
@@ -153,11 +153,11 @@ verify:
       kubectl --server={{ own_url }} --request-timeout=20s get --raw=/readyz
     timeoutSeconds: 360
     expect: condition met
-  - note: {en: "Its certificate covers the virtual IP", zh: "证书已包含虚拟 IP"}
+  - note: {en: "Its certificate covers the endpoint of the API", zh: "证书已包含 API 地址"}
     on: "{{ here.name }}"
     shell: |
       set -euo pipefail
-      openssl s_client -connect {{ here.host }}:{{ api.port }} </dev/null 2>/dev/null | openssl x509 -noout -checkip {{ certificate_address }}
+      openssl s_client -connect {{ here.host }}:{{ api.port }} </dev/null 2>/dev/null | openssl x509 -noout {{ certificate_check }} {{ certificate_address }}
     expect: does match certificate
     timeoutSeconds: 60
     retryEverySeconds: 5
@@ -223,7 +223,7 @@ leaves:
 trouble:
   - symptom: {en: "`its certificate does not cover …`", zh: "`its certificate does not cover …`"}
     action: {en: "kubeadm never overwrites a certificate. Move apiserver.crt and apiserver.key out of {{ kubeadm.certificates }} on {{ here.name }}, and run this step again. `kubeadm certs renew` does not help: it keeps the old names.", zh: "kubeadm 不会覆盖已有证书。请将 {{ here.name }} 上 {{ kubeadm.certificates }} 中的 apiserver.crt 与 apiserver.key 移到别处，再重新执行本步骤。`kubeadm certs renew` 不起作用：它会沿用旧的名称。"}
-  - symptom: {en: "The certificate at the virtual IP does not cover that address", zh: "通过虚拟 IP 访问时，证书不包含该地址"}
+  - symptom: {en: "The certificate at the endpoint of the API does not cover that address", zh: "通过 API 地址访问时，证书不包含该地址"}
     action: {en: "The certificates of the current control planes were issued without this address. On one control plane after the other: add {{ certificate_address }} to `apiServer.certSANs` in the cluster's own configuration, move apiserver.crt and apiserver.key out of {{ kubeadm.certificates }}, run `kubeadm init phase certs apiserver --config FILE`, and stop its kube-apiserver with `crictl stop`; the kubelet starts it again. Then run this step again.", zh: "现有控制平面节点的证书签发时不含该地址。请逐台处理：在集群自身配置的 `apiServer.certSANs` 中加入 {{ certificate_address }}，将 {{ kubeadm.certificates }} 中的 apiserver.crt 与 apiserver.key 移到别处，执行 `kubeadm init phase certs apiserver --config FILE`，再用 `crictl stop` 停止其 kube-apiserver，kubelet 会重新启动它。随后重新执行本步骤。"}
   - symptom: {en: "The API server does not become ready", zh: "API server 未就绪"}
     action: {en: "Read its log: `crictl ps -a --name kube-apiserver`, then `crictl logs <id>`. Usually the certificate files for etcd are the wrong ones, or the configuration names a file that this machine does not have (audit policy, encryption): copy it from {{ api.machine.name }}.", zh: "请查看其日志：`crictl ps -a --name kube-apiserver`，再 `crictl logs <id>`。常见原因是 etcd 证书文件不对，或配置中引用了该机器上没有的文件（审计策略、加密配置）：请从 {{ api.machine.name }} 复制。"}

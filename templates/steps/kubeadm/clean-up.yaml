@@ -19,6 +19,10 @@ run:
     shell: |
       set -euo pipefail
       {{ shell.here(here) }}
+      {% if has_own_kubelet %}
+      [ -z "$(ls {{ etcd.pod.directory }} 2> /dev/null)" ] || { echo 'the kubelet has other static pods than etcd in {{ etcd.pod.directory }}' >&2; exit 1; }
+      systemctl disable --now kubelet
+      {% endif %}
       if systemctl is-active --quiet kubelet; then echo 'the kubelet still runs' >&2; exit 1; fi
       {{ master.delete(files) }}
       rm -rf -- /etc/kubernetes /etc/cni/net.d/10-calico.conflist /etc/cni/net.d/calico-kubeconfig

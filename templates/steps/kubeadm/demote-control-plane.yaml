@@ -1,8 +1,8 @@
 # Turns a control plane that stays into a worker.
 title: {en: "Demote {{ here.name }} to worker", zh: "将 {{ here.name }} 降级为工作节点"}
 why:
-  en: "The virtual IP and the load balancers no longer route to {{ here.name }}. Its API server still uses etcd members that leave next, so it is stopped before them. The node stays in the cluster, and its pods keep running. The keys of the cluster are deleted from the machine."
-  zh: "虚拟 IP 与负载均衡均已不再指向 {{ here.name }}。它的 API server 仍在使用接下来要移除的 etcd 成员，因此先停止它。节点保留在集群中，其上的 Pod 继续运行。集群的密钥会从该机器上删除。"
+  en: "{% if not kubeadm.kube_vip %}The endpoint of the API no longer routes to {{ here.name }}. {% endif %}Its API server still uses etcd members that leave next, so it is stopped before them. The node stays in the cluster, and its pods keep running. The keys of the cluster are deleted from the machine."
+  zh: "{% if not kubeadm.kube_vip %}API 地址已不再指向 {{ here.name }}。{% endif %}它的 API server 仍在使用接下来要移除的 etcd 成员，因此先停止它。节点保留在集群中，其上的 Pod 继续运行。集群的密钥会从该机器上删除。"
 preconditions:
   - note: {en: "The API is available without it", zh: "没有该节点时 API 仍可用"}
     on: workstation
@@ -12,7 +12,7 @@ preconditions:
     expect: ^ok
     timeoutSeconds: 60
     retryEverySeconds: 5
-  - note: {en: "It does not hold the virtual IP, and reaches the API there", zh: "它不持有虚拟 IP，且可通过虚拟 IP 访问 API"}
+  - note: {en: "It is not a candidate of keepalived, and reaches the API at its endpoint", zh: "它不是 keepalived 的候选节点，且可通过 API 地址访问 API"}
     on: "{{ here.name }}"
     shell: |
       set -euo pipefail
@@ -44,7 +44,7 @@ run:
       echo 'the current state is backed up'
     expect: the current state is backed up
     timeoutSeconds: 120
-  - note: {en: "Point its kubelet at the virtual IP", zh: "其 kubelet 改用虚拟 IP"}
+  - note: {en: "Point its kubelet at the endpoint of the API", zh: "其 kubelet 改用 API 地址"}
     on: "{{ here.name }}"
     shell: |
       set -euo pipefail
@@ -103,7 +103,7 @@ verify:
     shell: |
       set -euo pipefail
       {{ shell.here(here) }}
-      for port in {{ api.port }} {{ balancer.port }} 10257 10259; do
+      for port in {{ api.port }}{% if has_balancer %} {{ balancer.port }}{% endif %} 10257 10259; do
         taken=$(ss -ltnp "sport = :$port" | sed 1d)
         [ -z "$taken" ] || { echo "something still listens on port $port: $taken" >&2; exit 1; }
       done
@@ -111,7 +111,7 @@ verify:
     expect: nothing of the control plane is left
     timeoutSeconds: 60
     retryEverySeconds: 5
-  - note: {en: "Its kubelet has reported through the virtual IP, and the node is Ready", zh: "其 kubelet 已通过虚拟 IP 上报，节点就绪"}
+  - note: {en: "Its kubelet has reported through the endpoint, and the node is Ready", zh: "其 kubelet 已通过 API 地址上报，节点就绪"}
     on: workstation
     shell: |
       set -euo pipefail
@@ -175,7 +175,8 @@ rollback:
 leaves:
   - "~/replank-backups/{{ migration }}"
 trouble:
-  - symptom: {en: "A process still listens on port {{ balancer.port }} (`something still listens on port …`)", zh: "端口 {{ balancer.port }} 上仍有进程监听（`something still listens on port …`）"}
+  - when: has_balancer
+    symptom: {en: "A process still listens on port {{ balancer.port }} (`something still listens on port …`)", zh: "端口 {{ balancer.port }} 上仍有进程监听（`something still listens on port …`）"}
     action: {en: "{{ balancer.name }} was started again after the virtual IP had moved. No traffic should reach this {{ balancer.name }}: run `systemctl disable --now {{ balancer.service }}`, then run the verification again.", zh: "虚拟 IP 切换之后，{{ balancer.name }} 又被启动。该机器上不应再有流量：执行 `systemctl disable --now {{ balancer.service }}`，再重新执行验证。"}
   - symptom: {en: "The step was interrupted", zh: "步骤中途中断"}
     action: {en: "Run this step again: what has been removed already is skipped.", zh: "重新执行本步骤即可：已移除的内容会跳过。"}

@@ -50,8 +50,8 @@ run:
     shell: |
       set -euo pipefail
       {{ shell.here(here) }}
-      {% if kubeadm.knows_docker %}
       {{ master.runtimes(kubeadm) }}
+      {% if kubeadm.knows_docker %}
       if [ "$socket" = /var/run/dockershim.sock ]; then
         # crictl reaches docker through a kubelet alone, and one may not run yet.
         present=$(docker images --format '{% raw %}"{{.Repository}}:{{.Tag}}"{% endraw %}')

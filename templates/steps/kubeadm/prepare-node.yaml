@@ -20,7 +20,7 @@ preconditions:
       [ "$(kubeadm version -o short)" = {{ kubeadm.version }} ] || { echo "kubeadm is $(kubeadm version -o short), the cluster runs {{ kubeadm.version }}" >&2; exit 1; }
       [ "$(kubelet --version)" = 'Kubernetes {{ kubeadm.version }}' ] || { echo "$(kubelet --version), the cluster runs {{ kubeadm.version }}" >&2; exit 1; }
       {{ master.runtimes(kubeadm) }}
-      [ "$runtimes" -le 1 ] || [ -n "$socket" ] || { echo 'several container runtimes are here: name the one of the node in /etc/crictl.yaml, as `runtime-endpoint`' >&2; exit 1; }
+      [ "$runtimes" -le 1 ] || [ -n "$socket" ] || { echo 'several container runtimes are here: name the one of the node in /etc/crictl.yaml, as `runtime-endpoint`, or in the spec, as `criSocket`' >&2; exit 1; }
       {% if kubeadm.knows_docker %}
       if [ "$socket" = /var/run/dockershim.sock ]; then
         docker ps > /dev/null || { echo 'docker does not answer' >&2; exit 1; }

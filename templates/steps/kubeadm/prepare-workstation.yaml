@@ -63,8 +63,8 @@ preconditions:
     shell: |
       set -euo pipefail
       {% for each in daemon_sets %}
-      strategy=$({{ api.kubectl }} -n {{ each.namespace }} get daemonset {{ each.name }} -o jsonpath='{.spec.updateStrategy.type}')
-      [ "$strategy" = RollingUpdate ] || { echo "{{ each.name }} has the strategy $strategy: its pods would not be started anew. Set RollingUpdate first" >&2; exit 1; }
+      strategy=$({{ api.kubectl }} -n {{ each.namespace }} get daemonset {{ each.name }}{{ ' --ignore-not-found' if each.name == 'kube-proxy' }} -o jsonpath='{.spec.updateStrategy.type}')
+      [ "${strategy:-RollingUpdate}" = RollingUpdate ] || { echo "{{ each.name }} has the strategy $strategy: its pods would not be started anew. Set RollingUpdate first" >&2; exit 1; }
       {% endfor %}
       echo 'the DaemonSets are rolled out'
     expect: are rolled out

@@ -12,6 +12,15 @@ preconditions:
     expect: ^ok
     timeoutSeconds: 60
     retryEverySeconds: 5
+  - note: {en: "It responds at {{ join_url }}, with a certificate for that address", zh: "可通过 {{ join_url }} 访问，且证书包含该地址"}
+    on: "{{ here.name }}"
+    shell: |
+      set -euo pipefail
+      {{ shell.here(here) }}
+      curl --globoff --silent --show-error --cacert {{ kubeadm.certificates }}/ca.crt --max-time 5 {{ join_url }}/readyz
+    expect: ^ok
+    timeoutSeconds: 60
+    retryEverySeconds: 5
 run:
   - note: {en: "Back up the current content", zh: "备份当前内容"}
     on: workstation
@@ -20,7 +29,10 @@ run:
       umask 077
       mkdir -p "${REPLANK_RECORD:-$HOME/replank-backups}/{{ migration }}"
       # Without the version of the object: a patch that names an older one is refused.
-      keep() { [ -e "${REPLANK_RECORD:-$HOME/replank-backups}/{{ migration }}/$1.json" ] || { {{ api.kubectl }} -n "$2" get "$3" "$4" -o json | sed '/^ *"resourceVersion": /d' > "${REPLANK_RECORD:-$HOME/replank-backups}/{{ migration }}/$1.json.part" && mv "${REPLANK_RECORD:-$HOME/replank-backups}/{{ migration }}/$1.json.part" "${REPLANK_RECORD:-$HOME/replank-backups}/{{ migration }}/$1.json"; }; }
+      keep() {
+        kept="${REPLANK_RECORD:-$HOME/replank-backups}/{{ migration }}/{{ step | replace('/', '.') }}.$1.json"
+        [ -e "$kept" ] || { {{ api.kubectl }} -n "$2" get "$3" "$4" -o json | sed '/^ *"resourceVersion": /d' > "$kept.part" && mv "$kept.part" "$kept"; }
+      }
       keep kubeadm-config kube-system configmap kubeadm-config
       keep cluster-info kube-public configmap cluster-info
       {% for each in monitoring %}
@@ -30,7 +42,7 @@ run:
     expect: the current state is backed up
     timeoutSeconds: 120
   - ship: kubeadm.yaml
-  - note: {en: "Upload the configuration with the current etcd members and addresses", zh: "上传包含当前 etcd 成员与地址的配置"}
+  - note: {en: "Upload the configuration with the current addresses", zh: "上传包含当前地址的配置"}
     on: "{{ here.name }}"
     shell: |
       set -euo pipefail
@@ -45,12 +57,10 @@ run:
     on: workstation
     shell: |
       set -euo pipefail
-      {{ api.kubectl }} -n kube-system create configmap kubeadm-config --dry-run=client -o json --from-file=ClusterStatus='steps/{{ step }}/cluster-status.yaml' |
-        {{ api.kubectl }} -n kube-system patch configmap kubeadm-config --type merge --patch-file /dev/stdin
-      echo 'the list names the control planes of now'
+      {{ master.cluster_status(api.kubectl, step) }}
     expect: the list names the control planes of now
     timeoutSeconds: 60
-  - note: {en: "Point cluster-info at the virtual IP", zh: "将 cluster-info 指向虚拟 IP"}
+  - note: {en: "Point cluster-info at the endpoint of the API", zh: "将 cluster-info 指向 API 地址"}
     on: workstation
     shell: |
       set -euo pipefail
@@ -79,7 +89,15 @@ run:
     expect: monitoring finds the API servers of now
     timeoutSeconds: 60
 verify:
-  - note: {en: "kubeadm-config lists the etcd members of the target, and no others", zh: "kubeadm-config 中只列出 target 的 etcd 成员"}
+  - note: {en: "cluster-info names the endpoint of the API", zh: "cluster-info 指向 API 地址"}
+    on: workstation
+    shell: |
+      set -euo pipefail
+      {{ api.kubectl }} -n kube-public get configmap cluster-info -o jsonpath='{.data.kubeconfig}' | grep server:
+    expect: "server: {{ join_url | pattern }}$"
+    timeoutSeconds: 60
+  - when: lists_members
+    note: {en: "kubeadm-config lists the etcd members of the target, and no others", zh: "kubeadm-config 中只列出 target 的 etcd 成员"}
     on: workstation
     shell: |
       set -euo pipefail
@@ -106,7 +124,7 @@ rollback:
     shell: |
       set -euo pipefail
       bring() {
-        kept="${REPLANK_RECORD:-$HOME/replank-backups}/{{ migration }}/$1.json"
+        kept="${REPLANK_RECORD:-$HOME/replank-backups}/{{ migration }}/{{ step | replace('/', '.') }}.$1.json"
         [ -e "$kept" ] || return 0
         {{ api.kubectl }} -n "$2" patch "$3" "$4" --type merge --patch-file "$kept"
         {{ shell.brought_back('"$kept"') }}
@@ -127,5 +145,5 @@ trouble:
     action: {en: "Run this step again.", zh: "重新执行本步骤即可。"}
 pause: {en: "Yes.", zh: "可以。"}
 unlike:
-  en: "Leaving `kubeadm-config` and `cluster-info` as they were. The next `kubeadm join` then fails, because it uses etcd members that are gone."
-  zh: "没有更新 `kubeadm-config` 与 `cluster-info`。下一次 `kubeadm join` 会因使用已移除的 etcd 成员而失败。"
+  en: "Leaving `kubeadm-config` and `cluster-info` as they were. The next `kubeadm join` then fails, because it uses addresses that are gone."
+  zh: "没有更新 `kubeadm-config` 与 `cluster-info`。下一次 `kubeadm join` 会因使用已失效的地址而失败。"

@@ -46,7 +46,7 @@ run:
     shell: |
       set -euo pipefail
       {{ shell.here(here) }}
-      {% if is_server %}
+      {% if has_balancer %}
       if systemctl cat {{ balancer.service }} >/dev/null 2>&1; then
         {{ shell.balancer_ended(balancer) }}
       fi

@@ -1,4 +1,4 @@
-# Gives the API server of a control plane that stays other etcd members, and a certificate that covers the virtual IP.
+# Gives the API server of a control plane that stays other etcd members, and a certificate that covers the endpoint of the API.
 title: {en: "Point the API server of {{ here.name }} at the etcd members that stay", zh: "将 {{ here.name }} 的 API server 指向保留的 etcd 成员"}
 why:
   en: "{{ here.name }} stays, but some of the etcd members that its API server uses leave. Before the first of them is removed, the API servers get only members that stay, one control plane at a time; {% if api.machine.name == here.name %}there is no other, so the API is unavailable during the restart{% else %}the others serve meanwhile{% endif %}. This one gets {{ datastore }}. kubeadm writes its manifest again from the cluster's configuration. The first step of the plan has compared the two; a flag that someone has added to the manifest by hand since then is lost."
@@ -40,7 +40,7 @@ run:
       echo 'the current state is backed up'
     expect: the current state is backed up
   - ship: kubeadm.yaml
-  - note: {en: "Issue a new certificate if the current one does not cover the virtual IP, and write the manifest again", zh: "若证书不包含虚拟 IP 则签发新证书，并重新生成静态 Pod 清单"}
+  - note: {en: "Issue a new certificate if the current one does not cover the endpoint of the API, and write the manifest again", zh: "若证书不包含 API 地址则签发新证书，并重新生成静态 Pod 清单"}
     on: "{{ here.name }}"
     shell: |
       set -euo pipefail
@@ -51,7 +51,7 @@ run:
       # There is none where an earlier attempt was broken off before it made the new one.
       names=
       if [ -e {{ kubeadm.certificates }}/apiserver.crt ]; then
-        names=$(openssl x509 -in {{ kubeadm.certificates }}/apiserver.crt -noout -checkip {{ certificate_address }}) || [ -n "$names" ]
+        names=$(openssl x509 -in {{ kubeadm.certificates }}/apiserver.crt -noout {{ certificate_check }} {{ certificate_address }}) || [ -n "$names" ]
       fi
       case $names in
         *'does match certificate'*) ;;
@@ -59,12 +59,23 @@ run:
         *) rm -f {{ kubeadm.certificates }}/apiserver.crt {{ kubeadm.certificates }}/apiserver.key ;;
       esac
       kubeadm init phase certs apiserver --config "$config"
+      {% if lets_go %}
+      if ip -o addr show to '{{ certificate_address }}' | grep -q .; then touch /run/replank-let-go; systemctl stop keepalived; fi
+      {% endif %}
       kubeadm init phase control-plane apiserver --config "$config"
       {{ master.restarted('kube-apiserver') }}
       sleep 5
       {{ master.wait_ready(own_url, 300) }}
     timeoutSeconds: 420
     expect: the API server is ready
+  - when: lets_go
+    note: {en: "Make it a candidate for the virtual IP again, if it has released the address", zh: "若已释放虚拟 IP，则重新成为候选节点"}
+    on: "{{ here.name }}"
+    shell: |
+      set -euo pipefail
+      {{ shell.here(here) }}
+      {{ shell.candidate_again() }}
+    expect: as before
 verify:
   - note: {en: "Its API server uses the etcd members of this step, and no others", zh: "其 API server 仅使用本步骤列出的 etcd 成员"}
     on: "{{ here.name }}"
@@ -75,11 +86,11 @@ verify:
     expect: etcd-servers
     timeoutSeconds: 120
     retryEverySeconds: 5
-  - note: {en: "Its certificate covers the virtual IP", zh: "证书包含虚拟 IP"}
+  - note: {en: "Its certificate covers the endpoint of the API", zh: "证书包含 API 地址"}
     on: "{{ here.name }}"
     shell: |
       set -euo pipefail
-      openssl s_client -connect {{ here.host }}:{{ api.port }} </dev/null 2>/dev/null | openssl x509 -noout -checkip {{ certificate_address }}
+      openssl s_client -connect {{ here.host }}:{{ api.port }} </dev/null 2>/dev/null | openssl x509 -noout {{ certificate_check }} {{ certificate_address }}
     expect: does match certificate
     timeoutSeconds: 60
     retryEverySeconds: 5
@@ -90,7 +101,11 @@ rollback:
       set -euo pipefail
       {{ shell.here(here) }}
       {{ shell.kept(migration, step) }}
+      {% if lets_go %}
+      if ip -o addr show to '{{ certificate_address }}' | grep -q .; then touch /run/replank-let-go; systemctl stop keepalived; fi
+      {% endif %}
       tar -C / -xzpf "$archive"
+      {{ master.runtimes(kubeadm) }}
       {{ master.restarted('kube-apiserver') }}
       sleep 5
       rm -f {{ kubeadm.configuration }}
@@ -101,6 +116,14 @@ rollback:
       {{ shell.brought_back('"$archive"') }}
     timeoutSeconds: 420
     expect: is ready|nothing to bring back
+  - when: lets_go
+    note: {en: "Make it a candidate for the virtual IP again, if it has released the address", zh: "若已释放虚拟 IP，则重新成为候选节点"}
+    on: "{{ here.name }}"
+    shell: |
+      set -euo pipefail
+      {{ shell.here(here) }}
+      {{ shell.candidate_again() }}
+    expect: as before
 leaves:
   - "/var/backups/replank/{{ migration }}"
 trouble:
@@ -109,3 +132,4 @@ trouble:
   - symptom: {en: "The step was interrupted", zh: "步骤中途中断"}
     action: {en: "Run this step again from its preconditions.", zh: "从前置检查开始重新执行本步骤。"}
 pause: {en: "Yes, after the verification.", zh: "可以，须在验证通过之后。"}
+disruptions: "{% if kubeadm.kube_vip %}apiInterrupted{% endif %}"

@@ -1,4 +1,4 @@
-# Points kube-proxy on all nodes at the virtual IP.
+# Points kube-proxy on all nodes at the endpoint of the API.
 title: {en: "Point kube-proxy at {{ join_url }}", zh: "将 kube-proxy 指向 {{ join_url }}"}
 why:
   en: "kube-proxy reads its ConfigMap when it starts. The ConfigMap gets the address that remains valid after the migration, and kube-proxy is restarted node by node. Rules that are in place keep working meanwhile."
@@ -17,6 +17,8 @@ run:
     on: workstation
     shell: |
       set -euo pipefail
+      found=$({{ api.kubectl }} -n kube-system get daemonset kube-proxy --ignore-not-found -o name)
+      if [ -z "$found" ]; then echo 'this cluster has no kube-proxy'; exit 0; fi
       umask 077
       mkdir -p "${REPLANK_RECORD:-$HOME/replank-backups}/{{ migration }}"
       kept="${REPLANK_RECORD:-$HOME/replank-backups}/{{ migration }}/kube-proxy.json"
@@ -31,22 +33,26 @@ run:
         {{ api.kubectl }} -n kube-system patch configmap kube-proxy --type merge --patch-file /dev/stdin
       echo 'the ConfigMap has the new address'
     timeoutSeconds: 120
-    expect: has the new address
+    expect: has the new address|has no kube-proxy
   - note: {en: "Restart kube-proxy (rolling update)", zh: "滚动重启 kube-proxy"}
     on: workstation
     shell: |
       set -euo pipefail
+      found=$({{ api.kubectl }} -n kube-system get daemonset kube-proxy --ignore-not-found -o name)
+      if [ -z "$found" ]; then echo 'this cluster has no kube-proxy'; exit 0; fi
       {{ api.kubectl }} -n kube-system rollout restart daemonset/kube-proxy
       {{ api.kubectl | replace('--request-timeout=20s', '--request-timeout=0') }} -n kube-system rollout status daemonset/kube-proxy --timeout=30m
     timeoutSeconds: 1860
-    expect: successfully rolled out
+    expect: successfully rolled out|has no kube-proxy
 verify:
   - note: {en: "The ConfigMap has the new address", zh: "ConfigMap 已是新地址"}
     on: workstation
     shell: |
       set -euo pipefail
+      found=$({{ api.kubectl }} -n kube-system get daemonset kube-proxy --ignore-not-found -o name)
+      if [ -z "$found" ]; then echo 'this cluster has no kube-proxy'; exit 0; fi
       {{ api.kubectl }} -n kube-system get configmap kube-proxy -o jsonpath='{.data.kubeconfig\.conf}{"\n"}'
-    expect: "server: {{ join_url | pattern }}$"
+    expect: "server: {{ join_url | pattern }}$|has no kube-proxy"
     timeoutSeconds: 60
 rollback:
   - note: {en: "Restore the ConfigMap, and restart kube-proxy", zh: "恢复 ConfigMap，并重启 kube-proxy"}

@@ -1,8 +1,8 @@
-# Points the kubelet of a node that stays at the virtual IP.
+# Points the kubelet of a node that stays at the endpoint of the API.
 title: {en: "Point the kubelet of {{ here.name }} at {{ join_url }}", zh: "将 {{ here.name }} 的 kubelet 指向 {{ join_url }}"}
 why:
-  en: "The kubelet of {{ here.name }} may use a control plane that leaves. The certificates of all API servers behind the new address cover that address by now. Running pods are not affected by the restart of the kubelet."
-  zh: "{{ here.name }} 的 kubelet 可能在使用即将下线的控制平面节点。新地址背后各 API server 的证书均已包含该地址。重启 kubelet 不影响运行中的 Pod。"
+  en: "The kubelet of {{ here.name }} may use an address that will not stay.{% if own_url %} If it uses the API server of its own machine, it keeps that.{% endif %} The certificates of all API servers behind the new address cover that address by now. Running pods are not affected by the restart of the kubelet."
+  zh: "{{ here.name }} 的 kubelet 可能在使用即将失效的地址。{% if own_url %}若它使用本机的 API server，则保持不变。{% endif %}新地址背后各 API server 的证书均已包含该地址。重启 kubelet 不影响运行中的 Pod。"
 preconditions:
   - note: {en: "It reaches the API at the new address, and the certificate is trusted", zh: "它可通过新地址访问 API，且证书可信"}
     on: "{{ here.name }}"
@@ -20,9 +20,9 @@ run:
       set -euo pipefail
       {{ shell.here(here) }}
       {{ master.keep_kubelet(migration, step) }}
-      {{ master.kubelet_goes_by(join_url) }}
+      {{ master.kubelet_goes_by(join_url, own_url) }}
       {{ shell.restart('kubelet') }}
-      echo 'the kubelet goes by {{ join_url }}'
+      echo 'the kubelet goes by {{ join_url }}{% if own_url %}, or by its own API server{% endif %}'
     timeoutSeconds: 180
     expect: the kubelet goes by
 verify:

@@ -1,7 +1,7 @@
 # Checks that the current load balancers serve nothing that would be lost when the plan reconfigures or stops them.
 why:
-  en: "The plan {% if balancer.is_whole %}replaces the whole configuration of {{ balancer.name }} on control planes that stay, and stops {{ balancer.name }} on those that are removed or demoted{% else %}replaces {{ balancer.file }} on control planes that stay, and empties it on those that are removed or demoted{% endif %}. Anything else that is served from there must be moved elsewhere first."
-  zh: "计划会{% if balancer.is_whole %}在保留的控制平面节点上替换整个 {{ balancer.name }} 配置，并在被移除或降级的控制平面节点上停止 {{ balancer.name }}{% else %}在保留的控制平面节点上替换 {{ balancer.file }}，并在被移除或降级的控制平面节点上将其清空{% endif %}。由此提供的其他服务必须事先迁走。"
+  en: "The plan {% if balancer.is_whole %}replaces the whole configuration of {{ balancer.name }} on machines that stay, and stops {{ balancer.name }} on those that are removed or demoted{% else %}replaces {{ balancer.file }} on machines that stay, and empties it on those that are removed or demoted{% endif %}. Anything else that is served from there must be moved elsewhere first."
+  zh: "计划会{% if balancer.is_whole %}在保留的机器上替换整个 {{ balancer.name }} 配置，并在被移除或降级的机器上停止 {{ balancer.name }}{% else %}在保留的机器上替换 {{ balancer.file }}，并在被移除或降级的机器上将其清空{% endif %}。由此提供的其他服务必须事先迁走。"
 preconditions:
   - each: balancers
     note: {en: "{% if balancer.is_whole %}{{ balancer.name }} on {{ item.name }} forwards{% else %}{{ balancer.file }} on {{ item.name }} forwards{% endif %} to the API, and serves nothing else", zh: "{{ item.name }} 上的 {% if balancer.is_whole %}{{ balancer.name }}{% else %}{{ balancer.file }}{% endif %} 只转发到 API，不提供其他服务"}

@@ -1,8 +1,8 @@
 # Removes a machine that failed from the cluster, without running anything on it.
 title: {en: "Remove the failed machine {{ here.name }} from the cluster", zh: "将已故障的 {{ here.name }} 强制移出集群"}
 why:
-  en: "{{ here.name }} is off and does not respond. A drain would wait for a kubelet that never confirms; deleting the Node object is what releases its pods.{% if carries_member %} k3s then removes its member from etcd by itself. This must happen before another member joins: a failed voter still counts, and each new member would raise the quorum first.{% endif %} Pods whose volumes are on {{ here.name }} wait until these volumes are recreated."
-  zh: "{{ here.name }} 已关机，没有响应。drain 会一直等待 kubelet 的确认；只有删除节点才能释放其 Pod。{% if carries_member %}随后 k3s 会自行将其成员移出 etcd。这必须在新成员加入之前完成：故障的投票成员仍计入法定人数，而每加入一个新成员都会先抬高法定人数。{% endif %}卷位于 {{ here.name }} 上的 Pod 会一直等待，直到这些卷重建完成。"
+  en: "{{ here.name }} is off and does not respond. A drain would wait for a kubelet that never confirms; deleting the Node object is what releases its pods.{% if carries_member %} {% if node_takes_member %}k3s then removes its member from etcd by itself.{% else %}That does not remove its etcd member, so this step removes the member first.{% endif %} This must happen before another member joins: a failed voter still counts, and each new member would raise the quorum first.{% endif %} Pods whose volumes are on {{ here.name }} wait until these volumes are recreated."
+  zh: "{{ here.name }} 已关机，没有响应。drain 会一直等待 kubelet 的确认；只有删除节点才能释放其 Pod。{% if carries_member %}{% if node_takes_member %}随后 k3s 会自行将其成员移出 etcd。{% else %}删除节点不会移除其 etcd 成员，因此本步骤先移除成员。{% endif %}这必须在新成员加入之前完成：故障的投票成员仍计入法定人数，而每加入一个新成员都会先抬高法定人数。{% endif %}卷位于 {{ here.name }} 上的 Pod 会一直等待，直到这些卷重建完成。"
 preconditions:
   - note: {en: "A person has confirmed that it is off, and nothing responds at its address", zh: "已有人确认它处于关机状态，且其地址没有响应"}
     on: workstation
@@ -40,6 +40,15 @@ preconditions:
     expect: no other volume lay on it
     timeoutSeconds: 60
 run:
+  - when: member_goes_first
+    note: {en: "Remove its member from etcd", zh: "从 etcd 中移除其成员"}
+    on: "{{ etcd.witness.name }}"
+    shell: |
+      set -euo pipefail
+      etcdctl() { {{ etcd.ctl }} --endpoints='{{ etcd.others.endpoints }}' "$@"; }
+      {{ store.member_removed(here.name, member.peer_url) }}
+    expect: is no member
+    timeoutSeconds: 300
   - note: {en: "Delete the Node object{% if has_password %} and its node-password Secret{% endif %}", zh: "删除节点{% if has_password %}及其 node-password Secret{% endif %}"}
     on: workstation
     shell: |
@@ -47,7 +56,7 @@ run:
       {{ node.forgotten(api, here.name, has_password) }}
     timeoutSeconds: 120
     expect: no longer has
-  - when: carries_member
+  - when: node_takes_member
     note: {en: "Wait until k3s has removed its member from etcd; if it does not, remove the member", zh: "等待 k3s 将其成员移出 etcd；若未移出，则直接移除"}
     on: "{{ etcd.witness.name }}"
     shell: |
@@ -57,7 +66,7 @@ run:
         members=$(etcdctl member list)
         case $members in *', {{ member.peer_url }},'*) sleep 5 ;; *) break ;; esac
       done
-      {{ server.member_removed(here.name, member.peer_url) }}
+      {{ store.member_removed(here.name, member.peer_url) }}
     timeoutSeconds: 420
     expect: is no member
   - note: {en: "Wait until the Node object is gone", zh: "等待节点删除完成"}

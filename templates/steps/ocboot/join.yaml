@@ -464,7 +464,7 @@ rollback:
     shell: |
       set -euo pipefail
       etcdctl() { {{ etcd.ctl }} --endpoints='{{ etcd.voters.endpoints }}' "$@"; }
-      {{ server.member_removed(here.name, joiner.peer_url) }}
+      {{ store.member_removed(here.name, joiner.peer_url) }}
     expect: is no member
     timeoutSeconds: 300
   - note: {en: "Uninstall what ocboot installed", zh: "卸载 ocboot 安装的内容"}
@@ -487,7 +487,7 @@ rollback:
     shell: |
       set -euo pipefail
       etcdctl() { {{ etcd.ctl }} --endpoints='{{ etcd.voters.endpoints }}' "$@"; }
-      {{ server.member_removed(here.name, joiner.peer_url) }}
+      {{ store.member_removed(here.name, joiner.peer_url) }}
     expect: is no member
     timeoutSeconds: 300
   - note: {en: "Delete the Node object and its node-password Secret", zh: "删除节点及其 node-password Secret"}

@@ -1,11 +1,11 @@
 # Stops the old candidates, the holder last, and closes its connections before the address moves.
 title: {en: "Hand over the virtual IP {{ virtual_ip.address }}", zh: "切换虚拟 IP {{ virtual_ip.address }}"}
 why:
-  en: "The old backups stop first, so that the address cannot move to one of them. On the holder, {% if virtual_ip.has_balancer %}{{ balancer.name }} is stopped at once, not gracefully, {% else %}the API server stops {% endif %}before keepalived does. Otherwise connections through the address stay open on a machine that can no longer send from it, and watches hang for up to 45 seconds.{% if virtual_ip.has_balancer %}{% if retiring %} The load balancers of {% for m in retiring %}{{ m.name }}{% if not loop.last %}, {% endif %}{% endfor %} get no traffic afterwards, and stay stopped.{% endif %}{% else %} The API server is started again at once, while keepalived stays stopped; it serves until its node is removed.{% endif %}"
-  zh: "先停止旧的备节点，避免虚拟 IP 漂移到它们上面。在持有者上，先{% if virtual_ip.has_balancer %}强制结束 {{ balancer.name }}（不做优雅退出），{% else %}停止 API server，{% endif %}再停止 keepalived：否则经该地址建立的连接会留在已无法用它发送数据的机器上，watch 会挂起最多 45 秒。{% if virtual_ip.has_balancer %}{% if retiring %}此后 {% for m in retiring %}{{ m.name }}{% if not loop.last %}、{% endif %}{% endfor %} 的负载均衡不再有流量，保持停止。{% endif %}{% else %}API server 随后立即重新启动（keepalived 保持停止），在节点被移除之前仍提供服务。{% endif %}"
+  en: "The old backups stop first, so that the address cannot move to one of them. {% if service %}On the holder, {% if virtual_ip.has_balancer %}{{ balancer.name }} is stopped at once, not gracefully, {% else %}the API server stops {% endif %}before keepalived does. Otherwise connections through the address stay open on a machine that can no longer send from it, and watches hang for up to 45 seconds.{% if virtual_ip.has_balancer %}{% if retiring %} The load balancers of {% for m in retiring %}{{ m.name }}{% if not loop.last %}, {% endif %}{% endfor %} get no traffic afterwards, and stay stopped.{% endif %}{% else %} The API server is started again at once, while keepalived stays stopped; it serves until its node is removed.{% endif %}{% else %}The API server of the holder keeps running. Its clients reconnect with their next request; an idle watch notices within 45 seconds.{% endif %}"
+  zh: "先停止旧的备节点，避免虚拟 IP 漂移到它们上面。{% if service %}在持有者上，先{% if virtual_ip.has_balancer %}强制结束 {{ balancer.name }}（不做优雅退出），{% else %}停止 API server，{% endif %}再停止 keepalived：否则经该地址建立的连接会留在已无法用它发送数据的机器上，watch 会挂起最多 45 秒。{% if virtual_ip.has_balancer %}{% if retiring %}此后 {% for m in retiring %}{{ m.name }}{% if not loop.last %}、{% endif %}{% endfor %} 的负载均衡不再有流量，保持停止。{% endif %}{% else %}API server 随后立即重新启动（keepalived 保持停止），在节点被移除之前仍提供服务。{% endif %}{% else %}持有者上的 API server 继续运行。客户端在下一次请求时重连；空闲的 watch 会在 45 秒内察觉。{% endif %}"
 risk:
-  en: "{% if gap %}No machine holds the address for about {{ gap }} ms (predicted from the priority of the new top candidate), and the{% else %}If a candidate that stops holds the address, the{% endif %} API is not available through it from the moment the old {% if virtual_ip.has_balancer %}{{ balancer.name }}{% else %}API server{% endif %} stops until the address has moved."
-  zh: "{% if gap %}约有 {{ gap }} 毫秒没有机器持有该地址（由新的最高优先级推算）；{% else %}若虚拟 IP 当前在即将停止的候选节点上：{% endif %}从旧的{% if virtual_ip.has_balancer %} {{ balancer.name }} {% else %} API server {% endif %}停止到虚拟 IP 完成漂移为止，无法通过该地址访问 API。"
+  en: "{% if gap %}No machine holds the address for about {{ gap }} ms (predicted from the priority of the new top candidate), and the{% else %}If a candidate that stops holds the address, the{% endif %} API is not available through it from the moment the old {% if virtual_ip.has_balancer %}{{ balancer.name }}{% elif service %}API server{% else %}keepalived{% endif %} stops until the address has moved."
+  zh: "{% if gap %}约有 {{ gap }} 毫秒没有机器持有该地址（由新的最高优先级推算）；{% else %}若虚拟 IP 当前在即将停止的候选节点上：{% endif %}从旧的{% if virtual_ip.has_balancer %} {{ balancer.name }} {% elif service %} API server {% else %} keepalived {% endif %}停止到虚拟 IP 完成漂移为止，无法通过该地址访问 API。"
 preconditions:
   - each: staying
     note: {en: "{{ item.name }} is ready to take the address", zh: "{{ item.name }} 可以接管该地址"}
@@ -14,7 +14,8 @@ preconditions:
       set -euo pipefail
       {{ shell.here(item) }}
       systemctl is-active --quiet keepalived
-      /etc/keepalived/check_apiserver.sh
+      if grep -qs '^# Made by replank ' /etc/keepalived/check_apiserver.sh; then /etc/keepalived/check_apiserver.sh; fi
+      curl --globoff --silent --show-error --fail --insecure --max-time 5 --output /dev/null {{ virtual_ip.own_url }}/readyz
       {{ shell.no_fault() }}
       echo 'ready to take the address'
     expect: ready to take the address
@@ -32,7 +33,7 @@ run:
       [ -s "$file" ] || [ "$(wc -w <<< "$holders")" = 1 ] || { echo "expected one holder of the address, found:$holders" >&2; exit 1; }
       [ -s "$file" ] || printf '%s\n' "$holders" > "$file"
       echo "held by:$(cat "$file")"
-    expect: "held by: [a-z0-9-]+$"
+    expect: "held by: [a-z0-9.-]+$"
     timeoutSeconds: 120
   - each: leaving
     note: {en: "{{ item.name }}: stop keepalived, unless the machine holds the address", zh: "{{ item.name }}：若未持有该地址，则停止 keepalived"}
@@ -64,6 +65,8 @@ run:
       {% else %}
       systemctl restart {{ service }}
       {% endif %}
+      {% elif not service %}
+      systemctl disable --now keepalived
       {% else %}
       if systemctl is-active --quiet keepalived; then
         systemctl stop {{ service }}
@@ -89,7 +92,7 @@ verify:
     on: workstation
     shell: |
       set -euo pipefail
-      kubectl --server=https://{{ virtual_ip.host }}:{{ virtual_ip.api_port }} --request-timeout=20s get --raw=/readyz
+      kubectl --server=https://{{ virtual_ip.host }}:{{ virtual_ip.api_port }}{% if virtual_ip.name %} --tls-server-name={{ virtual_ip.name }}{% endif %} --request-timeout=20s get --raw=/readyz
     expect: ^ok
     timeoutSeconds: 90
     retryEverySeconds: 5
@@ -103,7 +106,7 @@ verify:
       if systemctl is-enabled --quiet keepalived; then exit 1; fi
       echo 'routes no requests, and is no candidate'
       {% else %}
-      systemctl is-active --quiet {{ service }}
+      systemctl is-active --quiet {{ service or 'kubelet' }}
       if systemctl is-enabled --quiet keepalived; then exit 1; fi
       echo 'serves, and is no candidate'
       {% endif %}
@@ -139,6 +142,8 @@ rollback:
       {% if virtual_ip.has_balancer %}
         {{ shell.connections_end_and_address_goes(service, virtual_ip.api_port) | indent(2) }}
         systemctl restart {{ service }}
+      {% elif not service %}
+        systemctl stop keepalived
       {% else %}
         systemctl stop {{ service }}
         systemctl stop keepalived
@@ -146,8 +151,10 @@ rollback:
       else
         systemctl stop keepalived
       fi
+      {% if service %}
       # Also where an earlier run was interrupted after the stop, and the address is held here no more.
       systemctl start {% if not virtual_ip.has_balancer %}--no-block {% endif %}{{ service }}
+      {% endif %}
       THERE
       done <<'CANDIDATES'
       {% for m in staying | reverse %}

@@ -54,12 +54,13 @@ preconditions:
       {% endif %}
       echo "as assumed, priority ${priority:-100}"
     expect: as assumed, priority
-  - each: candidates
+  - when: virtual_ip.is_certified
+    each: candidates
     note: {en: "The certificate of {{ item.machine.name }} covers the virtual IP", zh: "{{ item.machine.name }} 的证书包含虚拟 IP"}
     on: "{{ item.machine.name }}"
     shell: |
       set -euo pipefail
-      openssl s_client -connect {{ item.machine.host }}:{{ virtual_ip.api_port }} </dev/null 2>/dev/null | openssl x509 -noout -checkip {{ virtual_ip.address }}
+      openssl s_client -connect {{ item.machine.host }}:{{ virtual_ip.api_port }} </dev/null 2>/dev/null | openssl x509 -noout {{ '-checkhost ' ~ virtual_ip.name if virtual_ip.name else '-checkip ' ~ virtual_ip.address }}
     expect: does match certificate
 run:
   - note: {en: "Exactly one machine holds the address", zh: "恰有一台机器持有该地址"}
@@ -68,14 +69,14 @@ run:
       set -euo pipefail
       {{ shell.holders(machines, virtual_ip.address) }}
       echo "held by:$holders"
-    expect: "held by: [a-z0-9-]+$"
+    expect: "held by: [a-z0-9.-]+$"
     timeoutSeconds: 60
 verify:
   - note: {en: "The API responds at the virtual IP", zh: "通过虚拟 IP 可访问 API"}
     on: workstation
     shell: |
       set -euo pipefail
-      kubectl --server=https://{{ virtual_ip.host }}:{{ virtual_ip.api_port }} --request-timeout=20s get --raw=/readyz
+      kubectl --server=https://{{ virtual_ip.host }}:{{ virtual_ip.api_port }}{% if virtual_ip.name or not virtual_ip.is_certified %} --tls-server-name={{ virtual_ip.name if virtual_ip.is_certified else 'kubernetes' }}{% endif %} --request-timeout=20s get --raw=/readyz
     expect: ^ok
     timeoutSeconds: 60
 rollback:
@@ -96,7 +97,7 @@ trouble:
   - symptom: {en: "An address, an interface, a router id or a priority differs from the spec (`the spec says this`, `sourcePriorities says`)", zh: "地址、网卡、router id 或优先级与 spec 文件不符（`the spec says this`、`sourcePriorities says`）"}
     action: {en: "Nothing has been changed yet. Correct `virtualIp` in the spec, and compile the plan again.", zh: "尚未变更任何内容。请更正 spec 文件中的 `virtualIp`，重新生成计划。"}
   - symptom: {en: "The certificate does not cover the virtual IP", zh: "证书不包含虚拟 IP"}
-    action: {en: "Clients cannot use the address today either. Fix this before you begin with this plan{% if virtual_ip.has_balancer %}, on one control plane after the other: add the address under `apiServer.certSANs` in the cluster's own configuration, move apiserver.crt and apiserver.key out of its certificate directory, run `kubeadm init phase certs apiserver --config FILE`, and stop its kube-apiserver with `crictl stop`.{% else %}: add the address to `tls-san` on that server and restart it, one server at a time.{% endif %}", zh: "客户端现在也无法使用该地址。请在开始执行本计划之前解决：{% if virtual_ip.has_balancer %}逐台处理控制平面节点，在集群自身配置的 `apiServer.certSANs` 中加入该地址，将 apiserver.crt 与 apiserver.key 移出证书目录，执行 `kubeadm init phase certs apiserver --config FILE`，再用 `crictl stop` 停止其 kube-apiserver。{% else %}将该地址加入该 server 的 `tls-san` 并重启，每次只处理一台。{% endif %}"}
+    action: {en: "Clients cannot use the address today either. Fix this before you begin with this plan{% if kubeadm is defined %}, on one control plane after the other: add the address under `apiServer.certSANs` in the cluster's own configuration, move apiserver.crt and apiserver.key out of its certificate directory, run `kubeadm init phase certs apiserver --config FILE`, and stop its kube-apiserver with `crictl stop`.{% else %}: add the address to `tls-san` on that server and restart it, one server at a time.{% endif %}", zh: "客户端现在也无法使用该地址。请在开始执行本计划之前解决：{% if kubeadm is defined %}逐台处理控制平面节点，在集群自身配置的 `apiServer.certSANs` 中加入该地址，将 apiserver.crt 与 apiserver.key 移出证书目录，执行 `kubeadm init phase certs apiserver --config FILE`，再用 `crictl stop` 停止其 kube-apiserver。{% else %}将该地址加入该 server 的 `tls-san` 并重启，每次只处理一台。{% endif %}"}
   - symptom: {en: "Two machines hold the address", zh: "两台机器同时持有该地址"}
     action: {en: "This problem already exists: compare virtual_router_id, password and advert_int on both machines, and solve it before you begin with this plan.", zh: "这是已经存在的故障：请比对两台机器的 virtual_router_id、密码与 advert_int，在开始执行本计划之前解决。"}
 pause: {en: "Yes.", zh: "可以。"}

@@ -7,7 +7,7 @@ risk:
   en: "If a reload adds a health check, keepalived 2.0 releases the address for about two seconds, and {{ here.name }} takes it back (seen with 2.0.20; 2.2.7 keeps it). The API is not available at {{ virtual_ip.address }} meanwhile."
   zh: "若 reload 新增了健康检查，keepalived 2.0 会释放该地址约两秒，随后由 {{ here.name }} 重新取得（2.0.20 实测如此；2.2.7 不会释放）。期间无法通过 {{ virtual_ip.address }} 访问 API。"
 preconditions:
-  - note: {en: "The API server of this machine responds, and keepalived runs", zh: "本机的 API server 正常响应，keepalived 正在运行"}
+  - note: {en: "The API responds on this machine, and keepalived runs", zh: "本机可访问 API，keepalived 正在运行"}
     on: "{{ here.name }}"
     shell: |
       set -euo pipefail
@@ -47,7 +47,7 @@ verify:
       set -euo pipefail
       {{ shell.holders(everyone, virtual_ip.address) }}
       echo "held by:$holders"
-    expect: "^held by: [a-z0-9-]+$"
+    expect: "^held by: [a-z0-9.-]+$"
     timeoutSeconds: 60
     retryEverySeconds: 5
 rollback:

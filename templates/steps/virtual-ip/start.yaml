@@ -1,7 +1,7 @@
 # Starts a new candidate as a backup.
 title: {en: "Start keepalived on {{ here.name }} with priority {{ priority }}", zh: "在 {{ here.name }} 上以优先级 {{ priority }} 启动 keepalived"}
 why:
-  en: "{{ here.name }} already serves the API, and becomes a candidate. {% if others %}It starts as a backup and, because of `nopreempt`, does not take the address. Its priority is higher than that of all candidates that will be stopped, so that the address then moves directly to one that stays.{% else %}It is the first candidate and takes the address.{% endif %}"
+  en: "{{ here.name }} already serves the API, and becomes a candidate. {% if others %}It starts as a backup and, because of `nopreempt`, does not take the address. Its priority is higher than that of all candidates that leave, so that the address then moves directly to one that stays.{% else %}It is the first candidate and takes the address.{% endif %}"
   zh: "{{ here.name }} 已提供 API 服务，现在成为候选节点。{% if others %}它以备节点身份启动，由于 `nopreempt` 不会抢占虚拟 IP；其优先级高于所有即将停止的候选节点，因此它们停止时虚拟 IP 会直接漂移到保留的候选节点。{% else %}它是第一个候选节点，将持有虚拟 IP。{% endif %}"
 preconditions:
   - when: "!others"
@@ -17,7 +17,7 @@ preconditions:
       echo 'no other machine answers there'
     expect: no other machine answers there
     timeoutSeconds: 30
-  - note: {en: "The API server of this machine responds", zh: "本机的 API server 正常响应"}
+  - note: {en: "The API responds on this machine", zh: "本机可访问 API"}
     on: "{{ here.name }}"
     shell: |
       set -euo pipefail

@@ -28,6 +28,7 @@ PROGRAMS = {
     "kube-scheduler": "/stand-ins/images/kube-controller-manager",
     "/container/tool/run": "/stand-ins/images/keepalived",
     "etcd": "/stand-ins/programs/etcd",
+    "/kube-vip": "/stand-ins/images/kube-vip",
     "nginx": "/usr/sbin/nginx",
 }
 

@@ -20,7 +20,7 @@ NOT_ON_HOSTS = """
 /swapfile /swap.img /etc/nginx/sites-enabled/default /lib/systemd/system/etcd.service /lib/systemd/system/etcd2.service /etc/systemd/system/etcd.service
 /etc/systemd/system/etcd2.service /etc/systemd/system/k3s.service /etc/systemd/system/k3s-agent.service
 /etc/systemd/system/multi-user.target.wants/etcd.service /etc/systemd/system/multi-user.target.wants/keepalived.service
-/etc/systemd/system/multi-user.target.wants/nginx.service
+/etc/systemd/system/multi-user.target.wants/nginx.service /etc/systemd/system/multi-user.target.wants/haproxy.service
 """.split()
 
 

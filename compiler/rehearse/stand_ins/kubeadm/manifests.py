@@ -5,6 +5,7 @@ Models cmd/kubeadm/app/phases/controlplane: flags sorted by name, those of the c
 
 import yaml
 
+from cluster.machine import url
 from kubeadm.settings import extra
 
 KUBE = "/etc/kubernetes"
@@ -23,7 +24,8 @@ def command(name, own, given):
 
 def api_server(settings):
     pki = settings.directory()
-    external = settings.external()
+    own = {"caFile": f"{pki}/etcd/ca.crt", "certFile": f"{pki}/apiserver-etcd-client.crt", "keyFile": f"{pki}/apiserver-etcd-client.key"}
+    external = settings.external() or own | {"endpoints": [url(settings.loopback(), 2379)]}
     flags = {
         "advertise-address": settings.address(), "allow-privileged": "true", "authorization-mode": "Node,RBAC", "client-ca-file": f"{pki}/ca.crt",
         "enable-admission-plugins": "NodeRestriction", "enable-bootstrap-token-auth": "true", "etcd-servers": ",".join(external.get("endpoints", [])),

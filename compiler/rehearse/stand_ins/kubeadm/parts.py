@@ -1,10 +1,9 @@
-"""What stands on machines and in the cluster before the plan, as text: units, settings, nginx as somebody wrote it, objects. Who gets
+"""What stands on machines and in the cluster before the plan, as text: units, settings, objects. Who gets
 it is decided elsewhere.
 
 Models kubeadm, its packages and Calico's manifest for an etcd of its own in the names of files and objects that a migration can notice.
 """
 
-import os
 import re
 
 import yaml
@@ -12,7 +11,6 @@ import yaml
 from cluster import kubeconfig
 from cluster.workloads import workload
 
-DISTRIBUTIONS_NGINX = "user www-data;\nworker_processes auto;\npid /run/nginx.pid;\ninclude /etc/nginx/modules-enabled/*.conf;\nevents {\n\tworker_connections 768;\n}\n"
 UNIT = """[Unit]
 Description=kubelet: The Kubernetes Node Agent
 
@@ -58,16 +56,13 @@ def kubeadm_settings(kubeadm, machine, address):
     return f"{dump(kubeadm['configuration'])}---\n{dump(own)}"
 
 
-def nginx(given, servers):
-    """A plain file of somebody's own: `max_fails=0`, the timeouts of nginx."""
-    lines = "".join(f"        server {server} max_fails=0;\n" for server in servers)
-    place = f"{'[::]:' if servers[0].startswith('[') else ''}{given['port']}"
-    block = f"    upstream apiserver {{\n{lines}    }}\n    server {{\n        listen {place};\n        proxy_pass apiserver;\n    }}\n"
-    head = "include /etc/nginx/modules-enabled/*.conf;\nworker_processes 1;\npid /run/nginx.pid;\nevents {\n    worker_connections 1024;\n}\n"
-    if given["isWhole"]:
-        return {given["file"]: f"{head}stream {{\n{block}}}\n"}
-    folder = os.path.dirname(given["file"])
-    return {"/etc/nginx/nginx.conf": f"{head}stream {{\n    include {folder}/*.conf;\n}}\n", given["file"]: block}
+def kube_vip(address: str, port: int, config: str) -> str:
+    given = {"vip_arp": "true", "port": port, "vip_interface": "eth0", "cp_enable": "true", "vip_leaderelection": "true", "address": address}
+    given |= {"vip_leaseduration": 5, "vip_renewdeadline": 3, "vip_retryperiod": 1}
+    variables = [{"name": name, "value": str(value)} for name, value in given.items()]
+    container = {"name": "kube-vip", "image": "ghcr.io/kube-vip/kube-vip:v0.8.9", "command": ["/kube-vip", "manager"], "env": variables}
+    spec = {"hostNetwork": True, "containers": [container], "volumes": [{"name": "kubeconfig", "hostPath": {"path": config}}]}
+    return str(dump({"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "kube-vip", "namespace": "kube-system"}, "spec": spec}))
 
 
 def joined_kubeconfig(server, authority):

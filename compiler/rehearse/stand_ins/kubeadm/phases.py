@@ -12,7 +12,7 @@ import yaml
 from cluster import kubeconfig
 from cluster.api import Api
 from cluster.machine import write
-from kubeadm import manifests, pki
+from kubeadm import manifests, pki, stacked
 
 KUBE = "/etc/kubernetes"
 # Name: (user, groups).
@@ -27,7 +27,7 @@ def unknown(words):
 
 def run(words, settings):
     group, rest = words[0] if words else "", words[1:]
-    phases = {"certs": certs, "kubeconfig": kubeconfigs, "control-plane": control_plane, "upload-config": upload_config}
+    phases = {"certs": certs, "kubeconfig": kubeconfigs, "control-plane": control_plane, "upload-config": upload_config, "etcd": stacked.found}
     if group not in phases or len(rest) != 1:
         unknown(words)
     phases[group](rest[0], settings, words)
@@ -43,6 +43,8 @@ def certs(name, settings, words):
         pki.make_authority(directory, each)
     for each in signed:
         pki.make(directory, each, settings.names())
+    for each in pki.OF_STACKED_ETCD if name == "all" and not settings.external() else []:
+        pki.make(directory, each, [settings.name(), "localhost", settings.address(), "127.0.0.1", "::1"])
     if name in ("all", "sa"):
         pki.make_account_key(directory)
 

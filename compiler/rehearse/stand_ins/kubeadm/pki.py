@@ -16,6 +16,12 @@ SIGNED = {
     "apiserver-kubelet-client": ("ca", "/O=system:masters/CN=kube-apiserver-kubelet-client", "clientAuth"),
     "front-proxy-client": ("front-proxy-ca", "/CN=front-proxy-client", "clientAuth"),
 }
+OF_STACKED_ETCD = {
+    "etcd/server": ("etcd/ca", "/CN=etcd-server", "serverAuth,clientAuth"),
+    "etcd/peer": ("etcd/ca", "/CN=etcd-peer", "serverAuth,clientAuth"),
+    "etcd/healthcheck-client": ("etcd/ca", "/CN=kube-etcd-healthcheck-client", "clientAuth"),
+    "apiserver-etcd-client": ("etcd/ca", "/CN=kube-apiserver-etcd-client", "clientAuth"),
+}
 
 
 def make_authority(directory: str, name: str) -> None:
@@ -36,8 +42,8 @@ def make_account_key(directory: str) -> None:
 
 
 def make(directory: str, name: str, names: Iterable[str]) -> None:
-    """`names` are what the certificate of the API server covers."""
-    authority, subject, use = SIGNED[name]
+    """`names` are what the certificate of a server covers."""
+    authority, subject, use = (SIGNED | OF_STACKED_ETCD)[name]
     certificate = f"{directory}/{name}.crt"
     if os.path.exists(certificate):
         try:
@@ -50,7 +56,7 @@ def make(directory: str, name: str, names: Iterable[str]) -> None:
         path = f"{directory}/{authority}.{part}"
         if not os.path.exists(path):
             sys.exit(f"error execution phase certs/{name}: couldn't load CA certificate {authority}: open {path}: no such file or directory")
-    signing.save(f"{directory}/{name}", signed(directory, authority, subject, use, names if name == "apiserver" else []))
+    signing.save(f"{directory}/{name}", signed(directory, authority, subject, use, names if "serverAuth" in use else []))
     print(f'[certs] Generating "{name}" certificate and key')
 
 

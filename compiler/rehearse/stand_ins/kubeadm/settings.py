@@ -61,12 +61,17 @@ class Settings:
     def name(self):
         return (self.machine.get("nodeRegistration") or {}).get("name") or socket.gethostname()
 
+    def local_endpoint(self) -> dict[str, object]:
+        return self.machine.get("controlPlane", self.machine).get("localAPIEndpoint") or {}
+
+    def loopback(self) -> str:
+        return "::1" if ":" in self.address() else "127.0.0.1"
+
     def address(self):
-        local = self.machine.get("localAPIEndpoint") or {}
-        return local.get("advertiseAddress") or subprocess.run(["hostname", "-I"], capture_output=True, text=True, check=True).stdout.split()[0]
+        return self.local_endpoint().get("advertiseAddress") or subprocess.run(["hostname", "-I"], capture_output=True, text=True, check=True).stdout.split()[0]
 
     def port(self):
-        return (self.machine.get("localAPIEndpoint") or {}).get("bindPort", 6443)
+        return self.local_endpoint().get("bindPort", 6443)
 
     def local_server(self):
         return url(self.address(), self.port())

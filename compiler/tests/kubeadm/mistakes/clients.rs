@@ -107,7 +107,7 @@ fn the_pod_network_learns_of_the_new_members_once_and_before_an_old_one_leaves()
 #[test]
 fn a_daemon_set_that_would_not_be_rolled_out_stops_the_plan_at_its_first_step() {
     let first = example().part("10-prepare/workstation", "preconditions");
-    for name in ["calico-node", "kube-proxy"] {
+    for name in ["calico-node", "kube-proxy --ignore-not-found"] {
         assert!(first.contains(&format!("get daemonset {name} -o jsonpath='{{.spec.updateStrategy.type}}'")), "{name}");
     }
 }

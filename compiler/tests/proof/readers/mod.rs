@@ -5,6 +5,7 @@
 
 mod data;
 mod environment;
+mod haproxy;
 mod keepalived;
 mod listing;
 mod nginx;
@@ -31,6 +32,7 @@ struct Collected {
     units: Texts,
     keepalived: Texts,
     nginx: Texts,
+    haproxy: Texts,
     yaml: Texts,
     json: Texts,
     static_pods: Texts,
@@ -57,6 +59,7 @@ pub fn read_plans(plan_directories: &[PathBuf]) -> Vec<String> {
     complaints.extend(units::read(&collected.units));
     complaints.extend(keepalived::read(&collected.keepalived));
     complaints.extend(nginx::read(&collected.nginx));
+    complaints.extend(haproxy::read(&collected.haproxy));
     complaints.extend(data::read(&collected.yaml, "yaml"));
     complaints.extend(data::read(&collected.json, "json"));
     complaints.extend(static_pods::read(&collected.static_pods));
@@ -103,6 +106,7 @@ impl Collected {
             "shell-script" => Some(&mut self.scripts),
             "keepalived-conf" => Some(&mut self.keepalived),
             "nginx-conf" => Some(&mut self.nginx),
+            "haproxy-cfg" => Some(&mut self.haproxy),
             "static-pod" => Some(&mut self.static_pods),
             "kubeadm-config" | "kubernetes-object" => Some(&mut self.yaml),
             "k3s-install-env" => Some(&mut self.environments),

@@ -48,7 +48,7 @@ run on=workstation expect='the name is free' within=60 \
   note='Delete the node-password Secret of an earlier node with this name' <<'COMMAND'
 set -euo pipefail
 nodes=$(kubectl --server=https://10.30.0.11:6443 --request-timeout=20s get nodes --no-headers -o custom-columns=NAME:.metadata.name)
-found=$(grep -cx 'server-3' <<< "$nodes" || true)
+found=$(grep -cxF 'server-3' <<< "$nodes" || true)
 if [ "$found" = 0 ]; then kubectl --server=https://10.30.0.11:6443 --request-timeout=20s -n kube-system delete secret 'server-3.node-password.k3s' --ignore-not-found; fi
 echo 'the name is free, or its own'
 COMMAND

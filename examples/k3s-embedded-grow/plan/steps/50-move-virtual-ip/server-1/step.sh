@@ -25,7 +25,7 @@ echo 'no other machine answers there'
 COMMAND
 
 precondition on=server-1 expect='^ok' within=60 every=5 \
-  note='The API server of this machine responds' <<'COMMAND'
+  note='The API responds on this machine' <<'COMMAND'
 set -euo pipefail
 ip -o addr show to '10.30.0.11' | grep -q . || { echo 'stop: this machine is not server-1 (10.30.0.11)' >&2; exit 1; }
 curl --globoff --silent --show-error --fail --insecure --max-time 5 https://127.0.0.1:6443/readyz

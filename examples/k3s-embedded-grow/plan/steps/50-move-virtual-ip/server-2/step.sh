@@ -14,7 +14,7 @@ title 'Start keepalived on server-2 with priority 200'
 reach server-2 root@10.30.0.12 22
 
 precondition on=server-2 expect='^ok' within=60 every=5 \
-  note='The API server of this machine responds' <<'COMMAND'
+  note='The API responds on this machine' <<'COMMAND'
 set -euo pipefail
 ip -o addr show to '10.30.0.12' | grep -q . || { echo 'stop: this machine is not server-2 (10.30.0.12)' >&2; exit 1; }
 curl --globoff --silent --show-error --fail --insecure --max-time 5 https://127.0.0.1:6443/readyz

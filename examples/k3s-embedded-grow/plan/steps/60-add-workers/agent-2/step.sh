@@ -25,7 +25,7 @@ run on=workstation expect='the name is free' within=60 \
   note='Delete the node-password Secret of an earlier node with this name' <<'COMMAND'
 set -euo pipefail
 nodes=$(kubectl --server=https://10.30.0.11:6443 --request-timeout=20s get nodes --no-headers -o custom-columns=NAME:.metadata.name)
-found=$(grep -cx 'agent-2' <<< "$nodes" || true)
+found=$(grep -cxF 'agent-2' <<< "$nodes" || true)
 if [ "$found" = 0 ]; then kubectl --server=https://10.30.0.11:6443 --request-timeout=20s -n kube-system delete secret 'agent-2.node-password.k3s' --ignore-not-found; fi
 echo 'the name is free, or its own'
 COMMAND

@@ -101,7 +101,7 @@ precondition on=workstation expect='nodes called phy-3: 0' within=60 \
   note='The cluster has no node with this name or address' <<'COMMAND'
 set -euo pipefail
 nodes=$(kubectl --server=https://10.20.0.11:10443 --request-timeout=20s get nodes --no-headers -o custom-columns=NAME:.metadata.name)
-found=$(grep -cx 'phy-3' <<< "$nodes" || true)
+found=$(grep -cxF 'phy-3' <<< "$nodes" || true)
 same=$(kubectl --server=https://10.20.0.11:10443 --request-timeout=20s get nodes --no-headers -o custom-columns=NAME:.metadata.name,IP:.status.addresses[*].address | awk -v own='10.20.0.23' '{ n = split($2, list, ","); for (i = 1; i <= n; i++) if (list[i] == own) print $1 }')
 if [ -n "$same" ]; then echo "10.20.0.23 is a node of the cluster already, called $same" >&2; exit 1; fi
 echo "nodes called phy-3: $found"

@@ -396,7 +396,7 @@ set -euo pipefail
 openssl s_client -connect 10.20.0.13:10443 </dev/null 2>/dev/null | openssl x509 -noout -checkip 10.20.0.100
 COMMAND
 
-run on=workstation expect='held by: [a-z0-9-]+$' within=60 \
+run on=workstation expect='held by: [a-z0-9.-]+$' within=60 \
   note='Exactly one machine holds the address' <<'COMMAND'
 set -euo pipefail
 holders=

@@ -33,7 +33,7 @@ run on=workstation expect='the name is free' within=60 \
   note='Delete the node-password Secret of an earlier node with this name' <<'COMMAND'
 set -euo pipefail
 nodes=$(kubectl --server=https://10.20.0.21:10443 --request-timeout=20s get nodes --no-headers -o custom-columns=NAME:.metadata.name)
-found=$(grep -cx 'phy-3' <<< "$nodes" || true)
+found=$(grep -cxF 'phy-3' <<< "$nodes" || true)
 if [ "$found" = 0 ]; then kubectl --server=https://10.20.0.21:10443 --request-timeout=20s -n kube-system delete secret 'phy-3.node-password.k3s' --ignore-not-found; fi
 echo 'the name is free, or its own'
 COMMAND

@@ -14,7 +14,7 @@ title 'Start keepalived on phy-1 with priority 250'
 reach phy-1 root@10.20.0.21 2222
 
 precondition on=phy-1 expect='^ok' within=60 every=5 \
-  note='The API server of this machine responds' <<'COMMAND'
+  note='The API responds on this machine' <<'COMMAND'
 set -euo pipefail
 ip -o addr show to '10.20.0.21' | grep -q . || { echo 'stop: this machine is not phy-1 (10.20.0.21)' >&2; exit 1; }
 curl --globoff --silent --show-error --fail --insecure --max-time 5 https://127.0.0.1:10443/readyz

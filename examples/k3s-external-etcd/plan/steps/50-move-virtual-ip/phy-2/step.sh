@@ -14,7 +14,7 @@ title 'Start keepalived on phy-2 with priority 200'
 reach phy-2 root@10.20.0.22 2222
 
 precondition on=phy-2 expect='^ok' within=60 every=5 \
-  note='The API server of this machine responds' <<'COMMAND'
+  note='The API responds on this machine' <<'COMMAND'
 set -euo pipefail
 ip -o addr show to '10.20.0.22' | grep -q . || { echo 'stop: this machine is not phy-2 (10.20.0.22)' >&2; exit 1; }
 curl --globoff --silent --show-error --fail --insecure --max-time 5 https://127.0.0.1:10443/readyz

@@ -14,7 +14,7 @@ title 'Start keepalived on phy-3 with priority 150'
 reach phy-3 root@10.20.0.23 2222
 
 precondition on=phy-3 expect='^ok' within=60 every=5 \
-  note='The API server of this machine responds' <<'COMMAND'
+  note='The API responds on this machine' <<'COMMAND'
 set -euo pipefail
 ip -o addr show to '10.20.0.23' | grep -q . || { echo 'stop: this machine is not phy-3 (10.20.0.23)' >&2; exit 1; }
 curl --globoff --silent --show-error --fail --insecure --max-time 5 https://127.0.0.1:10443/readyz

@@ -128,7 +128,7 @@ verify on=workstation expect='nodes called vm-1: 0' within=60 \
 set -euo pipefail
 sleep 10
 nodes=$(kubectl --server=https://10.20.0.21:10443 --request-timeout=20s get nodes --no-headers -o custom-columns=NAME:.metadata.name)
-found=$(grep -cx 'vm-1' <<< "$nodes" || true)
+found=$(grep -cxF 'vm-1' <<< "$nodes" || true)
 echo "nodes called vm-1: $found"
 [ "$found" = 0 ]
 COMMAND

@@ -43,7 +43,7 @@ precondition on=workstation expect='nodes called lzx-test-add-node: 0' within=60
   note='The cluster has no node with this name or address' <<'COMMAND'
 set -euo pipefail
 nodes=$(kubectl --server=https://192.168.0.244:6443 --request-timeout=20s get nodes --no-headers -o custom-columns=NAME:.metadata.name)
-found=$(grep -cx 'lzx-test-add-node' <<< "$nodes" || true)
+found=$(grep -cxF 'lzx-test-add-node' <<< "$nodes" || true)
 same=$(kubectl --server=https://192.168.0.244:6443 --request-timeout=20s get nodes --no-headers -o custom-columns=NAME:.metadata.name,IP:.status.addresses[*].address | awk -v own='192.168.0.239' '{ n = split($2, list, ","); for (i = 1; i <= n; i++) if (list[i] == own) print $1 }')
 if [ -n "$same" ]; then echo "192.168.0.239 is a node of the cluster already, called $same" >&2; exit 1; fi
 echo "nodes called lzx-test-add-node: $found"

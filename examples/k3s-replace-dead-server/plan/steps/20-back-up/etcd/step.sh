@@ -40,6 +40,7 @@ for release in $releases; do
   case $release in
     3.5.0 | 3.5.0[-+]*) echo "etcd $release lets members come back that were removed: upgrade it to 3.5.3 or later before any member changes" >&2; exit 1 ;;
     3.5.[12] | 3.5.[12][-+]*) echo "etcd $release may lose writes of a member that is killed under load: upgrade it to 3.5.3 or later soon" ;;
+    3.5.? | 3.5.1? | 3.5.2[0-5]) echo "note: upgrade etcd $release to 3.5.26 or later before 3.6, which may otherwise undo changes of members" ;;
   esac
 done
 revision=$(etcdctl endpoint status -w fields |

@@ -114,7 +114,7 @@ verify on=workstation expect='nodes called lzx-ha-env: 0' within=60 \
 set -euo pipefail
 sleep 10
 nodes=$(kubectl --server=https://192.168.0.244:6443 --request-timeout=20s get nodes --no-headers -o custom-columns=NAME:.metadata.name)
-found=$(grep -cx 'lzx-ha-env' <<< "$nodes" || true)
+found=$(grep -cxF 'lzx-ha-env' <<< "$nodes" || true)
 echo "nodes called lzx-ha-env: $found"
 [ "$found" = 0 ]
 COMMAND

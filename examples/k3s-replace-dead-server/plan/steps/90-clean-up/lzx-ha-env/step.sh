@@ -18,7 +18,7 @@ precondition on=workstation expect='nodes called lzx-ha-env: 0' within=60 \
   note='The Node object is gone' <<'COMMAND'
 set -euo pipefail
 nodes=$(kubectl --server=https://192.168.0.244:6443 --request-timeout=20s get nodes --no-headers -o custom-columns=NAME:.metadata.name)
-found=$(grep -cx 'lzx-ha-env' <<< "$nodes" || true)
+found=$(grep -cxF 'lzx-ha-env' <<< "$nodes" || true)
 echo "nodes called lzx-ha-env: $found"
 [ "$found" = 0 ]
 COMMAND

@@ -140,7 +140,7 @@ precondition on=workstation expect='nodes called node-4: 0' within=60 \
   note='The cluster has no node with this name or address' <<'COMMAND'
 set -euo pipefail
 nodes=$(kubectl --server=https://192.168.40.11:6443 --request-timeout=20s get nodes --no-headers -o custom-columns=NAME:.metadata.name)
-found=$(grep -cx 'node-4' <<< "$nodes" || true)
+found=$(grep -cxF 'node-4' <<< "$nodes" || true)
 same=$(kubectl --server=https://192.168.40.11:6443 --request-timeout=20s get nodes --no-headers -o custom-columns=NAME:.metadata.name,IP:.status.addresses[*].address | awk -v own='192.168.40.14' '{ n = split($2, list, ","); for (i = 1; i <= n; i++) if (list[i] == own) print $1 }')
 if [ -n "$same" ]; then echo "192.168.40.14 is a node of the cluster already, called $same" >&2; exit 1; fi
 echo "nodes called node-4: $found"

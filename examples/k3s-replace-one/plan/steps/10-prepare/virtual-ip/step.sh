@@ -398,7 +398,7 @@ set -euo pipefail
 openssl s_client -connect 192.168.40.13:6443 </dev/null 2>/dev/null | openssl x509 -noout -checkip 192.168.40.10
 COMMAND
 
-run on=workstation expect='held by: [a-z0-9-]+$' within=60 \
+run on=workstation expect='held by: [a-z0-9.-]+$' within=60 \
   note='Exactly one machine holds the address' <<'COMMAND'
 set -euo pipefail
 holders=

@@ -35,7 +35,7 @@ run on=workstation expect='the name is free' within=60 \
   note='Delete the node-password Secret of an earlier node with this name' <<'COMMAND'
 set -euo pipefail
 nodes=$(kubectl --server=https://192.168.40.11:6443 --request-timeout=20s get nodes --no-headers -o custom-columns=NAME:.metadata.name)
-found=$(grep -cx 'node-4' <<< "$nodes" || true)
+found=$(grep -cxF 'node-4' <<< "$nodes" || true)
 if [ "$found" = 0 ]; then kubectl --server=https://192.168.40.11:6443 --request-timeout=20s -n kube-system delete secret 'node-4.node-password.k3s' --ignore-not-found; fi
 echo 'the name is free, or its own'
 COMMAND

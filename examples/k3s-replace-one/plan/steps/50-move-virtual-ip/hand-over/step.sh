@@ -22,7 +22,8 @@ precondition on=node-1 expect='ready to take the address' within=60 every=5 \
 set -euo pipefail
 ip -o addr show to '192.168.40.11' | grep -q . || { echo 'stop: this machine is not node-1 (192.168.40.11)' >&2; exit 1; }
 systemctl is-active --quiet keepalived
-/etc/keepalived/check_apiserver.sh
+if grep -qs '^# Made by replank ' /etc/keepalived/check_apiserver.sh; then /etc/keepalived/check_apiserver.sh; fi
+curl --globoff --silent --show-error --fail --insecure --max-time 5 --output /dev/null https://127.0.0.1:6443/readyz
 state=$(journalctl --no-pager -q -u keepalived -n 200 -o cat 2>/dev/null | grep -oE 'Entering [A-Z]+ STATE' | tail -n 1 || true)
 case $state in *FAULT*) echo 'keepalived itself finds its check failing: see journalctl -u keepalived' >&2; exit 1 ;; esac
 echo 'ready to take the address'
@@ -33,7 +34,8 @@ precondition on=node-2 expect='ready to take the address' within=60 every=5 \
 set -euo pipefail
 ip -o addr show to '192.168.40.12' | grep -q . || { echo 'stop: this machine is not node-2 (192.168.40.12)' >&2; exit 1; }
 systemctl is-active --quiet keepalived
-/etc/keepalived/check_apiserver.sh
+if grep -qs '^# Made by replank ' /etc/keepalived/check_apiserver.sh; then /etc/keepalived/check_apiserver.sh; fi
+curl --globoff --silent --show-error --fail --insecure --max-time 5 --output /dev/null https://127.0.0.1:6443/readyz
 state=$(journalctl --no-pager -q -u keepalived -n 200 -o cat 2>/dev/null | grep -oE 'Entering [A-Z]+ STATE' | tail -n 1 || true)
 case $state in *FAULT*) echo 'keepalived itself finds its check failing: see journalctl -u keepalived' >&2; exit 1 ;; esac
 echo 'ready to take the address'
@@ -44,13 +46,14 @@ precondition on=node-4 expect='ready to take the address' within=60 every=5 \
 set -euo pipefail
 ip -o addr show to '192.168.40.14' | grep -q . || { echo 'stop: this machine is not node-4 (192.168.40.14)' >&2; exit 1; }
 systemctl is-active --quiet keepalived
-/etc/keepalived/check_apiserver.sh
+if grep -qs '^# Made by replank ' /etc/keepalived/check_apiserver.sh; then /etc/keepalived/check_apiserver.sh; fi
+curl --globoff --silent --show-error --fail --insecure --max-time 5 --output /dev/null https://127.0.0.1:6443/readyz
 state=$(journalctl --no-pager -q -u keepalived -n 200 -o cat 2>/dev/null | grep -oE 'Entering [A-Z]+ STATE' | tail -n 1 || true)
 case $state in *FAULT*) echo 'keepalived itself finds its check failing: see journalctl -u keepalived' >&2; exit 1 ;; esac
 echo 'ready to take the address'
 COMMAND
 
-run on=workstation expect='held by: [a-z0-9-]+$' within=120 \
+run on=workstation expect='held by: [a-z0-9.-]+$' within=120 \
   note='Record which machine holds the address, for the rollback' <<'COMMAND'
 set -euo pipefail
 mkdir -p "${REPLANK_RECORD:-$HOME/replank-backups}/replace-node-3"

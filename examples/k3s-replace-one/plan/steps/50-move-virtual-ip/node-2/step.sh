@@ -14,7 +14,7 @@ title 'Set the priority of keepalived on node-2 to 200'
 reach node-2 root@192.168.40.12 22
 
 precondition on=node-2 expect='^ok' within=60 every=5 \
-  note='The API server of this machine responds, and keepalived runs' <<'COMMAND'
+  note='The API responds on this machine, and keepalived runs' <<'COMMAND'
 set -euo pipefail
 ip -o addr show to '192.168.40.12' | grep -q . || { echo 'stop: this machine is not node-2 (192.168.40.12)' >&2; exit 1; }
 systemctl is-active --quiet keepalived
@@ -99,7 +99,7 @@ case $state in *FAULT*) echo 'keepalived itself finds its check failing: see jou
 systemctl is-active keepalived
 COMMAND
 
-verify on=workstation expect='^held by: [a-z0-9-]+$' within=60 every=5 \
+verify on=workstation expect='^held by: [a-z0-9.-]+$' within=60 every=5 \
   note='Exactly one machine holds the address' <<'COMMAND'
 set -euo pipefail
 holders=

@@ -14,7 +14,7 @@ title 'Start keepalived on node-4 with priority 150'
 reach node-4 root@192.168.40.14 22
 
 precondition on=node-4 expect='^ok' within=60 every=5 \
-  note='The API server of this machine responds' <<'COMMAND'
+  note='The API responds on this machine' <<'COMMAND'
 set -euo pipefail
 ip -o addr show to '192.168.40.14' | grep -q . || { echo 'stop: this machine is not node-4 (192.168.40.14)' >&2; exit 1; }
 curl --globoff --silent --show-error --fail --insecure --max-time 5 https://127.0.0.1:6443/readyz

@@ -127,7 +127,7 @@ verify on=workstation expect='nodes called node-3: 0' within=60 \
 set -euo pipefail
 sleep 10
 nodes=$(kubectl --server=https://192.168.40.11:6443 --request-timeout=20s get nodes --no-headers -o custom-columns=NAME:.metadata.name)
-found=$(grep -cx 'node-3' <<< "$nodes" || true)
+found=$(grep -cxF 'node-3' <<< "$nodes" || true)
 echo "nodes called node-3: $found"
 [ "$found" = 0 ]
 COMMAND

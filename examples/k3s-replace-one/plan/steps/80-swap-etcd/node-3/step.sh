@@ -42,7 +42,7 @@ run on=node-1 expect='the leader is' within=240 \
 set -euo pipefail
 etcdctl() { env -i ETCDCTL_API=3 /usr/local/bin/etcdctl --command-timeout=10s --cacert=/etc/etcd/pki/ca.crt --cert=/etc/etcd/pki/client.crt --key=/etc/etcd/pki/client.key --endpoints='https://192.168.40.11:2379,https://192.168.40.12:2379,https://192.168.40.14:2379' "$@"; }
 for _ in $(seq 6); do
-  leader=$({ env -i ETCDCTL_API=3 /usr/local/bin/etcdctl --command-timeout=10s --cacert=/etc/etcd/pki/ca.crt --cert=/etc/etcd/pki/client.crt --key=/etc/etcd/pki/client.key --endpoints='https://192.168.40.11:2379,https://192.168.40.12:2379,https://192.168.40.13:2379,https://192.168.40.14:2379' endpoint status -w fields 2>/dev/null || true; } |
+  leader=$({ env -i ETCDCTL_API=3 /usr/local/bin/etcdctl --command-timeout=10s --cacert=/etc/etcd/pki/ca.crt --cert=/etc/etcd/pki/client.crt --key=/etc/etcd/pki/client.key --endpoints='https://192.168.40.11:2379,https://192.168.40.12:2379,https://192.168.40.14:2379,https://192.168.40.13:2379' endpoint status -w fields 2>/dev/null || true; } |
     awk -F' : ' '/^"MemberID"/ { member = $2 } /^"Leader"/ { leader = $2 } /^"Endpoint"/ { gsub(/"/, "", $2); if (member == leader) print $2 }')
   if [ -n "$leader" ] && [ "$leader" != 'https://192.168.40.13:2379' ]; then echo "the leader is $leader"; exit 0; fi
   heir=$(etcdctl member list | awk -F', ' -v url='https://192.168.40.11:2380' '$4 == url { print $1 }')

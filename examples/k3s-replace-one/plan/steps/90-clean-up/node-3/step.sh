@@ -18,7 +18,7 @@ precondition on=workstation expect='nodes called node-3: 0' within=60 \
   note='The Node object is gone' <<'COMMAND'
 set -euo pipefail
 nodes=$(kubectl --server=https://192.168.40.11:6443 --request-timeout=20s get nodes --no-headers -o custom-columns=NAME:.metadata.name)
-found=$(grep -cx 'node-3' <<< "$nodes" || true)
+found=$(grep -cxF 'node-3' <<< "$nodes" || true)
 echo "nodes called node-3: $found"
 [ "$found" = 0 ]
 COMMAND

@@ -112,35 +112,6 @@ command -v curl >/dev/null || { echo 'curl is needed by the health check' >&2; e
 echo "keepalived $version on eth0"
 COMMAND
 
-precondition on=master-1 expect='it can be a control plane' within=60 \
-  note='kubeadm has the cluster'\''s release, the ports are free, and all files that the API server needs are there' <<'COMMAND'
-set -euo pipefail
-ip -o addr show to '10.200.20.101' | grep -q . || { echo 'stop: this machine is not master-1 (10.200.20.101)' >&2; exit 1; }
-[ "$(kubeadm version -o short)" = v1.27.16 ] || { echo "kubeadm is $(kubeadm version -o short), the cluster runs v1.27.16" >&2; exit 1; }
-command -v kubectl crictl curl openssl > /dev/null || { echo 'kubectl, crictl, curl and openssl are needed here' >&2; exit 1; }
-for port in 6443 10257 10259; do
-  taken=$(ss -ltnp "sport = :$port" | sed 1d)
-  [ -z "$taken" ] || { echo "port $port is taken: $taken" >&2; exit 1; }
-done
-echo 'it can be a control plane'
-COMMAND
-
-precondition on=master-1 expect='the file systems come back' within=60 \
-  note='All mounted file systems are mounted again after a reboot' <<'COMMAND'
-set -euo pipefail
-ip -o addr show to '10.200.20.101' | grep -q . || { echo 'stop: this machine is not master-1 (10.200.20.101)' >&2; exit 1; }
-# util-linux before 2.29 cannot read the whole table.
-if grep -qe --verify <<< "$(findmnt --help)"; then
-  findmnt --verify --tab-file /etc/fstab || { echo 'a line of /etc/fstab is wrong: the next boot would stop there' >&2; exit 1; }
-fi
-place=$(findmnt -n -o TARGET --target "$(dirname '/var/lib/etcd')")
-if mountpoint -q '/var/lib/etcd'; then place='/var/lib/etcd'; fi
-if [ "$place" != / ]; then
-  findmnt -n --fstab --target "$place" > /dev/null || { echo "$place is mounted, and /etc/fstab does not know it: after a boot etcd would find an empty directory and stop" >&2; exit 1; }
-fi
-echo 'the file systems come back'
-COMMAND
-
 precondition on=master-1 expect='nginx can pass connections on' within=60 \
   note='nginx has its stream module, and the port is free' <<'COMMAND'
 set -euo pipefail
@@ -210,6 +181,35 @@ if ! { grep -qs '^# Made by replank .* for step .*\.$' /etc/nginx/nginx.conf && 
   [ -z "$taken" ] || { echo "port 443 is taken: $taken" >&2; exit 1; }
 fi
 echo 'nginx can pass connections on'
+COMMAND
+
+precondition on=master-1 expect='it can be a control plane' within=60 \
+  note='kubeadm has the cluster'\''s release, the ports are free, and all files that the API server needs are there' <<'COMMAND'
+set -euo pipefail
+ip -o addr show to '10.200.20.101' | grep -q . || { echo 'stop: this machine is not master-1 (10.200.20.101)' >&2; exit 1; }
+[ "$(kubeadm version -o short)" = v1.27.16 ] || { echo "kubeadm is $(kubeadm version -o short), the cluster runs v1.27.16" >&2; exit 1; }
+command -v kubectl crictl curl openssl > /dev/null || { echo 'kubectl, crictl, curl and openssl are needed here' >&2; exit 1; }
+for port in 6443 10257 10259; do
+  taken=$(ss -ltnp "sport = :$port" | sed 1d)
+  [ -z "$taken" ] || { echo "port $port is taken: $taken" >&2; exit 1; }
+done
+echo 'it can be a control plane'
+COMMAND
+
+precondition on=master-1 expect='the file systems come back' within=60 \
+  note='All mounted file systems are mounted again after a reboot' <<'COMMAND'
+set -euo pipefail
+ip -o addr show to '10.200.20.101' | grep -q . || { echo 'stop: this machine is not master-1 (10.200.20.101)' >&2; exit 1; }
+# util-linux before 2.29 cannot read the whole table.
+if grep -qe --verify <<< "$(findmnt --help)"; then
+  findmnt --verify --tab-file /etc/fstab || { echo 'a line of /etc/fstab is wrong: the next boot would stop there' >&2; exit 1; }
+fi
+place=$(findmnt -n -o TARGET --target "$(dirname '/var/lib/etcd')")
+if mountpoint -q '/var/lib/etcd'; then place='/var/lib/etcd'; fi
+if [ "$place" != / ]; then
+  findmnt -n --fstab --target "$place" > /dev/null || { echo "$place is mounted, and /etc/fstab does not know it: after a boot etcd would find an empty directory and stop" >&2; exit 1; }
+fi
+echo 'the file systems come back'
 COMMAND
 
 run on=workstation within=120 \
@@ -295,6 +295,14 @@ run on=master-1 expect='the images are here' within=1800 \
   note='Pull the images of the control plane' <<'COMMAND'
 set -euo pipefail
 ip -o addr show to '10.200.20.101' | grep -q . || { echo 'stop: this machine is not master-1 (10.200.20.101)' >&2; exit 1; }
+runtimes=0
+for path in /var/run/containerd/containerd.sock /var/run/crio/crio.sock /var/run/cri-dockerd.sock; do
+  if [ -S "$path" ]; then runtimes=$((runtimes + 1)); fi
+done
+socket=$({ grep -oE -e '--container-runtime-endpoint=[^" ]+' /var/lib/kubelet/kubeadm-flags.env || grep -hE '^containerRuntimeEndpoint: *"?[^" ]' /var/lib/kubelet/instance-config.yaml /var/lib/kubelet/config.yaml; } 2>/dev/null |
+    sed -n '1{ s/^[^=:]*[=:] *//; s/"//g; p; }' || true)
+[ -n "$socket" ] || socket=$(sed -n 's/^runtime-endpoint: *//p' /etc/crictl.yaml 2>/dev/null | tr -d "\"'" || true)
+if [ -n "$socket" ]; then export CONTAINER_RUNTIME_ENDPOINT=$socket IMAGE_SERVICE_ENDPOINT=$socket; fi
 present=$(crictl images -o json)
 fetch() { crictl pull "$1"; }
 missing=0
@@ -359,10 +367,10 @@ COMMAND
 
 trouble 'A precondition reports something that is missing or in conflict' 'Fix it on master-1 and check again.'
 trouble 'The step was interrupted' 'Run it again from its preconditions.'
-trouble 'A file is missing that the API server needs for etcd, or that the cluster'\''s configuration names (`missing: …`)' 'kubeadm uses the same paths on every control plane, but does not copy these files. Copy them from oldmaster-1 to the same paths on master-1, owned by root and with the same mode (`tar -cpf -` on oldmaster-1, `tar -xpf -` on master-1), and run this step again.'
-trouble '/etc/fstab has a wrong line, or does not list a mounted file system' 'Write the line with the UUID of the file system (`findmnt -n -o UUID <mount point>`), run `mount -a`, and run this step again. A device name such as /dev/sdo1 may be another disk after the next boot.'
 trouble 'nginx serves more than the API (`has more than the API`)' 'The plan replaces the whole configuration of nginx here. Set `configuration: included` under `loadBalancer`, or give this role to another machine, or remove the parts that are not needed and reload nginx.'
 trouble 'This nginx has no stream module' 'Install it: `libnginx-mod-stream` on Debian and Ubuntu, `nginx-mod-stream` on Enterprise Linux.'
+trouble 'A file is missing that the API server needs for etcd, or that the cluster'\''s configuration names (`missing: …`)' 'kubeadm uses the same paths on every control plane, but does not copy these files. Copy them from oldmaster-1 to the same paths on master-1, owned by root and with the same mode (`tar -cpf -` on oldmaster-1, `tar -xpf -` on master-1), and run this step again.'
+trouble '/etc/fstab has a wrong line, or does not list a mounted file system' 'Write the line with the UUID of the file system (`findmnt -n -o UUID <mount point>`), run `mount -a`, and run this step again. A device name such as /dev/sdo1 may be another disk after the next boot.'
 }
 
 # From here on all step.sh are alike. Without arguments, this file prints its commands for people to copy. `step.sh run.2` runs the second command

@@ -582,7 +582,7 @@ grep -qx api <<< "$served" || { echo 'nothing there passes connections at port 4
 echo 'nginx routes to the API servers, and to nothing else'
 COMMAND
 
-run on=workstation expect='held by: [a-z0-9-]+$' within=60 \
+run on=workstation expect='held by: [a-z0-9.-]+$' within=60 \
   note='Exactly one machine holds the address' <<'COMMAND'
 set -euo pipefail
 holders=

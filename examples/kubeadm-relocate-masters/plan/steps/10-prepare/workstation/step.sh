@@ -208,10 +208,10 @@ COMMAND
 precondition on=workstation expect='are rolled out' within=60 \
   note='The DaemonSets that the plan restarts have the update strategy RollingUpdate' <<'COMMAND'
 set -euo pipefail
-strategy=$(kubectl --server=https://10.200.20.11:6443 --request-timeout=20s -n kube-system get daemonset kube-proxy -o jsonpath='{.spec.updateStrategy.type}')
-[ "$strategy" = RollingUpdate ] || { echo "kube-proxy has the strategy $strategy: its pods would not be started anew. Set RollingUpdate first" >&2; exit 1; }
+strategy=$(kubectl --server=https://10.200.20.11:6443 --request-timeout=20s -n kube-system get daemonset kube-proxy --ignore-not-found -o jsonpath='{.spec.updateStrategy.type}')
+[ "${strategy:-RollingUpdate}" = RollingUpdate ] || { echo "kube-proxy has the strategy $strategy: its pods would not be started anew. Set RollingUpdate first" >&2; exit 1; }
 strategy=$(kubectl --server=https://10.200.20.11:6443 --request-timeout=20s -n kube-system get daemonset calico-node -o jsonpath='{.spec.updateStrategy.type}')
-[ "$strategy" = RollingUpdate ] || { echo "calico-node has the strategy $strategy: its pods would not be started anew. Set RollingUpdate first" >&2; exit 1; }
+[ "${strategy:-RollingUpdate}" = RollingUpdate ] || { echo "calico-node has the strategy $strategy: its pods would not be started anew. Set RollingUpdate first" >&2; exit 1; }
 echo 'the DaemonSets are rolled out'
 COMMAND
 

@@ -37,7 +37,7 @@ echo 'the datastore is in reach'
 COMMAND
 
 precondition on=master-1 expect='^ok' within=60 every=5 \
-  note='It reaches the API at the virtual IP, and the certificate covers that address' <<'COMMAND'
+  note='It reaches the API at its endpoint, and the certificate covers that address' <<'COMMAND'
 set -euo pipefail
 ip -o addr show to '10.200.20.101' | grep -q . || { echo 'stop: this machine is not master-1 (10.200.20.101)' >&2; exit 1; }
 curl --globoff --silent --show-error --cacert /etc/kubernetes/pki/ca.crt --max-time 5 https://10.200.20.241:443/readyz
@@ -129,10 +129,11 @@ runtimes=0
 for path in /var/run/containerd/containerd.sock /var/run/crio/crio.sock /var/run/cri-dockerd.sock; do
   if [ -S "$path" ]; then runtimes=$((runtimes + 1)); fi
 done
-socket=$({ grep -oE -e '--container-runtime-endpoint=[^" ]+' /var/lib/kubelet/kubeadm-flags.env || grep -E '^containerRuntimeEndpoint: *[^" ]' /var/lib/kubelet/config.yaml; } 2>/dev/null |
-    sed 's/^[^=:]*[=:] *//' || true)
+socket=$({ grep -oE -e '--container-runtime-endpoint=[^" ]+' /var/lib/kubelet/kubeadm-flags.env || grep -hE '^containerRuntimeEndpoint: *"?[^" ]' /var/lib/kubelet/instance-config.yaml /var/lib/kubelet/config.yaml; } 2>/dev/null |
+    sed -n '1{ s/^[^=:]*[=:] *//; s/"//g; p; }' || true)
 [ -n "$socket" ] || socket=$(sed -n 's/^runtime-endpoint: *//p' /etc/crictl.yaml 2>/dev/null | tr -d "\"'" || true)
-if [ "$runtimes" -gt 1 ]; then sed -i "/^ *criSocket:/d; s|^nodeRegistration:|&\n  criSocket: $socket|" "$config"; fi
+if [ -n "$socket" ]; then export CONTAINER_RUNTIME_ENDPOINT=$socket IMAGE_SERVICE_ENDPOINT=$socket; fi
+if [ "$runtimes" != 1 ] && [ -n "$socket" ]; then sed -i "/^ *criSocket:/d; s|^nodeRegistration:|&\n  criSocket: $socket|" "$config"; fi
 for certificate in apiserver apiserver-kubelet-client front-proxy-client; do
   kubeadm init phase certs "$certificate" --config "$config"
 done
@@ -160,7 +161,7 @@ exit 1
 COMMAND
 
 run on=master-1 expect='the kubelet goes by' within=180 \
-  note='Point its kubelet at the virtual IP instead of a single control plane' <<'COMMAND'
+  note='Point its kubelet at the endpoint of the API instead of a single control plane' <<'COMMAND'
 set -euo pipefail
 ip -o addr show to '10.200.20.101' | grep -q . || { echo 'stop: this machine is not master-1 (10.200.20.101)' >&2; exit 1; }
 umask 077
@@ -212,7 +213,7 @@ kubectl --server=https://10.200.20.101:6443 --request-timeout=20s get --raw=/rea
 COMMAND
 
 verify on=master-1 expect='does match certificate' within=60 every=5 \
-  note='Its certificate covers the virtual IP' <<'COMMAND'
+  note='Its certificate covers the endpoint of the API' <<'COMMAND'
 set -euo pipefail
 openssl s_client -connect 10.200.20.101:6443 </dev/null 2>/dev/null | openssl x509 -noout -checkip 10.200.20.241
 COMMAND
@@ -289,7 +290,7 @@ echo 'the nodes take pods as before this step'
 COMMAND
 
 trouble '`its certificate does not cover …`' 'kubeadm never overwrites a certificate. Move apiserver.crt and apiserver.key out of /etc/kubernetes/pki on master-1, and run this step again. `kubeadm certs renew` does not help: it keeps the old names.'
-trouble 'The certificate at the virtual IP does not cover that address' 'The certificates of the current control planes were issued without this address. On one control plane after the other: add 10.200.20.241 to `apiServer.certSANs` in the cluster'\''s own configuration, move apiserver.crt and apiserver.key out of /etc/kubernetes/pki, run `kubeadm init phase certs apiserver --config FILE`, and stop its kube-apiserver with `crictl stop`; the kubelet starts it again. Then run this step again.'
+trouble 'The certificate at the endpoint of the API does not cover that address' 'The certificates of the current control planes were issued without this address. On one control plane after the other: add 10.200.20.241 to `apiServer.certSANs` in the cluster'\''s own configuration, move apiserver.crt and apiserver.key out of /etc/kubernetes/pki, run `kubeadm init phase certs apiserver --config FILE`, and stop its kube-apiserver with `crictl stop`; the kubelet starts it again. Then run this step again.'
 trouble 'The API server does not become ready' 'Read its log: `crictl ps -a --name kube-apiserver`, then `crictl logs <id>`. Usually the certificate files for etcd are the wrong ones, or the configuration names a file that this machine does not have (audit policy, encryption): copy it from oldmaster-1.'
 trouble 'The step was interrupted' 'Run this step again from its preconditions: kubeadm'\''s phases keep what exists already, and files are replaced as a whole.'
 }

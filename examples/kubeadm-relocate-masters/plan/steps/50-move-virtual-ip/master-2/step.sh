@@ -14,7 +14,7 @@ title 'Start keepalived on master-2 with priority 200'
 reach master-2 root@10.200.20.102 22
 
 precondition on=master-2 expect='^ok' within=60 every=5 \
-  note='The API server of this machine responds' <<'COMMAND'
+  note='The API responds on this machine' <<'COMMAND'
 set -euo pipefail
 ip -o addr show to '10.200.20.102' | grep -q . || { echo 'stop: this machine is not master-2 (10.200.20.102)' >&2; exit 1; }
 curl --globoff --silent --show-error --fail --insecure --max-time 5 https://127.0.0.1:443/readyz

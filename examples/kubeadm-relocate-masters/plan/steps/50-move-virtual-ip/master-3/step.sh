@@ -14,7 +14,7 @@ title 'Start keepalived on master-3 with priority 150'
 reach master-3 root@10.200.20.103 22
 
 precondition on=master-3 expect='^ok' within=60 every=5 \
-  note='The API server of this machine responds' <<'COMMAND'
+  note='The API responds on this machine' <<'COMMAND'
 set -euo pipefail
 ip -o addr show to '10.200.20.103' | grep -q . || { echo 'stop: this machine is not master-3 (10.200.20.103)' >&2; exit 1; }
 curl --globoff --silent --show-error --fail --insecure --max-time 5 https://127.0.0.1:443/readyz

@@ -18,9 +18,11 @@ set -euo pipefail
 kubectl --server=https://10.200.20.241:443 --request-timeout=20s get --raw=/readyz
 COMMAND
 
-run on=workstation expect='has the new address' within=120 \
+run on=workstation expect='has the new address|has no kube-proxy' within=120 \
   note='Back up the ConfigMap, then change only the address in it' <<'COMMAND'
 set -euo pipefail
+found=$(kubectl --server=https://10.200.20.101:6443 --request-timeout=20s -n kube-system get daemonset kube-proxy --ignore-not-found -o name)
+if [ -z "$found" ]; then echo 'this cluster has no kube-proxy'; exit 0; fi
 umask 077
 mkdir -p "${REPLANK_RECORD:-$HOME/replank-backups}/relocate-masters"
 kept="${REPLANK_RECORD:-$HOME/replank-backups}/relocate-masters/kube-proxy.json"
@@ -36,16 +38,20 @@ kubectl --server=https://10.200.20.101:6443 --request-timeout=20s -n kube-system
 echo 'the ConfigMap has the new address'
 COMMAND
 
-run on=workstation expect='successfully rolled out' within=1860 \
+run on=workstation expect='successfully rolled out|has no kube-proxy' within=1860 \
   note='Restart kube-proxy (rolling update)' <<'COMMAND'
 set -euo pipefail
+found=$(kubectl --server=https://10.200.20.101:6443 --request-timeout=20s -n kube-system get daemonset kube-proxy --ignore-not-found -o name)
+if [ -z "$found" ]; then echo 'this cluster has no kube-proxy'; exit 0; fi
 kubectl --server=https://10.200.20.101:6443 --request-timeout=20s -n kube-system rollout restart daemonset/kube-proxy
 kubectl --server=https://10.200.20.101:6443 --request-timeout=0 -n kube-system rollout status daemonset/kube-proxy --timeout=30m
 COMMAND
 
-verify on=workstation expect='server: https://10.200.20.241:443$' within=60 \
+verify on=workstation expect='server: https://10.200.20.241:443$|has no kube-proxy' within=60 \
   note='The ConfigMap has the new address' <<'COMMAND'
 set -euo pipefail
+found=$(kubectl --server=https://10.200.20.101:6443 --request-timeout=20s -n kube-system get daemonset kube-proxy --ignore-not-found -o name)
+if [ -z "$found" ]; then echo 'this cluster has no kube-proxy'; exit 0; fi
 kubectl --server=https://10.200.20.101:6443 --request-timeout=20s -n kube-system get configmap kube-proxy -o jsonpath='{.data.kubeconfig\.conf}{"\n"}'
 COMMAND
 

@@ -21,7 +21,7 @@ kubectl --server=https://10.200.20.101:6443 --request-timeout=20s get --raw=/rea
 COMMAND
 
 precondition on=oldmaster-3 expect='^ok' within=60 every=5 \
-  note='It does not hold the virtual IP, and reaches the API there' <<'COMMAND'
+  note='It is not a candidate of keepalived, and reaches the API at its endpoint' <<'COMMAND'
 set -euo pipefail
 ip -o addr show to '10.200.20.13' | grep -q . || { echo 'stop: this machine is not oldmaster-3 (10.200.20.13)' >&2; exit 1; }
 if systemctl is-active --quiet keepalived; then echo 'keepalived still runs here' >&2; exit 1; fi
@@ -60,7 +60,7 @@ echo 'the current state is backed up'
 COMMAND
 
 run on=oldmaster-3 expect='the kubelet goes by' within=180 \
-  note='Point its kubelet at the virtual IP' <<'COMMAND'
+  note='Point its kubelet at the endpoint of the API' <<'COMMAND'
 set -euo pipefail
 ip -o addr show to '10.200.20.13' | grep -q . || { echo 'stop: this machine is not oldmaster-3 (10.200.20.13)' >&2; exit 1; }
 for file in /etc/kubernetes/kubelet.conf /etc/kubernetes/bootstrap-kubelet.conf; do
@@ -121,7 +121,7 @@ echo 'nothing of the control plane is left'
 COMMAND
 
 verify on=workstation expect='condition met' within=360 \
-  note='Its kubelet has reported through the virtual IP, and the node is Ready' <<'COMMAND'
+  note='Its kubelet has reported through the endpoint, and the node is Ready' <<'COMMAND'
 set -euo pipefail
 renewed() { kubectl --server=https://10.200.20.101:6443 --request-timeout=20s -n kube-node-lease get lease 'oldmaster-3' --ignore-not-found -o jsonpath='{.spec.renewTime}'; }
 before=$(renewed)

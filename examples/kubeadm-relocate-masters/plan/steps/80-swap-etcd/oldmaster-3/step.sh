@@ -42,7 +42,7 @@ run on=master-1 expect='the leader is' within=240 \
 set -euo pipefail
 etcdctl() { env -i ETCDCTL_API=3 /usr/local/bin/etcdctl --command-timeout=10s --endpoints='http://10.200.20.101:2379,http://10.200.20.102:2379,http://10.200.20.103:2379' "$@"; }
 for _ in $(seq 6); do
-  leader=$({ env -i ETCDCTL_API=3 /usr/local/bin/etcdctl --command-timeout=10s --endpoints='http://10.200.20.13:2379,http://10.200.20.101:2379,http://10.200.20.102:2379,http://10.200.20.103:2379' endpoint status -w fields 2>/dev/null || true; } |
+  leader=$({ env -i ETCDCTL_API=3 /usr/local/bin/etcdctl --command-timeout=10s --endpoints='http://10.200.20.101:2379,http://10.200.20.102:2379,http://10.200.20.103:2379,http://10.200.20.13:2379' endpoint status -w fields 2>/dev/null || true; } |
     awk -F' : ' '/^"MemberID"/ { member = $2 } /^"Leader"/ { leader = $2 } /^"Endpoint"/ { gsub(/"/, "", $2); if (member == leader) print $2 }')
   if [ -n "$leader" ] && [ "$leader" != 'http://10.200.20.13:2379' ]; then echo "the leader is $leader"; exit 0; fi
   heir=$(etcdctl member list | awk -F', ' -v url='http://10.200.20.101:2380' '$4 == url { print $1 }')

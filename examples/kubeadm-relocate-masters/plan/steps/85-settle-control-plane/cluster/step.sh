@@ -19,13 +19,23 @@ set -euo pipefail
 kubectl --server=https://10.200.20.101:6443 --request-timeout=20s get --raw=/readyz
 COMMAND
 
+precondition on=master-1 expect='^ok' within=60 every=5 \
+  note='It responds at https://10.200.20.241:443, with a certificate for that address' <<'COMMAND'
+set -euo pipefail
+ip -o addr show to '10.200.20.101' | grep -q . || { echo 'stop: this machine is not master-1 (10.200.20.101)' >&2; exit 1; }
+curl --globoff --silent --show-error --cacert /etc/kubernetes/pki/ca.crt --max-time 5 https://10.200.20.241:443/readyz
+COMMAND
+
 run on=workstation expect='the current state is backed up' within=120 \
   note='Back up the current content' <<'COMMAND'
 set -euo pipefail
 umask 077
 mkdir -p "${REPLANK_RECORD:-$HOME/replank-backups}/relocate-masters"
 # Without the version of the object: a patch that names an older one is refused.
-keep() { [ -e "${REPLANK_RECORD:-$HOME/replank-backups}/relocate-masters/$1.json" ] || { kubectl --server=https://10.200.20.101:6443 --request-timeout=20s -n "$2" get "$3" "$4" -o json | sed '/^ *"resourceVersion": /d' > "${REPLANK_RECORD:-$HOME/replank-backups}/relocate-masters/$1.json.part" && mv "${REPLANK_RECORD:-$HOME/replank-backups}/relocate-masters/$1.json.part" "${REPLANK_RECORD:-$HOME/replank-backups}/relocate-masters/$1.json"; }; }
+keep() {
+  kept="${REPLANK_RECORD:-$HOME/replank-backups}/relocate-masters/85-settle-control-plane.cluster.$1.json"
+  [ -e "$kept" ] || { kubectl --server=https://10.200.20.101:6443 --request-timeout=20s -n "$2" get "$3" "$4" -o json | sed '/^ *"resourceVersion": /d' > "$kept.part" && mv "$kept.part" "$kept"; }
+}
 keep kubeadm-config kube-system configmap kubeadm-config
 keep cluster-info kube-public configmap cluster-info
 keep endpoints.monitoring.kube-apiserver-exporter monitoring endpoints kube-apiserver-exporter
@@ -40,23 +50,24 @@ ssh -o BatchMode=yes -o ConnectTimeout=10 -o ServerAliveInterval=15 -p 22 root@1
 COMMAND
 
 run on=master-1 expect='the configuration is uploaded' within=120 \
-  note='Upload the configuration with the current etcd members and addresses' <<'COMMAND'
+  note='Upload the configuration with the current addresses' <<'COMMAND'
 set -euo pipefail
 ip -o addr show to '10.200.20.101' | grep -q . || { echo 'stop: this machine is not master-1 (10.200.20.101)' >&2; exit 1; }
 runtimes=0
 for path in /var/run/containerd/containerd.sock /var/run/crio/crio.sock /var/run/cri-dockerd.sock; do
   if [ -S "$path" ]; then runtimes=$((runtimes + 1)); fi
 done
-socket=$({ grep -oE -e '--container-runtime-endpoint=[^" ]+' /var/lib/kubelet/kubeadm-flags.env || grep -E '^containerRuntimeEndpoint: *[^" ]' /var/lib/kubelet/config.yaml; } 2>/dev/null |
-    sed 's/^[^=:]*[=:] *//' || true)
+socket=$({ grep -oE -e '--container-runtime-endpoint=[^" ]+' /var/lib/kubelet/kubeadm-flags.env || grep -hE '^containerRuntimeEndpoint: *"?[^" ]' /var/lib/kubelet/instance-config.yaml /var/lib/kubelet/config.yaml; } 2>/dev/null |
+    sed -n '1{ s/^[^=:]*[=:] *//; s/"//g; p; }' || true)
 [ -n "$socket" ] || socket=$(sed -n 's/^runtime-endpoint: *//p' /etc/crictl.yaml 2>/dev/null | tr -d "\"'" || true)
-if [ "$runtimes" -gt 1 ]; then sed -i "/^ *criSocket:/d; s|^nodeRegistration:|&\n  criSocket: $socket|" /etc/kubernetes/replank/kubeadm.yaml; fi
+if [ -n "$socket" ]; then export CONTAINER_RUNTIME_ENDPOINT=$socket IMAGE_SERVICE_ENDPOINT=$socket; fi
+if [ "$runtimes" != 1 ] && [ -n "$socket" ]; then sed -i "/^ *criSocket:/d; s|^nodeRegistration:|&\n  criSocket: $socket|" /etc/kubernetes/replank/kubeadm.yaml; fi
 kubeadm init phase upload-config kubeadm --config /etc/kubernetes/replank/kubeadm.yaml
 echo 'the configuration is uploaded'
 COMMAND
 
 run on=workstation expect='cluster-info points to' within=120 \
-  note='Point cluster-info at the virtual IP' <<'COMMAND'
+  note='Point cluster-info at the endpoint of the API' <<'COMMAND'
 set -euo pipefail
 file=$(mktemp)
 trap 'rm -f "$file"' EXIT
@@ -76,6 +87,12 @@ ports=$(kubectl --server=https://10.200.20.101:6443 --request-timeout=20s -n mon
 [ -n "$ports" ] || ports='[{"name":"https","port":6443,"protocol":"TCP"}]'
 kubectl --server=https://10.200.20.101:6443 --request-timeout=20s -n monitoring patch endpoints kube-apiserver-exporter --type merge -p '{"subsets":[{"addresses":[{"ip":"10.200.20.101"},{"ip":"10.200.20.102"},{"ip":"10.200.20.103"}],"ports":'"$ports"'}]}'
 echo 'monitoring finds the API servers of now'
+COMMAND
+
+verify on=workstation expect='server: https://10.200.20.241:443$' within=60 \
+  note='cluster-info names the endpoint of the API' <<'COMMAND'
+set -euo pipefail
+kubectl --server=https://10.200.20.101:6443 --request-timeout=20s -n kube-public get configmap cluster-info -o jsonpath='{.data.kubeconfig}' | grep server:
 COMMAND
 
 verify on=workstation expect='the configuration names the members of now' within=60 \
@@ -98,7 +115,7 @@ rollback on=workstation expect='what it said before' within=120 \
   note='Restore the previous content' <<'COMMAND'
 set -euo pipefail
 bring() {
-  kept="${REPLANK_RECORD:-$HOME/replank-backups}/relocate-masters/$1.json"
+  kept="${REPLANK_RECORD:-$HOME/replank-backups}/relocate-masters/85-settle-control-plane.cluster.$1.json"
   [ -e "$kept" ] || return 0
   kubectl --server=https://10.200.20.101:6443 --request-timeout=20s -n "$2" patch "$3" "$4" --type merge --patch-file "$kept"
   mv -f "$kept" "$kept".brought-back

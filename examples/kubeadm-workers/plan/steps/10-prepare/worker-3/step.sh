@@ -33,7 +33,7 @@ precondition on=workstation expect='nodes called worker-3: 0' within=60 \
   note='The cluster has no node of this name' <<'COMMAND'
 set -euo pipefail
 nodes=$(kubectl --server=https://api.shop.example:6443 --request-timeout=20s get nodes --no-headers -o custom-columns=NAME:.metadata.name)
-found=$(grep -cx 'worker-3' <<< "$nodes" || true)
+found=$(grep -cxF 'worker-3' <<< "$nodes" || true)
 echo "nodes called worker-3: $found"
 [ "$found" = 0 ]
 COMMAND
@@ -48,10 +48,11 @@ runtimes=0
 for path in /var/run/containerd/containerd.sock /var/run/crio/crio.sock /var/run/cri-dockerd.sock; do
   if [ -S "$path" ]; then runtimes=$((runtimes + 1)); fi
 done
-socket=$({ grep -oE -e '--container-runtime-endpoint=[^" ]+' /var/lib/kubelet/kubeadm-flags.env || grep -E '^containerRuntimeEndpoint: *[^" ]' /var/lib/kubelet/config.yaml; } 2>/dev/null |
-    sed 's/^[^=:]*[=:] *//' || true)
+socket=$({ grep -oE -e '--container-runtime-endpoint=[^" ]+' /var/lib/kubelet/kubeadm-flags.env || grep -hE '^containerRuntimeEndpoint: *"?[^" ]' /var/lib/kubelet/instance-config.yaml /var/lib/kubelet/config.yaml; } 2>/dev/null |
+    sed -n '1{ s/^[^=:]*[=:] *//; s/"//g; p; }' || true)
 [ -n "$socket" ] || socket=$(sed -n 's/^runtime-endpoint: *//p' /etc/crictl.yaml 2>/dev/null | tr -d "\"'" || true)
-[ "$runtimes" -le 1 ] || [ -n "$socket" ] || { echo 'several container runtimes are here: name the one of the node in /etc/crictl.yaml, as `runtime-endpoint`' >&2; exit 1; }
+if [ -n "$socket" ]; then export CONTAINER_RUNTIME_ENDPOINT=$socket IMAGE_SERVICE_ENDPOINT=$socket; fi
+[ "$runtimes" -le 1 ] || [ -n "$socket" ] || { echo 'several container runtimes are here: name the one of the node in /etc/crictl.yaml, as `runtime-endpoint`, or in the spec, as `criSocket`' >&2; exit 1; }
 crictl info > /dev/null || { echo 'the container runtime does not answer to crictl' >&2; exit 1; }
 found=$(ls -d /etc/kubernetes/manifests/* /etc/kubernetes/kubelet.conf /var/lib/kubelet/config.yaml 2>/dev/null || true)
 if [ -n "$found" ]; then printf 'an older cluster is here:\n%s\n' "$found" >&2; exit 1; fi

@@ -49,10 +49,11 @@ runtimes=0
 for path in /var/run/containerd/containerd.sock /var/run/crio/crio.sock /var/run/cri-dockerd.sock; do
   if [ -S "$path" ]; then runtimes=$((runtimes + 1)); fi
 done
-socket=$({ grep -oE -e '--container-runtime-endpoint=[^" ]+' /var/lib/kubelet/kubeadm-flags.env || grep -E '^containerRuntimeEndpoint: *[^" ]' /var/lib/kubelet/config.yaml; } 2>/dev/null |
-    sed 's/^[^=:]*[=:] *//' || true)
+socket=$({ grep -oE -e '--container-runtime-endpoint=[^" ]+' /var/lib/kubelet/kubeadm-flags.env || grep -hE '^containerRuntimeEndpoint: *"?[^" ]' /var/lib/kubelet/instance-config.yaml /var/lib/kubelet/config.yaml; } 2>/dev/null |
+    sed -n '1{ s/^[^=:]*[=:] *//; s/"//g; p; }' || true)
 [ -n "$socket" ] || socket=$(sed -n 's/^runtime-endpoint: *//p' /etc/crictl.yaml 2>/dev/null | tr -d "\"'" || true)
-if [ "$runtimes" -gt 1 ]; then sed -i "/^ *criSocket:/d; s|^nodeRegistration:|&\n  criSocket: $socket|" /etc/kubernetes/replank/join.yaml; fi
+if [ -n "$socket" ]; then export CONTAINER_RUNTIME_ENDPOINT=$socket IMAGE_SERVICE_ENDPOINT=$socket; fi
+if [ "$runtimes" != 1 ] && [ -n "$socket" ]; then sed -i "/^ *criSocket:/d; s|^nodeRegistration:|&\n  criSocket: $socket|" /etc/kubernetes/replank/join.yaml; fi
 # kubeadm only warns of a kubelet that would not start with the machine.
 systemctl enable kubelet
 kubeadm join --config /etc/kubernetes/replank/join.yaml </dev/null
@@ -74,8 +75,8 @@ ip -o addr show to '10.40.0.23' | grep -q . || { echo 'stop: this machine is not
 if grep -qs '^# Made by replank .* for step 60-add-workers/worker-3\.$' /etc/kubernetes/replank/join.yaml && [ ! /var/backups/replank/new-worker/run -nt /etc/kubernetes/replank/join.yaml ]; then
   noted=/var/backups/replank/new-worker/cri-socket
   mkdir -p /var/backups/replank/new-worker
-  { grep -oE -e '--container-runtime-endpoint=[^" ]+' /var/lib/kubelet/kubeadm-flags.env || grep -E '^containerRuntimeEndpoint: *[^" ]' /var/lib/kubelet/config.yaml; } 2>/dev/null |
-    sed 's/^[^=:]*[=:] *//' > "$noted.part" || true
+  { grep -oE -e '--container-runtime-endpoint=[^" ]+' /var/lib/kubelet/kubeadm-flags.env || grep -hE '^containerRuntimeEndpoint: *"?[^" ]' /var/lib/kubelet/instance-config.yaml /var/lib/kubelet/config.yaml; } 2>/dev/null |
+    sed -n '1{ s/^[^=:]*[=:] *//; s/"//g; p; }' > "$noted.part" || true
   if [ -s "$noted.part" ]; then mv "$noted.part" "$noted"; else rm -f "$noted.part"; fi
   socket=$(cat "$noted" 2>/dev/null || true)
   empty=$(mktemp -d)

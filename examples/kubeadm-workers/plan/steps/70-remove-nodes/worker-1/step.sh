@@ -89,8 +89,8 @@ set -euo pipefail
 ip -o addr show to '10.40.0.21' | grep -q . || { echo 'stop: this machine is not worker-1 (10.40.0.21)' >&2; exit 1; }
 noted=/var/backups/replank/new-worker/cri-socket
 mkdir -p /var/backups/replank/new-worker
-{ grep -oE -e '--container-runtime-endpoint=[^" ]+' /var/lib/kubelet/kubeadm-flags.env || grep -E '^containerRuntimeEndpoint: *[^" ]' /var/lib/kubelet/config.yaml; } 2>/dev/null |
-  sed 's/^[^=:]*[=:] *//' > "$noted.part" || true
+{ grep -oE -e '--container-runtime-endpoint=[^" ]+' /var/lib/kubelet/kubeadm-flags.env || grep -hE '^containerRuntimeEndpoint: *"?[^" ]' /var/lib/kubelet/instance-config.yaml /var/lib/kubelet/config.yaml; } 2>/dev/null |
+  sed -n '1{ s/^[^=:]*[=:] *//; s/"//g; p; }' > "$noted.part" || true
 if [ -s "$noted.part" ]; then mv "$noted.part" "$noted"; else rm -f "$noted.part"; fi
 socket=$(cat "$noted" 2>/dev/null || true)
 empty=$(mktemp -d)
@@ -112,7 +112,7 @@ verify on=workstation expect='nodes called worker-1: 0' within=60 \
 set -euo pipefail
 sleep 10
 nodes=$(kubectl --server=https://api.shop.example:6443 --request-timeout=20s get nodes --no-headers -o custom-columns=NAME:.metadata.name)
-found=$(grep -cx 'worker-1' <<< "$nodes" || true)
+found=$(grep -cxF 'worker-1' <<< "$nodes" || true)
 echo "nodes called worker-1: $found"
 [ "$found" = 0 ]
 COMMAND

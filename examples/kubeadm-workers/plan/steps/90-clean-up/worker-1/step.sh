@@ -18,7 +18,7 @@ precondition on=workstation expect='nodes called worker-1: 0' within=60 \
   note='The Node object is gone' <<'COMMAND'
 set -euo pipefail
 nodes=$(kubectl --server=https://api.shop.example:6443 --request-timeout=20s get nodes --no-headers -o custom-columns=NAME:.metadata.name)
-found=$(grep -cx 'worker-1' <<< "$nodes" || true)
+found=$(grep -cxF 'worker-1' <<< "$nodes" || true)
 echo "nodes called worker-1: $found"
 [ "$found" = 0 ]
 COMMAND

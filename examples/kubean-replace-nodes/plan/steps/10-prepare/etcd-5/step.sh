@@ -38,7 +38,7 @@ verify on=workstation expect='nobody knows it' within=60 \
   note='The cluster has no node with its name or address' <<'COMMAND'
 set -euo pipefail
 nodes=$(kubectl --server=https://10.8.0.13:6443 --request-timeout=20s get nodes --no-headers -o custom-columns=NAME:.metadata.name)
-found=$(grep -cx 'etcd-5' <<< "$nodes" || true)
+found=$(grep -cxF 'etcd-5' <<< "$nodes" || true)
 [ "$found" = 0 ] || { echo 'a node of this name is there; one that is not ready counts as well' >&2; exit 1; }
 same=$(kubectl --server=https://10.8.0.13:6443 --request-timeout=20s get nodes --no-headers -o custom-columns=NAME:.metadata.name,IP:.status.addresses[*].address | awk -v own='10.8.0.25' '{ n = split($2, list, ","); for (i = 1; i <= n; i++) if (list[i] == own) print $1 }')
 [ -z "$same" ] || { echo "10.8.0.25 is a node already, called $same" >&2; exit 1; }

@@ -235,7 +235,7 @@ verify on=workstation expect='nodes called master-1: 0' within=60 \
 set -euo pipefail
 sleep 10
 nodes=$(kubectl --server=https://10.8.0.13:6443 --request-timeout=20s get nodes --no-headers -o custom-columns=NAME:.metadata.name)
-found=$(grep -cx 'master-1' <<< "$nodes" || true)
+found=$(grep -cxF 'master-1' <<< "$nodes" || true)
 echo "nodes called master-1: $found"
 [ "$found" = 0 ]
 COMMAND

@@ -18,7 +18,7 @@ precondition on=workstation expect='nodes called etcd-1: 0' within=60 \
   note='The Node object is gone' <<'COMMAND'
 set -euo pipefail
 nodes=$(kubectl --server=https://10.8.0.13:6443 --request-timeout=20s get nodes --no-headers -o custom-columns=NAME:.metadata.name)
-found=$(grep -cx 'etcd-1' <<< "$nodes" || true)
+found=$(grep -cxF 'etcd-1' <<< "$nodes" || true)
 echo "nodes called etcd-1: $found"
 [ "$found" = 0 ]
 COMMAND

@@ -18,7 +18,7 @@ precondition on=workstation expect='nodes called master-2: 0' within=60 \
   note='The Node object is gone' <<'COMMAND'
 set -euo pipefail
 nodes=$(kubectl --server=https://10.8.0.13:6443 --request-timeout=20s get nodes --no-headers -o custom-columns=NAME:.metadata.name)
-found=$(grep -cx 'master-2' <<< "$nodes" || true)
+found=$(grep -cxF 'master-2' <<< "$nodes" || true)
 echo "nodes called master-2: $found"
 [ "$found" = 0 ]
 COMMAND

@@ -17,7 +17,7 @@ precondition on=workstation expect='nodes called worker-2: 0' within=60 \
   note='The Node object is gone' <<'COMMAND'
 set -euo pipefail
 nodes=$(kubectl --server=https://10.8.0.13:6443 --request-timeout=20s get nodes --no-headers -o custom-columns=NAME:.metadata.name)
-found=$(grep -cx 'worker-2' <<< "$nodes" || true)
+found=$(grep -cxF 'worker-2' <<< "$nodes" || true)
 echo "nodes called worker-2: $found"
 [ "$found" = 0 ]
 COMMAND
@@ -36,7 +36,7 @@ verify on=workstation expect='nodes called worker-2: 0' within=60 \
   note='The cluster has no node of this name' <<'COMMAND'
 set -euo pipefail
 nodes=$(kubectl --server=https://10.8.0.13:6443 --request-timeout=20s get nodes --no-headers -o custom-columns=NAME:.metadata.name)
-found=$(grep -cx 'worker-2' <<< "$nodes" || true)
+found=$(grep -cxF 'worker-2' <<< "$nodes" || true)
 echo "nodes called worker-2: $found"
 [ "$found" = 0 ]
 COMMAND

@@ -18,7 +18,7 @@ precondition on=workstation expect='the cluster does not know it any more' withi
   note='It is neither a node nor an etcd member any more' <<'COMMAND'
 set -euo pipefail
 nodes=$(kubectl --server=https://10.6.1.12:6443 --request-timeout=20s get nodes --no-headers -o custom-columns=NAME:.metadata.name)
-found=$(grep -cx 'centos-master1' <<< "$nodes" || true)
+found=$(grep -cxF 'centos-master1' <<< "$nodes" || true)
 [ "$found" = 0 ] || { echo 'centos-master1 is a node of the cluster: remove it first' >&2; exit 1; }
 members=$(ssh -o BatchMode=yes -o ConnectTimeout=10 -o ServerAliveInterval=15 -p 22 root@10.6.1.12 "env -i ETCDCTL_API=3 /usr/local/bin/etcdctl --command-timeout=10s --cacert=/etc/kubernetes/ssl/etcd/ca.crt --cert=/etc/kubernetes/ssl/etcd/server.crt --key=/etc/kubernetes/ssl/etcd/server.key --endpoints='https://10.6.1.12:2379,https://10.6.1.13:2379' member list" </dev/null)
 case $members in *', https://10.6.1.11:2380,'*) echo 'centos-master1 is a member of etcd: remove it first' >&2; exit 1 ;; esac
@@ -91,7 +91,8 @@ is_system() {
 . /etc/os-release
 is_system "${ID:-}" "${VERSION_ID:-}" || { echo "this is ${PRETTY_NAME:-another system}, and the spec says ubuntu-22.04" >&2; exit 1; }
 name=$(hostname)
-[ "${name%%.*}" = 'centos-master1' ] || [ "$name" = 'centos-master1' ] || { echo "its host name is $name: if nothing else here goes by that, run hostnamectl set-hostname centos-master1" >&2; exit 1; }
+own='centos-master1'
+[ "${name%%.*}" = "${own%%.*}" ] || { echo "its host name is $name: if nothing else here goes by that, run hostnamectl set-hostname centos-master1" >&2; exit 1; }
 echo 'it runs ubuntu-22.04, as centos-master1'
 COMMAND
 

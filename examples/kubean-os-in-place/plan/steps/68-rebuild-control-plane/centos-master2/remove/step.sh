@@ -181,7 +181,7 @@ notes="${REPLANK_RECORD:-$HOME/replank-backups}/centos-to-ubuntu/kubean"
 umask 077
 mkdir -p "$notes"
 nodes=$(kubectl --server=https://10.6.1.11:6443 --request-timeout=20s get nodes --no-headers -o custom-columns=NAME:.metadata.name)
-found=$(grep -cx 'centos-master2' <<< "$nodes" || true)
+found=$(grep -cxF 'centos-master2' <<< "$nodes" || true)
 if [ "$found" = 0 ]; then echo 'its labels and taints are as they were kept: the node is gone'; exit 0; fi
 shown=$(kubectl --server=https://10.6.1.11:6443 --request-timeout=20s get node 'centos-master2' --no-headers --show-labels)
 labels=$(awk '{ print $NF }' <<< "$shown" | tr ',' '\n' | { grep -vE '^(<none>|kubernetes\.io/(hostname|os|arch)=.*|beta\.kubernetes\.io/.*|node-role\.kubernetes\.io/(control-plane|master)=.*|node\.kubernetes\.io/exclude-from-external-load-balancers=.*|feature\.node\.kubernetes\.io/.*)$' || true; })
@@ -264,7 +264,7 @@ verify on=workstation expect='nodes called centos-master2: 0' within=60 \
 set -euo pipefail
 sleep 10
 nodes=$(kubectl --server=https://10.6.1.11:6443 --request-timeout=20s get nodes --no-headers -o custom-columns=NAME:.metadata.name)
-found=$(grep -cx 'centos-master2' <<< "$nodes" || true)
+found=$(grep -cxF 'centos-master2' <<< "$nodes" || true)
 echo "nodes called centos-master2: $found"
 [ "$found" = 0 ]
 COMMAND

@@ -1,0 +1,61 @@
+//! A load balancer behind the virtual IP: its program, its file, and its machines.
+//!
+//! Does not know the endpoint that clients are given.
+
+use super::context::Context;
+use crate::diag::{Code, Diagnostic};
+use crate::model::{AbsolutePath, Balancer, BalancerConfiguration, BalancerProgram, NameError, Port};
+use crate::spec::v1alpha1 as spec;
+
+const BALANCER: &str = "/spec/cluster/loadBalancer";
+
+/// None also where it is refused.
+pub(super) fn resolve(context: &mut Context<'_>) -> Option<Balancer> {
+    let spec::Spec { cluster, source, .. } = &context.document.migration.spec;
+    let written = cluster.load_balancer.as_ref()?;
+    let has_own_machines = has_own_machines(context);
+    let is_plain_k3s = cluster.distribution.k3s.as_ref().is_some_and(|k3s| k3s.ocboot.is_none());
+    if cluster.distribution.kubeadm.is_none() && !(is_plain_k3s && has_own_machines && !source.virtual_ip.is_empty()) {
+        let label = "expected `loadBalancer` with `kubeadm`, or with `k3s` on machines of its own in `source.virtualIp`; found neither";
+        let help = "remove it here; with `k3s` and `kubean`, write the address of one that you change yourself under the distribution";
+        context.find(Diagnostic::at(Code::M706, &context.key(BALANCER), label).help(help));
+        return None;
+    }
+    let program = match written.program {
+        spec::BalancerProgram::Nginx => &BalancerProgram::NGINX,
+        spec::BalancerProgram::Haproxy => &BalancerProgram::HAPROXY,
+    };
+    let (configuration, default) = match written.configuration {
+        spec::BalancerConfiguration::Whole => (BalancerConfiguration::Whole, program.whole_file),
+        spec::BalancerConfiguration::Included => (BalancerConfiguration::Included, program.included_file),
+    };
+    let file = written.file.as_ref().map_or(default, |file| file.0.as_str());
+    // A wrong file is reported; the default keeps the rest of the spec from looking wrong as well.
+    let file = context.parse(&format!("{BALANCER}/file"), file, |text| configuration_file(program, text));
+    Some(Balancer {
+        program,
+        port: Port::new(u64::from(written.port)).ok()?,
+        configuration,
+        file: file.or(AbsolutePath::parse(default).ok())?,
+        has_own_machines,
+        place: context.key(BALANCER),
+    })
+}
+
+/// Whether there is a load balancer, and no candidate for the virtual IP has another role at any time.
+pub(super) fn has_own_machines(context: &Context<'_>) -> bool {
+    let spec::Spec { cluster, source, target, temporary, .. } = &context.document.migration.spec;
+    let candidates: std::collections::BTreeSet<_> = source.virtual_ip.iter().chain(&target.virtual_ip).collect();
+    let helpers = temporary.iter().flat_map(|lists| [&lists.control_plane, &lists.workers, &lists.etcd]);
+    let lists = [source, target].into_iter().flat_map(|end| [&end.control_plane, &end.workers, &end.etcd]).chain(helpers);
+    cluster.load_balancer.is_some() && !lists.flatten().any(|name| candidates.contains(name))
+}
+
+/// The plan replaces the whole file: a slip must not reach a list of users, nor a manifest that a kubelet would run.
+fn configuration_file(program: &BalancerProgram, text: &str) -> Result<AbsolutePath, NameError> {
+    let ending = program.artifact.trim_start_matches(program.service);
+    if !text.ends_with(ending) {
+        return Err(NameError(format!("expected an {} configuration file, which ends in `{ending}`", program.name)));
+    }
+    AbsolutePath::parse(text)
+}

@@ -1,0 +1,20 @@
+# The fields of kubeadm's endpoint, for the injection tests.
+apiVersion: replank/v1alpha1
+kind: Migration
+metadata: {name: new-endpoint}
+spec:
+  cluster:
+    name: harbour
+    distribution:
+      kubeadm:
+        version: v1.34.4
+        clusterConfiguration: {apiVersion: kubeadm.k8s.io/v1beta4, kind: ClusterConfiguration, kubernetesVersion: v1.34.4}
+        criSocket: /run/cri-dockerd.sock
+        kubeVip: {address: 10.20.0.100, manifest: /etc/kubernetes/manifests/kube-vip.yaml}
+        target: {controlPlaneEndpoint: "api.example.org:6443", certSANs: [more.example.org]}
+  machines:
+    old-1: {address: 10.20.0.11}
+    new-1: {address: 10.20.0.21}
+    work-1: {address: 10.20.0.31}
+  source: {controlPlane: [old-1], workers: [work-1]}
+  target: {controlPlane: [new-1], workers: [work-1]}

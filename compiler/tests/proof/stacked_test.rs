@@ -1,0 +1,47 @@
+//! Control planes with stacked etcd, played with real etcd, HAProxy and keepalived.
+
+use super::readers::read_plans;
+use super::rehearsing::{Plan, QUICK, SAMPLED, plays_as_promised, whole};
+use crate::kubeadm::clusters::{Cluster, Front, cluster};
+
+fn plan(cluster: &Cluster) -> Plan {
+    Plan::of_text(&cluster.accepting())
+}
+
+/// The example's actions on two machines. kubeadm fails once, after it has added its learner, and the step is run again.
+#[test]
+fn a_join_that_fails_leaves_no_learner_and_the_control_plane_moves_at_the_second_attempt() {
+    let mut plan = plan(&cluster(Front::Haproxy, "a", "b"));
+
+    let step = plan.step("40-add-control-plane/m-b");
+    let join = step.run.iter().position(|command| command.shell.contains("kubeadm join --config")).unwrap();
+    let on_the_first = |shell: &str, expect: &str| {
+        let mut command = step.preconditions.iter().find(|command| command.shell.contains("etcdctl() {")).unwrap().clone();
+        command.shell = format!("{}\n{shell}", command.shell.lines().find(|line| line.starts_with("etcdctl() {")).unwrap());
+        command.expect = Some(expect.into());
+        command
+    };
+    let mut fails = step.run[join].clone();
+    fails.shell =
+        format!("(\n{}\n)\necho \"status $?\"", fails.shell.replace("kubeadm join --config", "mkdir -p /var/lib/etcd/member; false"));
+    fails.expect = Some("status 1".into());
+    let learner = on_the_first("etcdctl member add m-b --learner --peer-urls=https://10.40.0.12:2380", "added");
+    let is_gone = on_the_first("echo \"$(etcdctl member list | wc -l) listed\"", "1 listed");
+    step.run = [&step.run[..join], &[learner, fails, is_gone], &step.run].concat();
+    plan.seal();
+    whole(&plan, &QUICK);
+}
+
+#[test]
+#[ignore = "ten minutes; before a release: cargo test --locked -- --ignored behind_haproxy"]
+fn one_of_three_is_replaced_behind_haproxy() {
+    plays_as_promised("kubeadm-stacked-replace", &SAMPLED);
+}
+
+#[test]
+fn every_program_accepts_what_the_example_does_not_have() {
+    let plans = [cluster(Front::KubeVip, "a", "b").new_endpoint(), cluster(Front::Unmanaged, "abc", "bc").first_failed().at("v1.21.14")]
+        .each_ref()
+        .map(plan);
+    assert_eq!(read_plans(&plans.each_ref().map(Plan::directory)), [""; 0]);
+}

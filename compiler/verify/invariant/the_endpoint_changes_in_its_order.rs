@@ -1,0 +1,47 @@
+//! The endpoint changes in its order: certificates, then what answers there, then the cluster's own objects and every client. Only then do
+//! machines join and leave.
+
+use crate::diag::{Code, Diagnostic};
+use crate::ir::Action;
+use crate::model::{JoinAddress, Migration};
+use crate::verify::scene::{Report, Role, Scene, Whole};
+use crate::verify::state::State;
+
+pub fn check(scene: &Scene<'_>, report: &mut Report) {
+    let action = &scene.step.action;
+    let tells = matches!(
+        action,
+        Action::PublishEndpoint | Action::RepointWorker { .. } | Action::RepointServiceProxies { .. } | Action::RepointWorkstation { .. }
+    );
+    let moves =
+        matches!(action, Action::JoinCluster { .. } | Action::LeaveCluster { .. } | Action::AddWorker { .. } | Action::RemoveNode { .. });
+    if scene.migration.facts().endpoint_change.is_none() || !(tells || moves) {
+        return;
+    }
+    if let Some(text) = not_ready(scene.state, scene.migration).or_else(|| not_told(scene.state).filter(|_| moves)) {
+        report.at(scene, text.clone(), scene.finding(Code::V107, text));
+    }
+}
+
+pub fn check_the_end(whole: &Whole<'_>, report: &mut Report) {
+    let Some(change) = whole.migration.facts().endpoint_change else { return };
+    if let Some(text) = not_ready(whole.end, whole.migration).or_else(|| not_told(whole.end)) {
+        report.whole(text.clone(), Diagnostic::new(Code::V107, change.place.span, text));
+    }
+}
+
+fn not_ready(state: &State, migration: &Migration) -> Option<String> {
+    if let Some(name) = Role::ControlPlane.names(&migration.source).find(|name| !state.records.certified.contains(*name)) {
+        return Some(format!("expected a new certificate on every control plane; {name} has its old one"));
+    }
+    let is_silent = migration.facts().load_balancer_is_awaited && state.awaited.is_none()
+        || !migration.target.virtual_ip.is_empty() && !state.virtual_ip.exists;
+    is_silent.then(|| "expected the new endpoint to respond; nothing has been started there".to_owned())
+}
+
+fn not_told(state: &State) -> Option<String> {
+    if !state.records.endpoint_published {
+        return Some("expected the cluster's own configuration to have the new endpoint and names; it has the old ones".to_owned());
+    }
+    state.is_used(&JoinAddress::FormerEndpoint).then(|| "expected every client to use the new endpoint; some use the old one".to_owned())
+}

@@ -1,0 +1,17 @@
+# Made by replank 0.2.0 for step 40-add-control-plane/control-4.
+# Caused by line 59, column 42 of the spec: /spec/target/controlPlane/2. Change the spec, not this file.
+apiVersion: kubeadm.k8s.io/v1beta4
+kind: JoinConfiguration
+caCertPath: /etc/kubernetes/pki/ca.crt
+discovery:
+  file:
+    kubeConfigPath: /etc/kubernetes/replank/discovery.conf
+nodeRegistration:
+  name: control-4
+  taints:
+  - key: node-role.kubernetes.io/control-plane
+    effect: NoSchedule
+controlPlane:
+  localAPIEndpoint:
+    advertiseAddress: 10.40.0.14
+    bindPort: 6443

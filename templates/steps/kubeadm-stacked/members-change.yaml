@@ -1,0 +1,22 @@
+# What every step has that changes the members.
+run:
+  - when: unlists
+    note: {en: "Remove it from the list of control planes, which this release keeps in kubeadm-config", zh: "将其从控制平面节点列表中删除（此版本将该列表保存在 kubeadm-config 中）"}
+    on: workstation
+    shell: |
+      set -euo pipefail
+      {{ master.cluster_status(api.kubectl, step) }}
+    expect: the list names
+    timeoutSeconds: 60
+rollback:
+  - when: rollback_unlists
+    note: {en: "Remove it from the list of control planes, which this release keeps in kubeadm-config", zh: "将其从控制平面节点列表中删除（此版本将该列表保存在 kubeadm-config 中）"}
+    on: workstation
+    shell: |
+      set -euo pipefail
+      {{ master.cluster_status(api.kubectl, step) }}
+    expect: the list names
+    timeoutSeconds: 60
+trouble:
+  - symptom: {en: "etcd has lost its quorum: etcdctl times out, and the API does not respond", zh: "etcd 失去法定人数：etcdctl 超时，API 没有响应"}
+    action: {en: "Do not reset any machine. First try to start the members that are down: `crictl ps -a --name etcd` and `crictl logs` show why they are. {% if etcd.others.count == 1 %}If {{ here.name }} cannot be brought up, switch it off. On {{ etcd.witness.name }}, copy {{ etcd.data_dir }}, add `--force-new-cluster` to the command in /etc/kubernetes/manifests/etcd.yaml, and remove the flag again as soon as the API responds. Then switch {{ here.name }} on and run this step again.{% else %}If half of them or more are lost for good, restore the newest snapshot (`20-back-up/etcd` took one, later ones are in /var/backups/replank/{{ migration }} on the control planes) as etcd's page on disaster recovery describes, and compile a new plan.{% endif %}", zh: "不要重置任何机器。先尝试启动已停止的成员：`crictl ps -a --name etcd` 与 `crictl logs` 会给出原因。{% if etcd.others.count == 1 %}若 {{ here.name }} 无法启动，请将其关机。在 {{ etcd.witness.name }} 上备份 {{ etcd.data_dir }}，向 /etc/kubernetes/manifests/etcd.yaml 的命令中加入 `--force-new-cluster`，API 恢复响应后立即删除该参数。然后启动 {{ here.name }} 并重新执行本步骤。{% else %}若半数以上成员永久丢失，请按 etcd 的灾难恢复文档恢复最新的快照（`20-back-up/etcd` 创建了一份，之后的快照位于各控制平面节点的 /var/backups/replank/{{ migration }}），并重新生成计划。{% endif %}"}

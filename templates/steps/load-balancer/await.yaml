@@ -1,0 +1,56 @@
+# Somebody changes a load balancer or a DNS name that the plan does not manage; the step waits for that and checks it from outside.
+title: {en: "Have the load balancer route to {% for m in upstreams %}{{ m.name }}{% if not loop.last %}, {% endif %}{% endfor %}", zh: "请将负载均衡指向 {% for m in upstreams %}{{ m.name }}{% if not loop.last %}、{% endif %}{% endfor %}"}
+why:
+  en: "The plan does not manage {{ endpoint.url }}. You, its owner, or a hook before this step must make it route to {% for m in upstreams %}{{ m.host }}:{{ api.port }}{% if not loop.last %}, {% endif %}{% endfor %}, and to no others. It should pass TCP through, and check `/readyz` over HTTPS. If it is a DNS name of the control planes, wait until old records have expired before you continue."
+  zh: "{{ endpoint.url }} 不由本计划管理。须由你、其管理员或本步骤之前的 hook 将其指向 {% for m in upstreams %}{{ m.host }}:{{ api.port }}{% if not loop.last %}、{% endif %}{% endfor %}，且不指向其他地址。它应透传 TCP，并通过 HTTPS 检查 `/readyz`。若它是直接指向控制平面节点的域名，请等旧记录过期后再继续。"
+preconditions:
+  - each: upstreams
+    note: {en: "The API server of {{ item.name }} is ready, with a certificate for {{ endpoint.host }}", zh: "{{ item.name }} 的 API server 就绪，且证书包含 {{ endpoint.host }}"}
+    on: workstation
+    shell: |
+      set -euo pipefail
+      kubectl --server=https://{{ item.host }}:{{ api.port }} --tls-server-name='{{ endpoint.host }}' --request-timeout=20s get --raw=/readyz
+    expect: ^ok
+    timeoutSeconds: 60
+    retryEverySeconds: 5
+run:
+  - note: {en: "Change it now to {% for m in upstreams %}{{ m.host }}:{{ api.port }}{% if not loop.last %}, {% endif %}{% endfor %}; this command only checks it, for up to four hours", zh: "请现在将其改为 {% for m in upstreams %}{{ m.host }}:{{ api.port }}{% if not loop.last %}、{% endif %}{% endfor %}；本命令只做检查，最长四小时"}
+    on: workstation
+    shell: |
+      set -euo pipefail
+      {{ unmanaged.routes_to(endpoint, upstreams, api, migration, step) }}
+    expect: ^it routes to
+    timeoutSeconds: 14400
+    retryEverySeconds: 5
+verify:
+  - each: upstreams
+    note: {en: "{{ item.name }} reaches the API through it", zh: "{{ item.name }} 可通过它访问 API"}
+    on: "{{ item.name }}"
+    shell: |
+      set -euo pipefail
+      {{ shell.here(item) }}
+      curl --globoff --silent --show-error --insecure --max-time 5 '{{ endpoint.url }}/readyz'
+    expect: ^ok
+    timeoutSeconds: 60
+    retryEverySeconds: 5
+rollback:
+  - when: before
+    note: {en: "Change it back now to {% for m in before %}{{ m.host }}:{{ api.port }}{% if not loop.last %}, {% endif %}{% endfor %}; this command only checks it, for up to four hours", zh: "请现在将其改回 {% for m in before %}{{ m.host }}:{{ api.port }}{% if not loop.last %}、{% endif %}{% endfor %}；本命令只做检查，最长四小时"}
+    on: workstation
+    shell: |
+      set -euo pipefail
+      {{ unmanaged.routes_to(endpoint, before, api, migration, step ~ '.rollback') }}
+    expect: ^it routes to
+    timeoutSeconds: 14400
+    retryEverySeconds: 5
+  - note: {en: "Withdraw the confirmations, if there are any", zh: "撤回确认（若有）"}
+    on: workstation
+    shell: |
+      set -euo pipefail
+      rm -f "${REPLANK_RECORD:-$HOME/replank-backups}/{{ migration }}/{{ step | replace('/', '.') }}".{,rollback.}confirmed
+trouble:
+  - symptom: {en: "`it does not route to …`, although it lists that server", zh: "已列出该服务器，仍提示 `it does not route to …`"}
+    action: {en: "Wait for its health check. A load balancer with session affinity or a standby, or a name with one record, never shows all servers: compare its list yourself, and confirm it with the command that is printed.", zh: "请等待其健康检查通过。带会话保持或主备模式的负载均衡，以及只有一条记录的域名，永远不会显示全部服务器：请自行核对其列表，再用输出中的命令确认。"}
+  - symptom: {en: "A control plane does not reach the API through it", zh: "控制平面节点无法通过它访问 API"}
+    action: {en: "Some cloud load balancers cannot route a connection back to the machine that opened it. Switch off the preservation of client addresses.", zh: "部分云负载均衡无法把连接转发回发起连接的机器。请关闭客户端地址保留。"}
+pause: {en: "Yes, after the verification.", zh: "可以，须在验证通过之后。"}
