@@ -32,6 +32,7 @@ fn three_machines_become_six_others_and_every_row_of_the_ledger_is_true() {
 }
 
 #[test]
+#[ignore = "two minutes: a random topology of k3s is played in each run; before a release: cargo test --locked -- --ignored one_machine_is_replaced"]
 fn one_machine_is_replaced_and_every_row_of_the_ledger_is_true() {
     let Some(report) = plays_as_promised("k3s-replace-one", &QUICK) else { return }; // etcd with certificates
     clients_are_answered(&report);

@@ -2,7 +2,8 @@
 
 use replank::rehearse::Report;
 
-use super::rehearsing::{QUICK, begins_as_promised, plays_as_promised};
+use super::rehearsing::{Plan, QUICK, plays_as_promised, whole};
+use crate::kubeadm::clusters::{Front, cluster};
 
 const EXAMPLE: &str = "kubeadm-relocate-masters";
 const HAND_OVER: &str = "50-move-virtual-ip/hand-over";
@@ -14,13 +15,14 @@ const LONGEST_GAP_SECONDS: f64 = 3.0;
 const LONGEST_SILENCE_SECONDS: f64 = 5.0;
 
 #[test]
-fn the_address_moves_to_new_masters_and_clients_hardly_notice() {
-    let Some(report) = begins_as_promised(EXAMPLE, HAND_OVER) else { return };
+fn the_address_moves_to_a_new_master_and_clients_hardly_notice() {
+    let plan = Plan::of_text(&cluster(Front::Nginx, "a", "b").external("g", "g").text());
+    let Some(report) = whole(&plan, &QUICK) else { return };
     hardly_notices(&report);
 }
 
 #[test]
-#[ignore = "five minutes, of which the first half is played in each run; before a release: cargo test --locked -- --ignored three_masters"]
+#[ignore = "five minutes: one master moves in each run; before a release: cargo test --locked -- --ignored three_masters"]
 fn three_masters_move_and_clients_at_the_virtual_ip_hardly_notice() {
     // Cuts, rollbacks and interruptions are sampled by hand (docs/rehearsal/kubeadm.md): they would take several times as long.
     let Some(report) = plays_as_promised(EXAMPLE, &QUICK) else { return };

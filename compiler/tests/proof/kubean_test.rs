@@ -52,6 +52,7 @@ fn every_machine_gets_another_system_in_place_and_no_write_is_lost() {
 
 /// The document's own playbook has no `node`: then `kube_node` stands for it, and every control plane of this cluster is one of those.
 #[test]
+#[ignore = "two minutes: another wrong plan of kubean is played in each run; before a release: cargo test --locked -- --ignored a_hook_that_ends_every"]
 fn a_hook_that_ends_every_api_server_is_found_at_its_step() {
     let removal = format!("{SECOND}/remove");
     let mut plan = plan_of(&[&removal]);

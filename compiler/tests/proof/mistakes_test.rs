@@ -108,6 +108,7 @@ fn a_command_that_prints_the_token_is_found_and_the_report_does_not_hold_it() {
 
 /// Nobody is left to read the rehearsal's own writes from, and still the plan is what is wrong.
 #[test]
+#[ignore = "two minutes: other mistakes are played in each run; before a release: cargo test --locked -- --ignored a_plan_that_stops_etcd"]
 fn a_plan_that_stops_etcd_for_good_is_found_and_not_blamed_on_the_machine() {
     let mut plan = Plan::of_example("k3s-replace-one");
     if !able(&plan.document) {
