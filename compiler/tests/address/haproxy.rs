@@ -43,3 +43,16 @@ fn whatever_else_it_serves_and_rules_about_who_may_come_are_found() {
     machine.write("etc/haproxy/conf.d/ingress.cfg", "frontend ingress\n bind :80\n");
     assert!(machine.fails(looks).contains("frontend ingress"));
 }
+
+#[test]
+fn a_reload_is_done_only_when_a_new_worker_runs() {
+    let spec = SWAP.replace("{port: 443}", "{program: haproxy, port: 443}");
+    let reloads = command(&step(&spec, "47-start-load-balancers/a").run, "a", "systemctl reload");
+    for (ignored, is_done) in [(0, true), (1, true), (3, false)] {
+        let machine = with(API);
+        machine.write("asked", "");
+        machine.program("sleep", "");
+        machine.program("pgrep", &format!("echo 8; [ \"$(wc -l < asked)\" -le {ignored} ] || echo 9"));
+        assert_eq!((machine.run(reloads).status.success(), machine.read("asked").lines().count()), (is_done, 3.min(ignored + 1)));
+    }
+}

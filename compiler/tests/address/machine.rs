@@ -30,6 +30,8 @@ impl Machine {
         machine.program("ip", "case $* in *' dev '*) case $* in *' dev eth0 '*) ;; *) exit 0 ;; esac ;; esac; echo '2: eth0 inet'");
         machine.program("systemctl", SYSTEMCTL);
         machine.program("nginx", NGINX);
+        // Each reload starts another worker.
+        machine.program("pgrep", r#"[ "$1" = -P ] || exec /usr/bin/pgrep "$@"; grep -sc reload "$STATE/asked""#);
         machine.program("ss", "cat \"$STATE/listens\" 2>/dev/null || echo State");
         // Packages know their files by the paths of this machine.
         machine.program("rpm", "exit 1");

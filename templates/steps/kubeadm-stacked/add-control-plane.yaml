@@ -4,8 +4,8 @@ why:
   en: "{{ here.name }} gets the CA certificates and keys and the service account key from {{ api.machine.name }}, and joins through {{ kubeadm.endpoint }} with `kubeadm join` for a control plane. kubeadm adds its etcd member {% if learner %}as a learner, which does not count for quorum until it has all data{% else %}as a voter{% endif %}."
   zh: "{{ here.name }} 从 {{ api.machine.name }} 取得 CA 证书与私钥以及 service account 密钥，再通过 {{ kubeadm.endpoint }} 以控制平面方式执行 `kubeadm join`。kubeadm 将其 etcd 成员{% if learner %}作为 learner 加入，在同步全部数据之前不计入法定人数{% else %}作为投票成员加入{% endif %}。"
 risk:
-  en: "{% if not learner %}Until the new member has started, it counts for quorum without helping it.{% if etcd.others.count == 1 %} etcd and the API stand still during that time.{% endif %}{% endif %}"
-  zh: "{% if not learner %}新成员在启动之前已计入法定人数，却无法参与投票。{% if etcd.others.count == 1 %}其间 etcd 与 API 停止服务。{% endif %}{% endif %}"
+  en: "{% if not learner %}Until the new member has started, it counts for quorum without helping it.{% if etcd.others.count == 1 %} etcd and the API stand still during that time. If the member does not start, the join ends after five minutes: read beforehand what to do when etcd has lost its quorum.{% endif %}{% endif %}"
+  zh: "{% if not learner %}新成员在启动之前已计入法定人数，却无法参与投票。{% if etcd.others.count == 1 %}其间 etcd 与 API 停止服务。若该成员无法启动，加入会在五分钟后结束：请事先阅读 etcd 失去法定人数时的处理方法。{% endif %}{% endif %}"
 preconditions:
   - note: {en: "All other members are voters and healthy", zh: "其余成员都是投票成员且状态健康"}
     on: "{{ etcd.witness.name }}"
@@ -73,7 +73,10 @@ run:
       rmdir '{{ etcd.data_dir }}/lost+found' 2> /dev/null || true
       systemctl stop kubelet
       systemctl enable kubelet
-      kubeadm join --config /etc/kubernetes/replank/join.yaml </dev/null
+      {% if not learner and etcd.others.count == 1 %}
+      # Without quorum kubeadm waits for more than ten minutes, and the API is down meanwhile.
+      {% endif %}
+      {{ 'timeout 300 ' if not learner and etcd.others.count == 1 }}kubeadm join --config /etc/kubernetes/replank/join.yaml </dev/null
       touch /etc/kubernetes/replank/joined
       rm -f {{ kubeadm.discovery }}
       JOIN

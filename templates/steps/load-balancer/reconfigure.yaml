@@ -1,8 +1,8 @@
 # Gives a running load balancer a new list of API servers.
 title: {en: "Point {{ balancer.name }} on {{ here.name }} to {% for m in upstreams %}{{ m.name }}{% if not loop.last %}, {% endif %}{% endfor %}", zh: "将 {{ here.name }} 上的 {{ balancer.name }} 指向 {% for m in upstreams %}{{ m.name }}{% if not loop.last %}、{% endif %}{% endfor %}"}
 why:
-  en: "The list of API servers to which {{ balancer.name }} on {{ here.name }} forwards changes. All API servers of the new list already run. Reloading {{ balancer.name }} loses no request; connections to an API server that is no longer listed are closed {% if balancer.is_whole %}within ten seconds{% else %}when it stops{% endif %}, and their clients reconnect."
-  zh: "{{ here.name }} 上 {{ balancer.name }} 所指向的 API server 列表有变化。新列表中的 API server 均已提供服务。重新加载 {{ balancer.name }} 不会丢失请求；到已移出列表的 API server 的连接会在{% if balancer.is_whole %}十秒内{% else %}其停止时{% endif %}断开，客户端随即重连。"
+  en: "The list of API servers to which {{ balancer.name }} on {{ here.name }} forwards changes. All API servers of the new list already run. Reloading {{ balancer.name }} loses no request; connections to an API server that is no longer listed are closed at the latest when it stops, and their clients reconnect."
+  zh: "{{ here.name }} 上 {{ balancer.name }} 所指向的 API server 列表有变化。新列表中的 API server 均已提供服务。重新加载 {{ balancer.name }} 不会丢失请求；到已移出列表的 API server 的连接最迟在其停止时断开，客户端随即重连。"
 preconditions:
   - each: upstreams
     note: {en: "It can reach the API server of {{ item.name }}", zh: "可连接 {{ item.name }} 的 API server"}
@@ -44,7 +44,7 @@ run:
       # At a broken file a reload says nothing, and the old configuration goes on.
       {{ shell.balancer_copy(migration, step, balancer) }}
       {{ balancer_program.check(balancer) }} || { cp -p "$kept.conf" {{ balancer.file }}; exit 1; }
-      systemctl reload {{ balancer.service }}
+      {{ shell.balancer_reloaded(balancer) }}
       echo '{{ balancer.name }} has read it'
     expect: "{{ balancer.name }} has read it"
     timeoutSeconds: 60
@@ -77,7 +77,7 @@ rollback:
       if [ -e "$kept.state" ]; then
         cp -p "$kept.conf" {{ balancer.file }}
         {{ balancer_program.check(balancer) }}
-        systemctl reload {{ balancer.service }}
+        {{ shell.balancer_reloaded(balancer) | indent(2) }}
         {{ shell.brought_back('"$kept.state"') }}
       fi
       echo '{{ balancer.name }} is as before'

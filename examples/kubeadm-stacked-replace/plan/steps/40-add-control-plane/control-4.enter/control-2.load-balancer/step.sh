@@ -71,7 +71,14 @@ ip -o addr show to '10.40.0.12' | grep -q . || { echo 'stop: this machine is not
 # At a broken file a reload says nothing, and the old configuration goes on.
 kept=/var/backups/replank/replace-control-1/40-add-control-plane.control-4.enter.control-2.load-balancer.haproxy
 haproxy -c -f /etc/haproxy/haproxy.cfg || { cp -p "$kept.conf" /etc/haproxy/haproxy.cfg; exit 1; }
-systemctl reload haproxy
+master=$(systemctl show -p MainPID haproxy | cut -d = -f 2)
+workers=$(pgrep -P "$master" || echo none)
+for try in $(seq 0 60); do
+  if pgrep -P "$master" | grep -vxF "$workers" > /dev/null; then break; fi
+  [ "$try" != 60 ] || { echo 'HAProxy has started no new worker, and keeps its old configuration: see journalctl -u haproxy' >&2; exit 1; }
+  case $try in 0 | 20 | 40) systemctl reload haproxy ;; esac
+  sleep 0.5
+done
 echo 'HAProxy has read it'
 COMMAND
 
@@ -99,7 +106,14 @@ kept=/var/backups/replank/replace-control-1/40-add-control-plane.control-4.enter
 if [ -e "$kept.state" ]; then
   cp -p "$kept.conf" /etc/haproxy/haproxy.cfg
   haproxy -c -f /etc/haproxy/haproxy.cfg
-  systemctl reload haproxy
+  master=$(systemctl show -p MainPID haproxy | cut -d = -f 2)
+  workers=$(pgrep -P "$master" || echo none)
+  for try in $(seq 0 60); do
+    if pgrep -P "$master" | grep -vxF "$workers" > /dev/null; then break; fi
+    [ "$try" != 60 ] || { echo 'HAProxy has started no new worker, and keeps its old configuration: see journalctl -u haproxy' >&2; exit 1; }
+    case $try in 0 | 20 | 40) systemctl reload haproxy ;; esac
+    sleep 0.5
+  done
   mv -f "$kept.state" "$kept.state".brought-back
 fi
 echo 'HAProxy is as before'
