@@ -125,6 +125,11 @@ fn restarts(stage: &Stage<'_>, row: &FrameDocument, known: &[String]) -> Result<
         // A server that restarts lets go of the address, and nobody gives it back by himself.
         bring_the_address_home(stage, row)?;
         let mut different = compare::differences(stage, row, known)?;
+        if !different.is_empty() {
+            // A health check notices the restart some seconds late.
+            bring_the_address_home(stage, row)?;
+            different = compare::differences(stage, row, known)?;
+        }
         different.retain(|each| !known.contains(each));
         if !different.is_empty() {
             return Ok(different.into_iter().map(|text| format!("after etcd on {machine} was restarted: {text}")).collect());

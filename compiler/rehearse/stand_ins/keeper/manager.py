@@ -364,10 +364,10 @@ def notify_socket(name):
 
 
 def hear(listener, ready):
-    """Listens for READY=1. The socket closes with the last reference, after a day at the latest."""
+    """Listens for READY=1, and reads on: a service that reports each reload would block. The socket closes with the last reference, after a day at the latest."""
     listener.settimeout(86400)
     try:
-        while not ready.is_set():
+        while True:
             if b"READY=1" in listener.recv(4096).split(b"\n"):
                 ready.set()
     except OSError:
