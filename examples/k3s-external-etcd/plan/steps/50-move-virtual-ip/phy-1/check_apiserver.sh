@@ -4,4 +4,5 @@
 # Without its password, keepalived would ignore the other candidates and hold the address at the same time as one of them.
 [ -s /etc/keepalived/auth.conf ] || exit 1
 # Only a machine whose API server responds is healthy: if it hangs or fails, the address moves to another candidate.
-exec curl --globoff --silent --fail --insecure --max-time 1 --output /dev/null https://127.0.0.1:10443/readyz
+# A slow one is healthy: under load all are slow at once, and no candidate would hold the address.
+exec curl --globoff --silent --fail --insecure --max-time 5 --output /dev/null https://127.0.0.1:10443/readyz
