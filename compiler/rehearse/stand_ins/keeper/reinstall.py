@@ -23,6 +23,7 @@ systemctl services-of-the-rehearsal | sed -n 's/^service \(.*\)=.*/\1/p' | xargs
 kill -9 -1
 """
 FORGET = r"""
+systemctl services-of-the-rehearsal | sed -n 's/^service \(.*\)=failed/\1/p' | xargs -r systemctl reset-failed
 find /run/stand-in -mindepth 1 ! -name control -delete
 find /tmp /run/lock -mindepth 1 -delete
 rm -f /run/*.pid
