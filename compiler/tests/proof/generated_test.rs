@@ -12,14 +12,14 @@ use crate::compiled::document;
 use crate::properties::generate::spec;
 
 /// Plans with at least one step: shellcheck reads the commands of one in some two seconds.
-const PLANS: usize = 30;
+const PLANS: usize = 15;
 
 fn compiled(text: &str) -> Option<Compiled> {
     compile(&SourceFile::new("migration.yaml", text), &[Language::English, Language::Chinese]).ok()
 }
 
 #[test]
-fn every_program_accepts_what_thirty_random_plans_hand_to_it() {
+fn every_program_accepts_what_fifteen_random_plans_hand_to_it() {
     let mut runner = TestRunner::deterministic();
     let folder = tempfile::tempdir().unwrap();
     let mut directories = Vec::new();

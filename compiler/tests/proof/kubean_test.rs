@@ -15,7 +15,8 @@ const FIRST: &str = "68-rebuild-control-plane/centos-master1";
 /// The example with only those of its steps that begin with one of `ids`, and with what every operation wants to have been done before.
 fn plan_of(ids: &[&str]) -> Plan {
     let mut plan = Plan::of_example(EXAMPLE);
-    let wanted = |id: &str| [INVENTORY, PACKAGES, "20-back-up/"].iter().chain(ids).any(|start| id.starts_with(start));
+    let wanted =
+        |id: &str| ["10-prepare/workstation", INVENTORY, PACKAGES, "20-back-up/"].iter().chain(ids).any(|start| id.starts_with(start));
     plan.document.steps.retain(|step| wanted(&step.id));
     plan
 }

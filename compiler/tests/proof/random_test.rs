@@ -55,7 +55,7 @@ fn played(number: usize, most: usize, options: &Options) -> (bool, String) {
     (passed, row)
 }
 
-/// One of each kind in every run.
+/// In every run. Embedded etcd and binaries have their examples played instead.
 fn is_played_as_promised(number: usize) {
     let (passed, row) = played(number, 12, &QUICK);
     assert!(passed, "{row}");
@@ -67,18 +67,8 @@ fn a_random_topology_of_k3s_is_played_as_promised() {
 }
 
 #[test]
-fn a_random_topology_of_k3s_with_embedded_etcd_is_played_as_promised() {
-    is_played_as_promised(1);
-}
-
-#[test]
 fn a_random_topology_of_kubeadm_is_played_as_promised() {
     is_played_as_promised(2);
-}
-
-#[test]
-fn a_random_topology_of_binaries_is_played_as_promised() {
-    is_played_as_promised(3);
 }
 
 #[test]

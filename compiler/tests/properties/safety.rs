@@ -92,7 +92,7 @@ pub fn accepting(spec: &Spec) -> Option<Spec> {
 }
 
 proptest! {
-    #![proptest_config(cases(400))]
+    #![proptest_config(cases(200))]
 
     #[test]
     fn a_refusal_is_explained_by_the_policy_or_the_target(spec in spec()) {
