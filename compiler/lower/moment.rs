@@ -162,6 +162,7 @@ impl Moment<'_> {
             "port": self.migration.facts().api_port,
             "kubectl": self.kubectl(&url),
             "ready": self.ready(&url),
+            "refuses_anonymous": facts.health_check_certificate.is_some(),
         })
     }
 

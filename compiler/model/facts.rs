@@ -13,6 +13,8 @@ pub struct Facts<'a> {
     pub api_port: Port,
     /// How API servers are spoken to: `http` or `https`.
     pub api_scheme: &'static str,
+    /// Where API servers answer anonymous requests for their health with 401: a client certificate on every server, without `.crt` and `.key`.
+    pub health_check_certificate: Option<&'static str>,
     /// Whether a control plane is a node of the cluster as well.
     pub control_planes_are_nodes: bool,
     /// Whether the workstation's kubectl may be of any release of the last years, and not of the cluster's own age.

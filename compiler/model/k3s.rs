@@ -49,6 +49,8 @@ impl K3s {
         Facts {
             api_port: self.https_listen_port,
             api_scheme: "https",
+            // `anonymous-auth=false` (k3s, pkg/daemons/control/server.go; the file: deps/deps.go there).
+            health_check_certificate: Some("/var/lib/rancher/k3s/server/tls/client-admin"),
             control_planes_are_nodes: true,
             takes_a_kubectl_of_today: true,
             one_api_server_writes: false,

@@ -83,6 +83,7 @@ impl Kubeadm {
         Facts {
             api_port: self.api_server_port,
             api_scheme: "https",
+            health_check_certificate: None,
             control_planes_are_nodes: true,
             takes_a_kubectl_of_today: true,
             one_api_server_writes: false,

@@ -250,6 +250,7 @@ impl Kubean {
         Facts {
             api_port: Port::KUBERNETES,
             api_scheme: "https",
+            health_check_certificate: None,
             control_planes_are_nodes: true,
             takes_a_kubectl_of_today: true,
             one_api_server_writes: false,

@@ -104,6 +104,7 @@ impl Systemd {
         Facts {
             api_port: self.api_server_port,
             api_scheme: "http",
+            health_check_certificate: None,
             control_planes_are_nodes: false,
             takes_a_kubectl_of_today: false,
             one_api_server_writes: true,

@@ -13,6 +13,9 @@ const ONE_TRY_SECONDS: &str = "2";
 /// The key `replank-rehearsal-probe`, in base64 (etcd, "gRPC gateway").
 const WRITE: &str = r#"{"key": "cmVwbGFuay1yZWhlYXJzYWwtcHJvYmU="}"#;
 
+/// With the option that lets it pass where anonymous requests are refused (`stand_ins/api_server/routes.py`).
+pub const READYZ: &str = "/readyz?of-the-rehearsal";
+
 #[derive(Debug, Clone, Copy)]
 pub enum Question {
     /// To an API server, whose certificate is verified.
@@ -25,7 +28,7 @@ pub enum Question {
 pub fn answering(stage: &Stage<'_>, question: Question, urls: &[String]) -> Result<Vec<String>> {
     let authority = stage.api_authority();
     let (path, mut words) = match (question, &authority) {
-        (Question::IsReady, Some(authority)) => ("/readyz", vec!["--cacert", authority]),
+        (Question::IsReady, Some(authority)) => (READYZ, vec!["--cacert", authority]),
         // An API server without TLS may be of an age without /readyz.
         (Question::IsReady, None) => ("/healthz", Vec::new()),
         (Question::TakesAWrite, _) => {

@@ -103,6 +103,7 @@ fn configuration(moment: &Moment<'_>, balancer: &Balancer, machine: &MachineName
     let context = json!({
         "port": balancer.port, "upstreams": places, "names": upstreams,
         "connections": connections, "is_whole": is_whole(balancer), "is_ipv6": is_ipv6,
+        "refuses_anonymous": moment.migration.facts().health_check_certificate.is_some(),
     });
     Artifact {
         name: balancer.program.artifact,

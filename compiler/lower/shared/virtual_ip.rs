@@ -141,7 +141,12 @@ fn configuration(moment: &Moment<'_>, machine: &MachineName, priority: u8) -> Ar
 
 fn check(moment: &Moment<'_>, machine: &MachineName) -> Artifact {
     let url = format!("{}/readyz", super::load_balancer::own_url(moment));
-    let context = json!({ "url": url, "authenticates": virtual_ip(moment).is_some_and(|vip| vip.password.is_some()) });
+    let certificate = moment.migration.facts().health_check_certificate;
+    let is_server = moment.migration.cluster.balancer.as_ref().is_none_or(|balancer| !balancer.has_own_machines);
+    let context = json!({
+        "url": url, "virtual_ip": value(moment),
+        "refuses_anonymous": certificate.is_some(), "certificate": certificate.filter(|_| is_server),
+    });
     artifact("check_apiserver.sh", ArtifactKind::ShellScript, machine, "0755", context)
 }
 

@@ -6,6 +6,7 @@ use std::net::{IpAddr, SocketAddr};
 use std::time::Duration;
 
 use crate::rehearse::finding::Result;
+use crate::rehearse::probe::READYZ;
 use crate::rehearse::running::Outcome;
 use crate::rehearse::stage::Stage;
 use crate::render::document::FrameDocument;
@@ -172,7 +173,7 @@ fn silence(stage: &Stage<'_>, balancer: &Balancer) -> Result<Option<String>> {
     let Some(address) = stage.former_url().map(|_| "kubernetes").or(stage.virtual_host()) else { return Ok(None) };
     let place = SocketAddr::new(balancer.address, balancer.port).to_string();
     let host = if address.contains(':') { format!("[{address}]") } else { address.to_owned() };
-    let (route, url) = (format!("{host}:{}:{place}", balancer.port), format!("https://{host}:{}/readyz", balancer.port));
+    let (route, url) = (format!("{host}:{}:{place}", balancer.port), format!("https://{host}:{}{READYZ}", balancer.port));
     let authority = stage.api_authority().unwrap_or_default();
     let question = ["--silent", "--max-time", "5", "--noproxy", "*", "--cacert", &authority, "--connect-to", &route, &url];
     let answered = stage.world.observe("curl", &question)?.stdout == "ok";

@@ -1,6 +1,7 @@
 //! Plans for k3s whose servers are members of etcd, read as data: what stands in which step, and what each file says.
 
 mod balancer;
+mod health;
 mod ipv6;
 mod machines;
 mod mistakes;

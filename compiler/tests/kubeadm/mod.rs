@@ -7,7 +7,7 @@ mod flags;
 mod growing;
 mod handed_out;
 mod join;
-mod machine;
+pub mod machine;
 mod mistakes;
 mod ready;
 pub mod replication_controller;

@@ -10,7 +10,7 @@ preconditions:
     shell: |
       set -euo pipefail
       {{ shell.here(here) }}
-      curl --globoff --silent --show-error --fail --insecure --max-time 5 https://{{ item.host }}:{{ api.port }}/readyz
+      {{ shell.api_responds(api, 'https://' ~ item.host ~ ':' ~ api.port) }}
     expect: ^ok
     timeoutSeconds: 60
     retryEverySeconds: 5
@@ -54,7 +54,7 @@ verify:
     shell: |
       set -euo pipefail
       {{ shell.here(here) }}
-      curl --globoff --silent --show-error --fail --insecure --max-time 5 {{ balancer.own_url }}/readyz
+      {{ shell.api_responds(api, balancer.own_url) }}
     expect: ^ok
     timeoutSeconds: 60
     retryEverySeconds: 5

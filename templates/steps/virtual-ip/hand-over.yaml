@@ -15,7 +15,7 @@ preconditions:
       {{ shell.here(item) }}
       systemctl is-active --quiet keepalived
       if grep -qs '^# Made by replank ' /etc/keepalived/check_apiserver.sh; then /etc/keepalived/check_apiserver.sh; fi
-      curl --globoff --silent --show-error --fail --insecure --max-time 5 --output /dev/null {{ virtual_ip.own_url }}/readyz
+      {{ shell.api_responds(api, virtual_ip.own_url) }} > /dev/null
       {{ shell.no_fault() }}
       echo 'ready to take the address'
     expect: ready to take the address

@@ -13,7 +13,7 @@ preconditions:
       set -euo pipefail
       {{ shell.here(here) }}
       systemctl is-active --quiet keepalived
-      curl --globoff --silent --show-error --fail --insecure --max-time 5 {{ virtual_ip.own_url }}/readyz
+      {{ shell.api_responds(api, virtual_ip.own_url) }}
     expect: ^ok
     timeoutSeconds: 60
     retryEverySeconds: 5

@@ -22,7 +22,7 @@ preconditions:
     shell: |
       set -euo pipefail
       {{ shell.here(here) }}
-      curl --globoff --silent --show-error --fail --insecure --max-time 5 {{ virtual_ip.own_url }}/readyz
+      {{ shell.api_responds(api, virtual_ip.own_url) }}
     expect: ^ok
     timeoutSeconds: 60
     retryEverySeconds: 5
@@ -85,7 +85,7 @@ trouble:
   - symptom: {en: "This machine holds the address although another candidate runs, or two machines hold it", zh: "有其他候选节点在运行，虚拟 IP 却到了本机，或两台机器同时持有"}
     action: {en: "Run the rollback at once. The candidates reject each other's advertisements: compare router id, password and advertisement interval.", zh: "请立即执行回滚。候选节点互不承认对方的通告：请比对 router id、密码与通告间隔。"}
   - symptom: {en: "keepalived enters FAULT", zh: "keepalived 进入 FAULT"}
-    action: {en: "Its health check fails: run /etc/keepalived/check_apiserver.sh by hand. A 401 means that anonymous requests to /readyz are not allowed.", zh: "健康检查失败：手工运行 /etc/keepalived/check_apiserver.sh。若返回 401，说明禁止匿名访问 /readyz。"}
+    action: {en: "Its health check fails: run /etc/keepalived/check_apiserver.sh by hand, with `sh -x`. It asks {{ virtual_ip.own_url }}/readyz.", zh: "健康检查失败：用 `sh -x` 手工运行 /etc/keepalived/check_apiserver.sh。它请求的是 {{ virtual_ip.own_url }}/readyz。"}
 pause: {en: "Yes, after the verification.", zh: "可以，须在验证通过之后。"}
 unlike:
   en: "Running keepalived without a health check, and writing the password into keepalived.conf. A machine whose API server has failed then keeps the address, and everyone who can read the file knows the password."

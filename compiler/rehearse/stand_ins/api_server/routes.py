@@ -15,6 +15,8 @@ HEALTH = ("/readyz", "/livez", "/healthz")
 PROTOBUF = "application/com.github.proto-openapi.spec.v2.v1.0+protobuf"
 # For the witness of a rehearsal that listens to a stream: it must hear something all the time.
 EVENTS, EVENT_SECONDS = "/events-of-the-rehearsal", 0.05
+# The option with which the rehearsal itself asks for the health of a server that refuses anonymous requests.
+WITNESS = "of-the-rehearsal"
 
 
 class Routes:

@@ -14,7 +14,7 @@ from api_server.etcd import Etcd
 from api_server.first import make_namespaces
 from api_server.kinds import served
 from api_server.messages import Answer, Refused, Request
-from api_server.routes import Routes
+from api_server.routes import EVENTS, WITNESS, Routes
 from api_server.server import certified, listen
 from api_server.storage import Conflict
 from cluster import controllers, kubeconfig, signing, static_pods
@@ -53,7 +53,8 @@ class Supervisor(Routes):
     values: Values
 
     def is_open(self, request: Request) -> bool:
-        return request.path in ("/ping", "/cacerts") or super().is_open(request)
+        """`anonymous-auth=false` (pkg/daemons/control/server.go): not even /readyz."""
+        return request.path in ("/ping", "/cacerts", EVENTS) or WITNESS in request.options
 
     def answer(self, request: Request) -> Answer:
         if request.path == "/ping":
@@ -123,10 +124,11 @@ def serve(release: str, values: Values, store: Etcd, not_before: float) -> None:
     routes = Supervisor(store, release, served(extensions(values)), place(address, port))
     routes.store, routes.values = store, values
     signing.save(SERVING, signing.signed("/CN=k3s", authority, "serverAuth", [address, "127.0.0.1", *services, *values.get("tls-san", [])]))
-    tokens = (token(values), administrator)
+    signing.save(f"{DATA}/tls/client-admin", signing.signed("/O=system:masters/CN=system:admin", authority, "clientAuth"))
+    tokens, tls = (token(values), administrator), certified(f"{SERVING}.crt", f"{SERVING}.key", f"{DATA}/tls/server-ca.crt")
     time.sleep(max(0, not_before - time.monotonic()))
     for each in {port, 443} if services else {port}:
-        listen(each, routes, lambda request: request.token in tokens, certified(f"{SERVING}.crt", f"{SERVING}.key"))
+        listen(each, routes, lambda request: request.token in tokens or request.is_certified, tls)
     aside(Published(store, address, port).keep)
 
 

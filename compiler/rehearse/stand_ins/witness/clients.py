@@ -21,7 +21,7 @@ from typing import Any, Callable, Union
 sys.path.insert(0, "/run/rehearsal/stand-ins")
 from api_server.connections import Servers
 from api_server.etcd import Etcd
-from api_server.routes import EVENTS
+from api_server.routes import EVENTS, WITNESS
 from binaries.store import EtcdV2
 from cluster.machine import aside
 
@@ -52,7 +52,7 @@ def api(authority: str, *urls: str) -> Seen:
     order, connected = list(urls), 0.0
 
     def ask(servers: Servers) -> None:
-        servers.ask("GET", "/readyz" if tls else "/healthz")
+        servers.ask("GET", f"/readyz?{WITNESS}" if tls else "/healthz")
         order[:] = servers.urls
 
     for _ in ticks(0.2):

@@ -17,7 +17,9 @@ precondition on=server-2 expect='^ok' within=60 every=5 \
   note='The API responds on this machine' <<'COMMAND'
 set -euo pipefail
 ip -o addr show to '10.30.0.12' | grep -q . || { echo 'stop: this machine is not server-2 (10.30.0.12)' >&2; exit 1; }
-curl --globoff --silent --show-error --fail --insecure --max-time 5 https://127.0.0.1:6443/readyz
+status=$(curl --globoff --silent --show-error --insecure --max-time 5 --output /dev/null --write-out '%{http_code}' https://127.0.0.1:6443/readyz)
+# An API server that runs answers anonymous requests with 401.
+case $status in 200 | 401) echo ok ;; *) echo "https://127.0.0.1:6443/readyz answers $status" >&2; exit 1 ;; esac
 COMMAND
 
 run on=server-2 within=120 \
@@ -96,7 +98,7 @@ fi
 COMMAND
 
 trouble 'This machine holds the address although another candidate runs, or two machines hold it' 'Run the rollback at once. The candidates reject each other'\''s advertisements: compare router id, password and advertisement interval.'
-trouble 'keepalived enters FAULT' 'Its health check fails: run /etc/keepalived/check_apiserver.sh by hand. A 401 means that anonymous requests to /readyz are not allowed.'
+trouble 'keepalived enters FAULT' 'Its health check fails: run /etc/keepalived/check_apiserver.sh by hand, with `sh -x`. It asks https://127.0.0.1:6443/readyz.'
 }
 
 # From here on all step.sh are alike. Without arguments, this file prints its commands for people to copy. `step.sh run.2` runs the second command

@@ -25,7 +25,9 @@ set -euo pipefail
 ip -o addr show to '10.20.0.21' | grep -q . || { echo 'stop: this machine is not phy-1 (10.20.0.21)' >&2; exit 1; }
 systemctl is-active --quiet keepalived
 if grep -qs '^# Made by replank ' /etc/keepalived/check_apiserver.sh; then /etc/keepalived/check_apiserver.sh; fi
-curl --globoff --silent --show-error --fail --insecure --max-time 5 --output /dev/null https://127.0.0.1:10443/readyz
+status=$(curl --globoff --silent --show-error --insecure --max-time 5 --output /dev/null --write-out '%{http_code}' https://127.0.0.1:10443/readyz)
+# An API server that runs answers anonymous requests with 401.
+case $status in 200 | 401) echo ok ;; *) echo "https://127.0.0.1:10443/readyz answers $status" >&2; exit 1 ;; esac > /dev/null
 state=$(journalctl --no-pager -q -u keepalived -n 200 -o cat 2>/dev/null | grep -oE 'Entering [A-Z]+ STATE' | tail -n 1 || true)
 case $state in *FAULT*) echo 'keepalived itself finds its check failing: see journalctl -u keepalived' >&2; exit 1 ;; esac
 echo 'ready to take the address'
@@ -37,7 +39,9 @@ set -euo pipefail
 ip -o addr show to '10.20.0.22' | grep -q . || { echo 'stop: this machine is not phy-2 (10.20.0.22)' >&2; exit 1; }
 systemctl is-active --quiet keepalived
 if grep -qs '^# Made by replank ' /etc/keepalived/check_apiserver.sh; then /etc/keepalived/check_apiserver.sh; fi
-curl --globoff --silent --show-error --fail --insecure --max-time 5 --output /dev/null https://127.0.0.1:10443/readyz
+status=$(curl --globoff --silent --show-error --insecure --max-time 5 --output /dev/null --write-out '%{http_code}' https://127.0.0.1:10443/readyz)
+# An API server that runs answers anonymous requests with 401.
+case $status in 200 | 401) echo ok ;; *) echo "https://127.0.0.1:10443/readyz answers $status" >&2; exit 1 ;; esac > /dev/null
 state=$(journalctl --no-pager -q -u keepalived -n 200 -o cat 2>/dev/null | grep -oE 'Entering [A-Z]+ STATE' | tail -n 1 || true)
 case $state in *FAULT*) echo 'keepalived itself finds its check failing: see journalctl -u keepalived' >&2; exit 1 ;; esac
 echo 'ready to take the address'
@@ -49,7 +53,9 @@ set -euo pipefail
 ip -o addr show to '10.20.0.23' | grep -q . || { echo 'stop: this machine is not phy-3 (10.20.0.23)' >&2; exit 1; }
 systemctl is-active --quiet keepalived
 if grep -qs '^# Made by replank ' /etc/keepalived/check_apiserver.sh; then /etc/keepalived/check_apiserver.sh; fi
-curl --globoff --silent --show-error --fail --insecure --max-time 5 --output /dev/null https://127.0.0.1:10443/readyz
+status=$(curl --globoff --silent --show-error --insecure --max-time 5 --output /dev/null --write-out '%{http_code}' https://127.0.0.1:10443/readyz)
+# An API server that runs answers anonymous requests with 401.
+case $status in 200 | 401) echo ok ;; *) echo "https://127.0.0.1:10443/readyz answers $status" >&2; exit 1 ;; esac > /dev/null
 state=$(journalctl --no-pager -q -u keepalived -n 200 -o cat 2>/dev/null | grep -oE 'Entering [A-Z]+ STATE' | tail -n 1 || true)
 case $state in *FAULT*) echo 'keepalived itself finds its check failing: see journalctl -u keepalived' >&2; exit 1 ;; esac
 echo 'ready to take the address'

@@ -18,7 +18,9 @@ precondition on=node-1 expect='^ok' within=60 every=5 \
 set -euo pipefail
 ip -o addr show to '192.168.40.11' | grep -q . || { echo 'stop: this machine is not node-1 (192.168.40.11)' >&2; exit 1; }
 systemctl is-active --quiet keepalived
-curl --globoff --silent --show-error --fail --insecure --max-time 5 https://127.0.0.1:6443/readyz
+status=$(curl --globoff --silent --show-error --insecure --max-time 5 --output /dev/null --write-out '%{http_code}' https://127.0.0.1:6443/readyz)
+# An API server that runs answers anonymous requests with 401.
+case $status in 200 | 401) echo ok ;; *) echo "https://127.0.0.1:6443/readyz answers $status" >&2; exit 1 ;; esac
 COMMAND
 
 run on=node-1 within=120 \

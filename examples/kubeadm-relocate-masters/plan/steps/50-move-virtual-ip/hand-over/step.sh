@@ -25,7 +25,7 @@ set -euo pipefail
 ip -o addr show to '10.200.20.101' | grep -q . || { echo 'stop: this machine is not master-1 (10.200.20.101)' >&2; exit 1; }
 systemctl is-active --quiet keepalived
 if grep -qs '^# Made by replank ' /etc/keepalived/check_apiserver.sh; then /etc/keepalived/check_apiserver.sh; fi
-curl --globoff --silent --show-error --fail --insecure --max-time 5 --output /dev/null https://127.0.0.1:443/readyz
+curl --globoff --silent --show-error --fail --insecure --max-time 5 https://127.0.0.1:443/readyz > /dev/null
 state=$(journalctl --no-pager -q -u keepalived -n 200 -o cat 2>/dev/null | grep -oE 'Entering [A-Z]+ STATE' | tail -n 1 || true)
 case $state in *FAULT*) echo 'keepalived itself finds its check failing: see journalctl -u keepalived' >&2; exit 1 ;; esac
 echo 'ready to take the address'
@@ -37,7 +37,7 @@ set -euo pipefail
 ip -o addr show to '10.200.20.102' | grep -q . || { echo 'stop: this machine is not master-2 (10.200.20.102)' >&2; exit 1; }
 systemctl is-active --quiet keepalived
 if grep -qs '^# Made by replank ' /etc/keepalived/check_apiserver.sh; then /etc/keepalived/check_apiserver.sh; fi
-curl --globoff --silent --show-error --fail --insecure --max-time 5 --output /dev/null https://127.0.0.1:443/readyz
+curl --globoff --silent --show-error --fail --insecure --max-time 5 https://127.0.0.1:443/readyz > /dev/null
 state=$(journalctl --no-pager -q -u keepalived -n 200 -o cat 2>/dev/null | grep -oE 'Entering [A-Z]+ STATE' | tail -n 1 || true)
 case $state in *FAULT*) echo 'keepalived itself finds its check failing: see journalctl -u keepalived' >&2; exit 1 ;; esac
 echo 'ready to take the address'
@@ -49,7 +49,7 @@ set -euo pipefail
 ip -o addr show to '10.200.20.103' | grep -q . || { echo 'stop: this machine is not master-3 (10.200.20.103)' >&2; exit 1; }
 systemctl is-active --quiet keepalived
 if grep -qs '^# Made by replank ' /etc/keepalived/check_apiserver.sh; then /etc/keepalived/check_apiserver.sh; fi
-curl --globoff --silent --show-error --fail --insecure --max-time 5 --output /dev/null https://127.0.0.1:443/readyz
+curl --globoff --silent --show-error --fail --insecure --max-time 5 https://127.0.0.1:443/readyz > /dev/null
 state=$(journalctl --no-pager -q -u keepalived -n 200 -o cat 2>/dev/null | grep -oE 'Entering [A-Z]+ STATE' | tail -n 1 || true)
 case $state in *FAULT*) echo 'keepalived itself finds its check failing: see journalctl -u keepalived' >&2; exit 1 ;; esac
 echo 'ready to take the address'

@@ -99,7 +99,7 @@ fi
 COMMAND
 
 trouble 'This machine holds the address although another candidate runs, or two machines hold it' 'Run the rollback at once. The candidates reject each other'\''s advertisements: compare router id, password and advertisement interval.'
-trouble 'keepalived enters FAULT' 'Its health check fails: run /etc/keepalived/check_apiserver.sh by hand. A 401 means that anonymous requests to /readyz are not allowed.'
+trouble 'keepalived enters FAULT' 'Its health check fails: run /etc/keepalived/check_apiserver.sh by hand, with `sh -x`. It asks https://127.0.0.1:443/readyz.'
 }
 
 # From here on all step.sh are alike. Without arguments, this file prints its commands for people to copy. `step.sh run.2` runs the second command

@@ -23,7 +23,7 @@ set -euo pipefail
 ip -o addr show to '10.40.0.12' | grep -q . || { echo 'stop: this machine is not control-2 (10.40.0.12)' >&2; exit 1; }
 systemctl is-active --quiet keepalived
 if grep -qs '^# Made by replank ' /etc/keepalived/check_apiserver.sh; then /etc/keepalived/check_apiserver.sh; fi
-curl --globoff --silent --show-error --fail --insecure --max-time 5 --output /dev/null https://127.0.0.1:8443/readyz
+curl --globoff --silent --show-error --fail --insecure --max-time 5 https://127.0.0.1:8443/readyz > /dev/null
 state=$(journalctl --no-pager -q -u keepalived -n 200 -o cat 2>/dev/null | grep -oE 'Entering [A-Z]+ STATE' | tail -n 1 || true)
 case $state in *FAULT*) echo 'keepalived itself finds its check failing: see journalctl -u keepalived' >&2; exit 1 ;; esac
 echo 'ready to take the address'
@@ -35,7 +35,7 @@ set -euo pipefail
 ip -o addr show to '10.40.0.13' | grep -q . || { echo 'stop: this machine is not control-3 (10.40.0.13)' >&2; exit 1; }
 systemctl is-active --quiet keepalived
 if grep -qs '^# Made by replank ' /etc/keepalived/check_apiserver.sh; then /etc/keepalived/check_apiserver.sh; fi
-curl --globoff --silent --show-error --fail --insecure --max-time 5 --output /dev/null https://127.0.0.1:8443/readyz
+curl --globoff --silent --show-error --fail --insecure --max-time 5 https://127.0.0.1:8443/readyz > /dev/null
 state=$(journalctl --no-pager -q -u keepalived -n 200 -o cat 2>/dev/null | grep -oE 'Entering [A-Z]+ STATE' | tail -n 1 || true)
 case $state in *FAULT*) echo 'keepalived itself finds its check failing: see journalctl -u keepalived' >&2; exit 1 ;; esac
 echo 'ready to take the address'
@@ -47,7 +47,7 @@ set -euo pipefail
 ip -o addr show to '10.40.0.14' | grep -q . || { echo 'stop: this machine is not control-4 (10.40.0.14)' >&2; exit 1; }
 systemctl is-active --quiet keepalived
 if grep -qs '^# Made by replank ' /etc/keepalived/check_apiserver.sh; then /etc/keepalived/check_apiserver.sh; fi
-curl --globoff --silent --show-error --fail --insecure --max-time 5 --output /dev/null https://127.0.0.1:8443/readyz
+curl --globoff --silent --show-error --fail --insecure --max-time 5 https://127.0.0.1:8443/readyz > /dev/null
 state=$(journalctl --no-pager -q -u keepalived -n 200 -o cat 2>/dev/null | grep -oE 'Entering [A-Z]+ STATE' | tail -n 1 || true)
 case $state in *FAULT*) echo 'keepalived itself finds its check failing: see journalctl -u keepalived' >&2; exit 1 ;; esac
 echo 'ready to take the address'
