@@ -63,7 +63,7 @@ impl K3s {
             priorities_of_servers: self.ocboot.as_ref().map(|_| super::keepalived_pod::PRIORITIES),
             worker_access: WorkerAccess::JoinAddress,
             unmanaged_endpoint: self.load_balancer.as_ref().map(|balancer| (Host::of(balancer.address.as_str()), balancer.port)),
-            load_balancer_is_awaited: false,
+            load_balancer_is_awaited: self.load_balancer.is_some(),
             virtual_ip_name: None,
             endpoint_change: None,
             servers_join_at_the_endpoint: false,

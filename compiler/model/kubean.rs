@@ -260,7 +260,9 @@ impl Kubean {
             priorities_of_servers: None,
             worker_access: if self.load_balancer.is_some() { WorkerAccess::LoadBalancer } else { WorkerAccess::OwnProxy },
             unmanaged_endpoint: self.load_balancer.as_ref().map(|balancer| (Host::Address(balancer.address), balancer.port)),
-            load_balancer_is_awaited: false,
+            // kubespray starts kube-vip on each control plane that joins, and ends it with each that leaves.
+            load_balancer_is_awaited: self.load_balancer.is_some()
+                && self.variables.get("kube_vip_enabled").is_none_or(|is_on| is_on != true),
             virtual_ip_name: None,
             endpoint_change: None,
             servers_join_at_the_endpoint: false,

@@ -1,6 +1,6 @@
 //! Load balancers and the virtual IP, where they follow each control plane: it gets clients when it serves, and loses them before it leaves.
 //!
-//! Does not know why a control plane comes or goes.
+//! One that others manage follows each control plane in every distribution. Does not know why a control plane comes or goes.
 
 use crate::ir::{Action, Phase};
 use crate::model::MachineName;
@@ -23,16 +23,14 @@ impl Folder<'_> {
 }
 
 pub fn after_it_has_joined(change: &Change<'_>, draft: &mut Draft, phase: Phase, role: &Located<MachineName>) {
-    if change.migration.endpoint_follows_each_server() && change.migration.becomes_control_plane(&role.value) {
+    if change.migration.becomes_control_plane(&role.value) {
         follow(change, draft, &Folder { phase, name: &format!("{}.enter", role.value), because: &role.place }, &[]);
     }
 }
 
 pub fn before_it_leaves(change: &Change<'_>, draft: &mut Draft, phase: Phase, role: &Located<MachineName>) {
     let (migration, machine) = (change.migration, &role.value);
-    if !migration.endpoint_follows_each_server()
-        || !(migration.source.is_control_plane(machine) || migration.becomes_control_plane(machine))
-    {
+    if !migration.source.is_control_plane(machine) && !migration.becomes_control_plane(machine) {
         return;
     }
     let folder = Folder { phase, name: &format!("{machine}.withdraw"), because: &role.place };
@@ -46,11 +44,11 @@ pub fn before_it_leaves(change: &Change<'_>, draft: &mut Draft, phase: Phase, ro
 /// What no control plane has brought about: other candidates, other priorities, other machines for the load balancers.
 pub fn settle(change: &Change<'_>, draft: &mut Draft) {
     let target = &change.migration.target;
+    let folder = Folder { phase: Phase::SettleControlPlane, name: "virtual-ip", because: &target.place };
+    follow(change, draft, &folder, &[]);
     if !change.migration.endpoint_follows_each_server() {
         return;
     }
-    let folder = Folder { phase: Phase::SettleControlPlane, name: "virtual-ip", because: &target.place };
-    follow(change, draft, &folder, &[]);
     let order = |roles: &[Located<MachineName>]| roles.iter().map(|role| role.value.clone()).collect::<Vec<_>>();
     if order(&change.migration.source.virtual_ip) != order(&target.virtual_ip) {
         virtual_ip::give_priorities(change, draft, folder.phase);
@@ -61,6 +59,14 @@ pub fn settle(change: &Change<'_>, draft: &mut Draft) {
 
 /// Clients are led to all that serve but `leaving`, and whatever of the target can run by now is started.
 pub fn follow(change: &Change<'_>, draft: &mut Draft, folder: &Folder<'_>, leaving: &[MachineName]) {
+    if change.migration.endpoint_follows_each_server() {
+        lead_clients(change, draft, folder, leaving);
+    } else {
+        route(change, draft, folder, leaving);
+    }
+}
+
+fn lead_clients(change: &Change<'_>, draft: &mut Draft, folder: &Folder<'_>, leaving: &[MachineName]) {
     let migration = change.migration;
     let upstreams = route(change, draft, folder, leaving);
     let is_ready = |name: &&MachineName| upstreams.contains(name) || !migration.target.is_control_plane(name);

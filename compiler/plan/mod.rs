@@ -85,6 +85,7 @@ const WHERE_ROLES_TRAVEL_TOGETHER: &[Rule] = &[
     rule::rebuild_machines_one_by_one_and_the_first_last::apply,
     rule::remove_workers_when_others_took_their_pods::apply,
     rule::swap_control_planes_one_by_one::apply,
+    front::settle,
     rule::settle_the_inventory_as_the_target_lists_it::apply,
     rule::clean_up_what_plays_no_role::apply,
 ];

@@ -23,7 +23,7 @@ pub enum Chore {
     Reinstall { machine: String, system: String },
     /// Somebody has seen that the machine is off, and says so in a file of the workstation.
     Confirm { machine: String },
-    /// The load balancer that the plan does not manage is to route to these API servers alone.
+    /// The load balancer that the plan does not manage is to route to these API servers alone, before one leaves: k3s and kubean in plans up to 1.10.
     Route { servers: Vec<String> },
     /// The same in a step of its own, whose rollback asks for the list of before.
     Reroute { before: Vec<String>, after: Vec<String> },
@@ -43,7 +43,7 @@ impl Chore {
         balancer::place(stage)?;
         let index = stage.plan.steps.iter().position(|each| each.id == step.id)?;
         let before = index.checked_sub(1).and_then(|index| stage.plan.steps.get(index)).map_or(&stage.plan.before, |step| &step.after);
-        if stage.kubeadm().is_some() {
+        if stage.kubeadm().is_some() || !stage.plan.before.load_balancer_upstreams.is_empty() {
             let [before, after] = [before, &step.after].map(|row| row.load_balancer_upstreams.clone());
             return machine_of("load-balancer.await").map(|_| Self::Reroute { before, after });
         }

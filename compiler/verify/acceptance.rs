@@ -9,7 +9,7 @@ use indexmap::IndexMap;
 
 use crate::diag::suggest::nearest;
 use crate::diag::{Code, Diagnostic, Findings};
-use crate::ir::{AcceptedRisk, Plan, StepId};
+use crate::ir::{AcceptedRisk, Action, Plan, Step, StepId};
 use crate::model::{Acceptance, AcceptanceScope, Migration, Order};
 use crate::verify::scene::{Raw, Report};
 
@@ -42,8 +42,7 @@ pub fn settle(migration: &Migration, plan: &Plan, report: Report) -> (Vec<Accept
     let mut used = BTreeSet::new();
     let mut standing = Vec::new();
     for raw in report.into_raw() {
-        let step = raw.at.and_then(|index| plan.steps.get(index)).map(|step| &step.id);
-        match step.and_then(|step| accept(migration, &raw, step, &mut used)) {
+        match accept(migration, plan, &raw, &mut used) {
             Some(entry) => merge(&mut accepted, entry),
             None => standing.push(raw),
         }
@@ -54,9 +53,12 @@ pub fn settle(migration: &Migration, plan: &Plan, report: Report) -> (Vec<Accept
 }
 
 /// The first acceptance that covers the finding is quoted; each that covers it has been of use.
-fn accept(migration: &Migration, raw: &Raw, step: &StepId, used: &mut BTreeSet<usize>) -> Option<AcceptedRisk> {
-    let risk = risk_name(raw.diagnostic.code)?;
-    let covers = |(_, acceptance): &(usize, &Acceptance)| acceptance.risk.value == risk && acceptance.at.covers(step.as_str());
+fn accept(migration: &Migration, plan: &Plan, raw: &Raw, used: &mut BTreeSet<usize>) -> Option<AcceptedRisk> {
+    let (risk, at) = (risk_name(raw.diagnostic.code)?, raw.at?);
+    let (step, steps) = (&plan.steps.get(at)?.id, accepted_together(plan, at, raw.diagnostic.code));
+    let covers = |(_, acceptance): &(usize, &Acceptance)| {
+        acceptance.risk.value == risk && steps.iter().any(|step| acceptance.at.covers(step.id.as_str()))
+    };
     let covering: Vec<_> = migration.acceptances.iter().enumerate().filter(covers).collect();
     used.extend(covering.iter().map(|(index, _)| *index));
     let (index, first) = covering.first()?;
@@ -68,6 +70,16 @@ fn accept(migration: &Migration, raw: &Raw, step: &StepId, used: &mut BTreeSet<u
         reason: first.reason.clone(),
         acceptance: *index,
     })
+}
+
+/// The steps whose acceptances count at one of them. Waiting for a load balancer of others prolongs the risks of the steps beside the wait,
+/// and a control plane that has joined gives clients no redundancy before that wait has ended.
+fn accepted_together(plan: &Plan, at: usize, code: Code) -> &[Step] {
+    let waits = |at: usize| plan.steps.get(at).is_some_and(|step| matches!(step.action, Action::AwaitLoadBalancer { .. }));
+    let first = if waits(at) { (0..at).rfind(|at| !waits(*at)).unwrap_or(at) } else { at };
+    let last = (at..plan.steps.len()).find(|at| !waits(*at)).unwrap_or(at);
+    let has_joined = plan.steps.get(first).is_some_and(|step| matches!(step.action, Action::JoinCluster { .. })) && waits(first + 1);
+    plan.steps.get(first.saturating_sub(usize::from(has_joined && code == Code::V103))..=last).unwrap_or_default()
 }
 
 /// One entry a step and risk, whatever number of addresses it concerns.

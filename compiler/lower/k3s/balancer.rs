@@ -2,18 +2,9 @@
 
 use std::collections::BTreeSet;
 
-use super::{node, serving};
 use crate::ir::{Action, Step};
 use crate::lower::moment::Moment;
-use crate::lower::shared::unmanaged_balancer;
-use crate::lower::sheet::Sheet;
 use crate::model::{JoinAddress, K3s, Machine, MachineName};
-
-/// Before a server leaves, an address in front of the servers routes to the others.
-pub fn before_it_leaves(moment: &Moment<'_>, k3s: &K3s, machine: &MachineName, sheet: Sheet) -> Sheet {
-    let Some(leaving) = moment.migration.machines.get(machine) else { return sheet };
-    unmanaged_balancer::routes_to_others(moment, &node::published_at(k3s, leaving), &serving(moment, k3s, machine), sheet)
-}
 
 /// Agents that stay, and are asked before anything changes.
 pub struct Agents<'m> {

@@ -5,7 +5,7 @@
 
 use serde_json::{Map, Value, json};
 
-use super::{Role, add_worker, balancer, config, context, install_env, node, serving};
+use super::{Role, add_worker, config, context, install_env, node, serving};
 use crate::ir::{Action, MachineRole};
 use crate::lower::moment::Moment;
 use crate::lower::shared;
@@ -143,7 +143,7 @@ fn remove_server(
     context.insert("heir".into(), leader_to.map_or(Value::Null, |name| moment.member(name)));
     context.insert("leaving".into(), json!(cordoned));
     context.insert("serving".into(), json!(serving(moment, k3s, machine)));
-    balancer::before_it_leaves(moment, k3s, machine, Sheet::new("k3s-embedded/remove-server", context)).join(quorum_lost())
+    Sheet::new("k3s-embedded/remove-server", context).join(quorum_lost())
 }
 
 fn forget_machine(moment: &Moment<'_>, machine: &MachineName) -> Sheet {

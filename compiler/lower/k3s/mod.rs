@@ -53,6 +53,9 @@ fn external(moment: &Moment<'_>, k3s: &K3s) -> Option<Sheet> {
         Action::HandOverVirtualIp { leaving } => shared::virtual_ip::hand_over(moment, leaving, Some(SERVER_SERVICE)),
         Action::StartLoadBalancer { machine, upstreams } => shared::load_balancer::start(moment, machine, upstreams),
         Action::ReconfigureLoadBalancer { machine, upstreams } => shared::load_balancer::reconfigure(moment, machine, upstreams),
+        Action::AwaitLoadBalancer { upstreams } => {
+            shared::unmanaged_balancer::awaited(moment, upstreams, |machine| node::published_at(k3s, machine))
+        }
         Action::PrepareWorkstation => shared::workstation::prepare(moment).join(shared::load_balancer::prove(moment)),
         Action::RepointWorkstation { join } => shared::workstation::repoint(moment, join),
         Action::RunHook { hook } => shared::hook::run(moment, hook),
@@ -72,7 +75,6 @@ fn external(moment: &Moment<'_>, k3s: &K3s) -> Option<Sheet> {
         Action::RemoveNode { machine, .. } if moment.migration.is_failed(machine) => shared::failed::forget(moment, machine),
         Action::RemoveNode { machine, cordoned } => remove_node(moment, k3s, machine, cordoned),
         Action::DemoteControlPlane { .. }
-        | Action::AwaitLoadBalancer { .. }
         | Action::IssueCertificate { .. }
         | Action::PublishEndpoint
         | Action::RepointServiceProxies { .. }
@@ -162,7 +164,7 @@ fn comparison(moment: &Moment<'_>, k3s: &K3s, machine: &MachineName) -> Artifact
 fn serving(moment: &Moment<'_>, k3s: &K3s, besides: &MachineName) -> Vec<String> {
     let others = moment.step.standing.api.iter().filter(|name| *name != besides);
     let mut addresses: Vec<String> =
-        others.filter_map(|name| moment.migration.machines.get(name)).map(|machine| node::published_at(k3s, machine)).collect();
+        others.filter_map(|name| moment.migration.machines.get(name)).map(|machine| node::published_at(k3s, machine).to_string()).collect();
     addresses.sort();
     addresses
 }
@@ -173,8 +175,7 @@ fn remove_node(moment: &Moment<'_>, k3s: &K3s, machine: &MachineName, cordoned: 
     context.insert("is_server".into(), json!(is_server));
     context.insert("serving".into(), json!(serving(moment, k3s, machine)));
     context.insert("leaving".into(), json!(cordoned));
-    let sheet = Sheet::new("k3s/remove-node", context);
-    if is_server { balancer::before_it_leaves(moment, k3s, machine, sheet) } else { sheet }
+    Sheet::new("k3s/remove-node", context)
 }
 
 fn clean_up(moment: &Moment<'_>, machine: &MachineName) -> Sheet {

@@ -106,12 +106,12 @@ fn lines(settings: &Value, is_said: impl Fn(&str) -> bool) -> Vec<String> {
 
 /// Where the cluster publishes a server's API: the address that it is told to advertise, else that which it has outside, else its own
 /// (k3s, `pkg/cli/server/server.go`).
-pub fn published_at(k3s: &K3s, machine: &Machine) -> String {
+pub fn published_at(k3s: &K3s, machine: &Machine) -> std::net::IpAddr {
     let config = k3s.config_of_server(&machine.name);
     let told = ["advertise-address", "node-external-ip"].into_iter().find_map(|key| config.get(key));
     let first = told.and_then(|value| value.as_array().map_or(Some(value), |values| values.first())).and_then(Value::as_str);
     let address = first.and_then(|text| text.split(',').next()).and_then(|text| text.trim().parse().ok());
-    address.unwrap_or(machine.address).to_string()
+    address.unwrap_or(machine.address)
 }
 
 /// Where nodes of a role read where images come from; docker has its own place for that.

@@ -76,7 +76,6 @@ impl Machines<'_> {
             | Action::RepointWorker { .. }
             | Action::RepointServiceProxies { .. }
             | Action::RepointNetwork { .. }
-            | Action::AwaitLoadBalancer { .. }
             | Action::IssueCertificate { .. }
             | Action::PublishEndpoint
             | Action::PublishControlPlane { .. } => Vec::new(),
@@ -88,6 +87,7 @@ impl Machines<'_> {
             | Action::RemoveEtcdMember { .. }
             | Action::RewriteEtcdUnit { .. }
             | Action::StartLoadBalancer { .. }
+            | Action::AwaitLoadBalancer { .. }
             | Action::ReconfigureLoadBalancer { .. }
             | Action::StartVirtualIp { .. }
             | Action::ReconfigureVirtualIp { .. }

@@ -46,7 +46,7 @@ pub fn lower(moment: &Moment<'_>, kubeadm: &Kubeadm) -> Option<Sheet> {
         Action::StartLoadBalancer { machine, upstreams } => shared::load_balancer::start(moment, machine, upstreams),
         Action::ReconfigureLoadBalancer { machine, upstreams } => shared::load_balancer::reconfigure(moment, machine, upstreams),
         Action::PrepareWorkstation => prepare::workstation(moment, kubeadm),
-        Action::AwaitLoadBalancer { upstreams } => shared::unmanaged_balancer::awaited(moment, upstreams),
+        Action::AwaitLoadBalancer { upstreams } => shared::unmanaged_balancer::awaited(moment, upstreams, |machine| machine.address),
         Action::IssueCertificate { machine } => endpoint::issue_certificate(moment, kubeadm, machine)?,
         Action::PublishEndpoint => endpoint::publish(moment, kubeadm)?,
         Action::JoinCluster { machine, roles, .. } => stacked::join(moment, kubeadm, machine, roles),

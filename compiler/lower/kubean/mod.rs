@@ -42,6 +42,7 @@ pub fn lower(moment: &Moment<'_>, kubean: &Kubean) -> Option<Sheet> {
         Action::LeaveCluster { machine, leader_to, unlisted, .. } => leave(moment, kubean, machine, leader_to.as_ref(), unlisted),
         Action::ReinstallMachine { machine, os } => reinstall(moment, kubean, machine, os),
         Action::ReorderInventory { control_plane, etcd } => reorder(moment, kubean, control_plane, etcd),
+        Action::AwaitLoadBalancer { upstreams } => shared::unmanaged_balancer::awaited(moment, upstreams, |machine| machine.address),
         Action::ApplyInventory => apply(moment, kubean),
         Action::RepointBootstrap { to } => repoint_bootstrap(moment, to),
         Action::ProveEtcd { member } => asked("kubean/prove-etcd", moment, member),
@@ -61,7 +62,6 @@ pub fn lower(moment: &Moment<'_>, kubean: &Kubean) -> Option<Sheet> {
         | Action::DemoteControlPlane { .. }
         | Action::StartLoadBalancer { .. }
         | Action::ReconfigureLoadBalancer { .. }
-        | Action::AwaitLoadBalancer { .. }
         | Action::IssueCertificate { .. }
         | Action::PublishEndpoint
         | Action::RepointServiceProxies { .. }
@@ -250,19 +250,7 @@ fn leave(moment: &Moment<'_>, kubean: &Kubean, machine: &MachineName, leader_to:
     context.insert("drains".into(), json!(is_node(&roles) && !has_failed));
     context.insert("at_once".into(), json!(shared::workstation::ASKED_AT_ONCE));
     let sheet = Sheet::new("kubean/leave", context).with(shared::workstation::machines(listed(moment)));
-    let sheet = if roles.contains(&MachineRole::ControlPlane) { routes_to_others(moment, kubean, machine, sheet) } else { sheet };
     with_operation(sheet, moment, kubean)
-}
-
-/// The address of kube-vip follows the control planes by itself: kubespray starts it on each that joins, and ends it with each that leaves.
-fn routes_to_others(moment: &Moment<'_>, kubean: &Kubean, machine: &MachineName, sheet: Sheet) -> Sheet {
-    let is_kube_vip = kubean.variables.get("kube_vip_enabled").is_some_and(|value| value == &json!(true));
-    let machines = &moment.migration.machines;
-    let Some(leaving) = machines.get(machine).filter(|_| !is_kube_vip) else { return sheet };
-    let others = moment.step.standing.api.iter().filter(|name| *name != machine).filter_map(|name| machines.get(name));
-    let mut staying: Vec<String> = others.map(|machine| machine.address.to_string()).collect();
-    staying.sort();
-    shared::unmanaged_balancer::routes_to_others(moment, &leaving.address.to_string(), &staying, sheet)
 }
 
 /// What can go wrong on a machine that leaves, by what it is and by the faults of the image's kubespray. Nobody looks at one that has

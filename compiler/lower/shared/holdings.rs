@@ -70,6 +70,7 @@ pub fn removals(migration: &Migration, action: &Action) -> Option<Vec<Removal>> 
         | Action::ReconfigureLoadBalancer { .. }
         | Action::ReconfigureVirtualIp { .. }
         | Action::ProveVirtualIp { .. }
+        | Action::AwaitLoadBalancer { .. }
         | Action::BackUpEtcd { .. }
         | Action::BackUpControlPlane { .. }
         | Action::ProveEtcd { .. }

@@ -48,7 +48,7 @@ pub struct K3s {
     #[schemars(schema_with = "config_by_machine")]
     pub machine_config: IndexMap<word::MachineName, ConfigKeys>,
     /// An address in front of all servers that the plan does not manage, such as an external load balancer or kube-vip. Nodes join there,
-    /// unless `joinAddress` says otherwise.
+    /// unless `joinAddress` says otherwise. When servers have joined, and before they leave, a step waits until that is changed there.
     pub load_balancer: Option<K3sLoadBalancer>,
     /// ocboot installs the servers of this cluster, for Cloudpods. Only where `datastore` is `embedded`.
     pub ocboot: Option<Ocboot>,

@@ -48,8 +48,8 @@ pub struct Kubean {
     /// Whether control planes run ordinary pods: in the inventory they are then in `kube_node` as well.
     #[serde(default)]
     pub control_plane_takes_pods: bool,
-    /// An address in front of the API servers that the plan does not manage, such as an external load balancer or kube-vip. Before a control plane
-    /// leaves, the plan asks to remove it there, unless `variables` has `kube_vip_enabled: true`.
+    /// An address in front of the API servers that the plan does not manage, such as an external load balancer or kube-vip. When a control plane
+    /// has joined, and before one leaves, a step waits until that is changed there, unless `variables` has `kube_vip_enabled: true`.
     pub load_balancer: Option<LoadBalancer>,
     /// Ansible tags that are skipped whenever a machine is added, such as `multus`.
     #[serde(default)]

@@ -25,22 +25,24 @@ fn nodes_join_at_the_load_balancer_and_stay_there() {
     assert!(plan.part("20-back-up/control-plane", "preconditions").contains("--server=https://lb.example.org:443"));
 }
 
-/// Whoever manages it changes it; the step waits, and proves it.
+/// Whoever manages it changes it; a step waits, and proves it.
 #[test]
-fn a_server_leaves_when_the_load_balancer_leads_to_others() {
+fn a_server_is_behind_the_load_balancer_from_its_join_until_just_before_it_leaves() {
     let plan = behind_a_balancer();
-    let commands = plan.step("75-swap-control-plane/server-1")["preconditions"].as_array().unwrap().clone();
-    let asks = commands.iter().filter_map(|command| command["shell"].as_str()).find(|shell| shell.contains("--raw=/api")).unwrap();
-    let answered = |address: &str| {
-        let node = Node::new();
-        let answer = format!(
-            "{{\"kind\":\"APIVersions\",\"serverAddressByClientCIDRs\":[{{\"clientCIDR\":\"0.0.0.0/0\",\"serverAddress\":\"{address}:6443\"}}]}}"
-        );
-        node.program("kubectl", &format!("echo '{answer}'"));
-        outcome(&node.run(asks, &[], Path::new("/")))
-    };
-    assert_eq!(answered("10.30.0.15"), Ok("the load balancer routes to the servers that stay: 10.30.0.15\n".into()));
-    assert!(answered("10.30.0.11").unwrap_err().contains("configure it to route to 10.30.0.14, 10.30.0.15, 10.30.0.16 alone"));
+    let upstreams = |id: &str| plan.step(id)["after"]["loadBalancerUpstreams"].to_string();
+    let (enters, withdraws) =
+        ("40-add-control-plane/server-4.enter/load-balancer", "75-swap-control-plane/server-1.withdraw/load-balancer");
+    assert!(!upstreams("40-add-control-plane/server-4").contains("server-4") && upstreams(enters).contains("server-4"));
+    assert_eq!(upstreams(withdraws), r#"["server-4","server-5","server-6"]"#);
+    assert_eq!(plan.place(withdraws) + 1, plan.place("75-swap-control-plane/server-1"));
+}
+
+#[test]
+fn a_server_is_recognised_by_the_address_that_it_advertises() {
+    let own = "        loadBalancer: {address: lb.example.org}\n        machineConfig: {server-4: {node-external-ip: 203.0.113.14}}\n";
+    let plan = edited(SWAP, &[(DATASTORE, &format!("{DATASTORE}{own}")), ("    joinAddress: virtualIp\n", "")]);
+    let asks = plan.part("75-swap-control-plane/server-1.withdraw/load-balancer", "run");
+    assert!(asks.contains("wanted=('203.0.113.14' '10.30.0.15' '10.30.0.16')"), "{asks}");
 }
 
 /// Somebody answers at an address that is no server's: the plan would lead the node away from there.

@@ -8,7 +8,7 @@ use super::machine::Machine;
 fn a_person_can_vouch_for_a_silent_server_but_not_for_one_that_should_be_gone() {
     let shell = of(&cluster(Front::Unmanaged, "abc", "bc").accepting()).part("75-swap-control-plane/m-a.withdraw/load-balancer", "run");
     for (answers, is_confirmed, said) in [
-        ("12 13", false, "it routes to 10.40.0.12:6443 10.40.0.13:6443"),
+        ("12 13", false, "it routes to 10.40.0.12 10.40.0.13"),
         ("12", false, "it does not route to 10.40.0.13"),
         ("12", true, "a person has confirmed"),
         ("12 13 11", true, "it still routes to 10.40.0.11"),

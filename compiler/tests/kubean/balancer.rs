@@ -15,23 +15,22 @@ fn with(lines: &str) -> Compiled {
 fn a_control_plane_leaves_when_the_load_balancer_routes_to_others() {
     let plan = with("        loadBalancer: {address: 10.8.0.100}\n");
     assert!(plan.part("20-back-up/control-plane", "preconditions").contains("--server=https://10.8.0.100:6443"));
-    let leaves = plan.part("75-swap-control-plane/master-1", "preconditions");
-    assert!(leaves.contains("kubectl --server=https://10.8.0.100:6443 --request-timeout=20s get --raw=/api"), "{leaves}");
-    assert!(leaves.contains("' 10.8.0.13 10.8.0.14 10.8.0.15 '"), "{leaves}");
-    assert!(!plan.part("70-remove-nodes/worker-1", "preconditions").contains("--raw=/api)"), "no client is routed to a worker");
+    let withdraws = "75-swap-control-plane/master-1.withdraw/load-balancer";
+    assert!(plan.part(withdraws, "run").contains("wanted=('10.8.0.13' '10.8.0.14' '10.8.0.15')"));
+    assert_eq!(plan.place(withdraws) + 1, plan.place("75-swap-control-plane/master-1"));
 }
 
-/// Otherwise the load balancer would route to fewer servers for good.
+/// Otherwise the load balancer would route to fewer servers for good. The example accepts its risks without knowing of these steps.
 #[test]
 fn a_control_plane_that_comes_back_is_routed_to_again() {
     let place = "        managementKubeconfig:";
-    let text = IN_PLACE.replacen(place, &format!("        loadBalancer: {{address: 10.6.1.100}}\n{place}"), 1);
-    let plan = of(&text);
-    let told = |plan: &Compiled| {
-        plan.steps().any(|step| step["preconditions"].to_string().contains("to the load balancer again when it has joined again"))
-    };
-    assert!(told(&plan));
-    assert!(!told(&with("        loadBalancer: {address: 10.8.0.100}\n")), "nobody comes back");
+    let plan = of(&IN_PLACE.replacen(place, &format!("        loadBalancer: {{address: 10.6.1.100}}\n{place}"), 1));
+    let counts: Vec<usize> = waits(&plan).map(|step| step["after"]["loadBalancerUpstreams"].as_array().unwrap().len()).collect();
+    assert_eq!(counts, [2, 3, 2, 3, 2, 3]);
+}
+
+fn waits(plan: &Compiled) -> impl Iterator<Item = &serde_json::Value> {
+    plan.steps().filter(|step| step["action"].as_str().unwrap().starts_with("load-balancer.await"))
 }
 
 #[test]
@@ -42,6 +41,24 @@ fn the_address_of_kube_vip_needs_nobody() {
         &format!("        loadBalancer: {{address: 10.8.0.100}}\n{variables}          kube_vip_enabled: true\n"),
         1,
     );
-    let leaves = of(&text).part("75-swap-control-plane/master-1", "preconditions");
-    assert!(!leaves.contains("--raw=/api)"), "{leaves}");
+    assert_eq!(waits(&of(&text)).count(), 0);
+}
+
+/// A spec that accepts its risks step by step names none of the steps that wait.
+#[test]
+fn what_is_accepted_while_a_control_plane_is_away_is_accepted_until_clients_reach_it_again() {
+    let spec = |accepted: &str| {
+        let lists = "controlPlane: [a, b], etcd: [e, f, g], workers: [w]";
+        format!(
+            "{{apiVersion: replank/v1alpha1, kind: Migration, metadata: {{name: two}}, spec: {{\
+             cluster: {{name: two, distribution: {{kubean: {{version: v0.34.0, image: 'ghcr.io/kubean-io/spray-job:v0.34.0', kubernetes: v1.33.8, \
+             etcdDeployment: host, managementKubeconfig: /root/management.yaml, loadBalancer: {{address: 10.1.0.100}}}}}}}}, \
+             machines: {{a: {{address: 10.1.0.1}}, b: {{address: 10.1.0.2, os: {{source: rocky-9, target: ubuntu-22.04}}}}, \
+             e: {{address: 10.1.0.3}}, f: {{address: 10.1.0.5}}, g: {{address: 10.1.0.6}}, w: {{address: 10.1.0.4}}}}, \
+             source: {{os: rocky-9, {lists}}}, target: {{os: rocky-9, {lists}}}, accept: [{accepted}]}}}}"
+        )
+    };
+    let at = |step: &str| format!("{{risk: api-no-redundancy, at: 68-rebuild-control-plane/b/{step}, reason: there are two}}");
+    assert_eq!(waits(&of(&spec(&[at("remove"), at("reinstall")].join(", ")))).count(), 2);
+    assert_eq!(crate::kubeadm::workers::codes(&spec(&at("remove"))), "V103");
 }

@@ -1,8 +1,8 @@
 # Somebody changes a load balancer or a DNS name that the plan does not manage; the step waits for that and checks it from outside.
 title: {en: "Have the load balancer route to {% for m in upstreams %}{{ m.name }}{% if not loop.last %}, {% endif %}{% endfor %}", zh: "请将负载均衡指向 {% for m in upstreams %}{{ m.name }}{% if not loop.last %}、{% endif %}{% endfor %}"}
 why:
-  en: "The plan does not manage {{ endpoint.url }}. You, its owner, or a hook before this step must make it route to {% for m in upstreams %}{{ m.host }}:{{ api.port }}{% if not loop.last %}, {% endif %}{% endfor %}, and to no others. It should pass TCP through, and check `/readyz` over HTTPS. If it is a DNS name of the control planes, wait until old records have expired before you continue."
-  zh: "{{ endpoint.url }} 不由本计划管理。须由你、其管理员或本步骤之前的 hook 将其指向 {% for m in upstreams %}{{ m.host }}:{{ api.port }}{% if not loop.last %}、{% endif %}{% endfor %}，且不指向其他地址。它应透传 TCP，并通过 HTTPS 检查 `/readyz`。若它是直接指向控制平面节点的域名，请等旧记录过期后再继续。"
+  en: "The plan does not manage {{ endpoint.url }}. You, its owner, or a hook before this step must make it route to {% for m in upstreams %}{{ m.host }}:{{ api.port }}{% if not loop.last %}, {% endif %}{% endfor %}, and to no others. It should pass TCP through, and check `/readyz` over HTTPS{% if api.refuses_anonymous %}, where the answer 401 is healthy too{% endif %}. If it is a DNS name of the control planes, wait until old records have expired before you continue."
+  zh: "{{ endpoint.url }} 不由本计划管理。须由你、其管理员或本步骤之前的 hook 将其指向 {% for m in upstreams %}{{ m.host }}:{{ api.port }}{% if not loop.last %}、{% endif %}{% endfor %}，且不指向其他地址。它应透传 TCP，并通过 HTTPS 检查 `/readyz`{% if api.refuses_anonymous %}（返回 401 也视为健康）{% endif %}。若它是直接指向控制平面节点的域名，请等旧记录过期后再继续。"
 preconditions:
   - each: upstreams
     note: {en: "The API server of {{ item.name }} is ready, with a certificate for {{ endpoint.host }}", zh: "{{ item.name }} 的 API server 就绪，且证书包含 {{ endpoint.host }}"}
@@ -18,7 +18,7 @@ run:
     on: workstation
     shell: |
       set -euo pipefail
-      {{ unmanaged.routes_to(endpoint, upstreams, api, migration, step) }}
+      {{ unmanaged.routes_to(endpoint, upstreams, migration, step) }}
     expect: ^it routes to
     timeoutSeconds: 14400
     retryEverySeconds: 5
@@ -29,8 +29,8 @@ verify:
     shell: |
       set -euo pipefail
       {{ shell.here(item) }}
-      curl --globoff --silent --show-error --insecure --max-time 5 '{{ endpoint.url }}/readyz'
-    expect: ^ok
+      curl --globoff --silent --show-error --insecure --max-time 5 --output /dev/null --write-out 'answer %{http_code}\n' '{{ endpoint.url }}/readyz'
+    expect: ^answer (200|401)$
     timeoutSeconds: 60
     retryEverySeconds: 5
 rollback:
@@ -39,7 +39,7 @@ rollback:
     on: workstation
     shell: |
       set -euo pipefail
-      {{ unmanaged.routes_to(endpoint, before, api, migration, step ~ '.rollback') }}
+      {{ unmanaged.routes_to(endpoint, before, migration, step ~ '.rollback') }}
     expect: ^it routes to
     timeoutSeconds: 14400
     retryEverySeconds: 5
@@ -51,6 +51,8 @@ rollback:
 trouble:
   - symptom: {en: "`it does not route to …`, although it lists that server", zh: "已列出该服务器，仍提示 `it does not route to …`"}
     action: {en: "Wait for its health check. A load balancer with session affinity or a standby, or a name with one record, never shows all servers: compare its list yourself, and confirm it with the command that is printed.", zh: "请等待其健康检查通过。带会话保持或主备模式的负载均衡，以及只有一条记录的域名，永远不会显示全部服务器：请自行核对其列表，再用输出中的命令确认。"}
+  - symptom: {en: "`it still routes to …`, and the address is a virtual IP that this machine holds", zh: "提示 `it still routes to …`，而该地址是这台机器持有的虚拟 IP"}
+    action: {en: "Stop what holds it on that machine, such as the pod of kube-vip, so that another control plane takes it. Only the holder answers there: confirm the list with the command that is printed next.", zh: "请在该机器上停止持有该地址的程序（如 kube-vip 的 Pod），让其他控制平面节点接管。该地址只由持有者应答：请用随后输出的命令确认列表。"}
   - symptom: {en: "A control plane does not reach the API through it", zh: "控制平面节点无法通过它访问 API"}
     action: {en: "Some cloud load balancers cannot route a connection back to the machine that opened it. Switch off the preservation of client addresses.", zh: "部分云负载均衡无法把连接转发回发起连接的机器。请关闭客户端地址保留。"}
 pause: {en: "Yes, after the verification.", zh: "可以，须在验证通过之后。"}
