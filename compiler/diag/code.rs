@@ -184,6 +184,7 @@ codes! {
     M714 Error "unusable-endpoint" "nodes cannot use this endpoint of the API",
     M715 Warning "kubeadm-join-may-fail" "this kubeadm release can fail to promote a new etcd member",
     M716 Error "endpoint-changes-alone" "the endpoint or the certificates cannot be changed in this plan",
+    M717 Error "no-static-pod" "keepalived or the load balancer is not supported as a static pod here",
 
     M801 Error "no-insecure-port" "this Kubernetes release has no insecure port",
     M802 Error "more-than-one-control-plane" "only one control plane is supported with this distribution",

@@ -15,6 +15,8 @@ pub struct Balancer {
     pub file: AbsolutePath,
     /// Whether it runs on the candidates for the virtual IP, which have no other role, instead of on every control plane.
     pub has_own_machines: bool,
+    /// Where it runs as a static pod.
+    pub manifest: Option<AbsolutePath>,
     pub place: Place,
 }
 
@@ -39,6 +41,8 @@ pub struct BalancerProgram {
     /// Where that configuration lies unless the spec says otherwise.
     pub whole_file: &'static str,
     pub included_file: &'static str,
+    /// The signal that reloads it in a static pod. None: it is not supported there.
+    pub signal_in_a_pod: Option<&'static str>,
 }
 
 impl BalancerProgram {
@@ -50,6 +54,7 @@ impl BalancerProgram {
         artifact_kind: "nginx-conf",
         whole_file: "/etc/nginx/nginx.conf",
         included_file: "/etc/nginx/stream.d/kube-apiserver.conf",
+        signal_in_a_pod: None,
     };
 
     pub const HAPROXY: Self = Self {
@@ -59,5 +64,7 @@ impl BalancerProgram {
         artifact_kind: "haproxy-cfg",
         whole_file: "/etc/haproxy/haproxy.cfg",
         included_file: "/etc/haproxy/conf.d/kube-apiserver.cfg",
+        // Its image starts it with `-W` (docker-library/haproxy, docker-entrypoint.sh).
+        signal_in_a_pod: Some("USR2"),
     };
 }

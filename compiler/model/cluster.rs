@@ -144,5 +144,7 @@ pub struct VirtualIp {
     /// Priorities of the machines that may hold it today, where declared. The others are assumed, and proved by a
     /// precondition, to lie below every priority that the plan gives.
     pub source_priorities: IndexMap<MachineName, u8>,
+    /// Where keepalived runs as a static pod.
+    pub manifest: Option<AbsolutePath>,
     pub place: Place,
 }

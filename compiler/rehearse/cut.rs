@@ -115,7 +115,7 @@ pub fn bring_the_address_home(stage: &Stage<'_>, row: &FrameDocument) -> Result<
     let is_home = |holder: &String| virtual_ip.possible_holders.contains(holder);
     let deadline = Instant::now() + Duration::from_secs(15);
     // A pod is started again by its kubelet.
-    let (stop, start) = if stage.ocboot().is_some() {
+    let (stop, start) = if stage.ocboot().is_some() || stage.cluster().virtual_ip.as_ref().is_some_and(|own| own.manifest.is_some()) {
         ("pkill -o -x keepalived", "true")
     } else {
         ("systemctl stop keepalived", "systemctl start keepalived")

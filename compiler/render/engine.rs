@@ -16,6 +16,9 @@ use super::catalog;
 const MACROS: &[(&str, &str)] = &[
     ("shell", "steps/_shell.j2"),
     ("settings", "steps/_settings.j2"),
+    ("daemon", "steps/_daemon.j2"),
+    ("vrrp", "steps/virtual-ip/_keepalived.j2"),
+    ("balancing", "steps/load-balancer/_balancer.j2"),
     ("node", "steps/_node.j2"),
     ("volume", "steps/storage/_volume.j2"),
     ("members", "steps/etcd-v2/_members.j2"),

@@ -35,7 +35,7 @@ impl Holdings for Machines<'_> {
             }
             (Role::Node, _) => AGENT.iter().copied().map(Item::path).chain([Item::unit(self.service(machine))]).collect(),
             (Role::VirtualIp, _) if self.k3s.ocboot.is_some() => vec![Item::unit(SERVER_SERVICE), Item::path(keepalived_pod::MANIFEST)],
-            (Role::VirtualIp, _) => shared::candidate(),
+            (Role::VirtualIp, _) => shared::candidate(&self.migration.cluster),
             (Role::LoadBalancer, _) => shared::load_balancer(self.migration.cluster.balancer.as_ref()),
         }
     }
@@ -67,7 +67,7 @@ impl Machines<'_> {
                 k3s.into_iter().chain(etcd).flatten().collect()
             }
             Action::CleanUp { machine } => {
-                let items = scripts::uninstall().into_iter().chain([Item::unit("etcd")]).chain(shared::candidate()).collect();
+                let items = [scripts::uninstall(), vec![Item::unit("etcd")], shared::candidate(&self.migration.cluster)].concat();
                 removal(machine, Part::Run, "cleaning up", &[], items)
             }
             Action::ReinstallMachine { machine, .. } => removal(machine, Part::Run, "reinstalling it", &[], vec![Item::path("/")]),

@@ -36,7 +36,7 @@ impl Holdings for Machines<'_> {
                 let own = [Item::unit("kubelet"), Item::path("/var/lib/kubelet"), Item::path("/etc/kubernetes/kubelet.conf")];
                 own.into_iter().chain([Item::path(format!("{}/ca.crt", files::directory(self.kubeadm)))]).collect()
             }
-            Role::VirtualIp => shared::candidate(),
+            Role::VirtualIp => shared::candidate(&self.migration.cluster),
             Role::LoadBalancer => shared::load_balancer(cluster.balancer.as_ref()),
         }
     }
@@ -149,7 +149,7 @@ impl Machines<'_> {
         let own = [Item::path("/etc/kubernetes"), Item::unit("kubelet"), Item::unit("etcd")];
         let files = paths(files::of_nobody(self.kubeadm, &self.migration.cluster.etcd, machine));
         let balancer = self.migration.cluster.balancer.iter().map(|balancer| Item::path(balancer.file.to_string()));
-        own.into_iter().chain(files).chain(shared::candidate()).chain(balancer).collect()
+        own.into_iter().chain(files).chain(shared::candidate(&self.migration.cluster)).chain(balancer).collect()
     }
 
     /// `kubeadm reset` as the plan calls it, and the node's own certificates by their names.

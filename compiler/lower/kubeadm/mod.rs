@@ -254,6 +254,7 @@ fn serving_without(moment: &Moment<'_>, machine: &MachineName) -> Value {
 fn context(moment: &Moment<'_>) -> Map<String, Value> {
     let mut context = moment.context();
     context.insert("balancer".into(), shared::load_balancer::value(moment));
+    context.insert("keepalived".into(), shared::virtual_ip::daemon(&moment.migration.cluster).value(moment));
     context
 }
 

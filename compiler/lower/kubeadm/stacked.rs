@@ -90,7 +90,8 @@ fn changes_members(moment: &Moment<'_>, kubeadm: &Kubeadm, machine: &MachineName
 pub fn programs(moment: &Moment<'_>, machine: &MachineName) -> Vec<String> {
     let migration = moment.migration;
     let balancer = migration.cluster.balancer.as_ref().filter(|_| migration.is_balancer(&migration.target, machine));
-    let front = balancer.map(|balancer| balancer.program.service).into_iter();
-    let front = front.chain(migration.target.is_virtual_ip_candidate(machine).then_some("keepalived"));
+    let keepalived = migration.target.is_virtual_ip_candidate(machine).then(|| shared::virtual_ip::daemon(&migration.cluster));
+    let daemons = balancer.map(shared::load_balancer::daemon).into_iter().chain(keepalived);
+    let front = daemons.filter(|daemon| daemon.pod.is_none()).map(|daemon| daemon.name);
     ["kubeadm", "kubelet", "kubectl", "crictl"].into_iter().chain(front).map(str::to_owned).collect()
 }

@@ -3,9 +3,12 @@
 //!
 //! Does not know what a node needs.
 
+use super::{load_balancer, virtual_ip};
 use crate::ir::Action;
 use crate::lower::removal::{Item, Part, Removal, Role};
-use crate::model::{Balancer, BalancerConfiguration, EtcdProcess, EtcdSettings, EtcdTls, Leftovers, MachineName, Migration, TlsFiles};
+use crate::model::{
+    Balancer, BalancerConfiguration, Cluster, EtcdProcess, EtcdSettings, EtcdTls, Leftovers, MachineName, Migration, TlsFiles,
+};
 
 /// What a member needs that the plan itself runs.
 pub fn etcd_member(etcd: &EtcdSettings, machine: &MachineName) -> Vec<Item> {
@@ -30,12 +33,12 @@ pub fn etcd_client(tls: &EtcdTls, machine: &MachineName) -> Vec<Item> {
     tls.files_of(machine.as_str()).into_iter().flat_map(files).map(|path| Item::path(path.as_str())).collect()
 }
 
-pub fn candidate() -> Vec<Item> {
-    vec![Item::unit("keepalived"), Item::path("/etc/keepalived")]
+pub fn candidate(cluster: &Cluster) -> Vec<Item> {
+    vec![virtual_ip::daemon(cluster).item(), Item::path("/etc/keepalived")]
 }
 
 pub fn load_balancer(balancer: Option<&Balancer>) -> Vec<Item> {
-    balancer.map_or(Vec::new(), |balancer| vec![Item::unit(balancer.program.service), Item::path(balancer.file.as_str())])
+    balancer.map_or(Vec::new(), |balancer| vec![load_balancer::daemon(balancer).item(), Item::path(balancer.file.as_str())])
 }
 
 /// What steps take away that are the same everywhere; `None` for a step that is not.
@@ -51,10 +54,11 @@ pub fn removals(migration: &Migration, action: &Action) -> Option<Vec<Removal>> 
             vec![removal(machine, Part::Run, "removing the member", &[Role::EtcdMember], items)]
         }
         Action::StartVirtualIp { machine, .. } => {
-            vec![removal(machine, Part::Rollback, "stopping keepalived", &[Role::VirtualIp], candidate())]
+            vec![removal(machine, Part::Rollback, "stopping keepalived", &[Role::VirtualIp], candidate(&migration.cluster))]
         }
         Action::HandOverVirtualIp { leaving } => {
-            let stopped = |machine| removal(machine, Part::Run, "stopping keepalived", &[Role::VirtualIp], vec![Item::unit("keepalived")]);
+            let keepalived = virtual_ip::daemon(&migration.cluster);
+            let stopped = |machine| removal(machine, Part::Run, "stopping keepalived", &[Role::VirtualIp], vec![keepalived.item()]);
             let retiring = leaving.iter().filter(|machine| !migration.is_balancer(&migration.target, machine));
             let ended = |machine| {
                 removal(machine, Part::Run, "stopping the load balancer for good", &[Role::LoadBalancer], ended_balancer(migration.cluster.balancer.as_ref()))
@@ -106,7 +110,7 @@ fn retired_member(etcd: &EtcdSettings) -> Vec<Item> {
 /// Where its program serves others as well, only its part for the API goes.
 pub fn ended_balancer(balancer: Option<&Balancer>) -> Vec<Item> {
     balancer.map_or(Vec::new(), |balancer| match balancer.configuration {
-        BalancerConfiguration::Whole => vec![Item::unit(balancer.program.service)],
+        BalancerConfiguration::Whole => vec![load_balancer::daemon(balancer).item()],
         BalancerConfiguration::Included => vec![Item::path(balancer.file.as_str())],
     })
 }

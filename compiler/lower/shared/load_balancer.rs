@@ -5,6 +5,7 @@
 
 use serde_json::{Map, Value, json};
 
+use super::daemon::{Daemon, Pod};
 use super::etcd::object;
 use crate::ir::{Action, Step};
 use crate::lower::artifact::{Artifact, ArtifactKind, Body, Destination};
@@ -61,9 +62,16 @@ pub fn value(moment: &Moment<'_>) -> Value {
         "name": balancer.program.name,
         "main_file": balancer.program.whole_file,
         "service": balancer.program.service,
+        "daemon": daemon(balancer).value(moment),
         "artifact": balancer.program.artifact,
         "macros": format!("steps/load-balancer/_{}.j2", balancer.program.service),
     })
+}
+
+pub fn daemon(balancer: &Balancer) -> Daemon<'_> {
+    let pod = balancer.manifest.as_ref().zip(balancer.program.signal_in_a_pod);
+    let pod = pod.map(|(manifest, reload_signal)| Pod { manifest, file: balancer.file.as_str(), reload_signal });
+    Daemon { name: balancer.program.service, pod }
 }
 
 /// Where a candidate asks what would answer at the virtual IP on its own machine. `listen [::]:PORT` takes no IPv4 (nginx, `ipv6only`); an API
@@ -103,12 +111,14 @@ fn configuration(moment: &Moment<'_>, balancer: &Balancer, machine: &MachineName
     let context = json!({
         "port": balancer.port, "upstreams": places, "names": upstreams,
         "connections": connections, "is_whole": is_whole(balancer), "is_ipv6": is_ipv6,
+        "is_pod": balancer.manifest.is_some(),
         "refuses_anonymous": moment.migration.facts().health_check_certificate.is_some(),
     });
+    let path = daemon(balancer).destination(balancer.file.as_str());
     Artifact {
         name: balancer.program.artifact,
         kind: ArtifactKind::BalancerConf(balancer.program.artifact_kind),
-        destination: Destination::OnMachine { host: machine.clone(), path: balancer.file.to_string(), owner: "root:root", mode: "0644" },
+        destination: Destination::OnMachine { host: machine.clone(), path, owner: "root:root", mode: "0644" },
         body: Body::Template { template: balancer.program.artifact, context: object(context) },
     }
 }

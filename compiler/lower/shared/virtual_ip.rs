@@ -5,15 +5,23 @@
 
 use serde_json::{Map, Value, json};
 
+use super::daemon::{Daemon, Pod};
 use super::etcd::object;
 use crate::ir::{Action, Step};
 use crate::lower::artifact::{Artifact, ArtifactKind, Body, Destination};
 use crate::lower::moment::{Moment, bracketed};
 use crate::lower::sheet::Sheet;
-use crate::model::{MachineName, SecretReference, VirtualIp};
+use crate::model::{Cluster, MachineName, SecretReference, VirtualIp};
 
 /// The first release whose `--config-test` looks at everything, beside one that runs (keepalived's ChangeLog, July and August 2018).
 const OLDEST: &str = "2.0.10";
+
+pub fn daemon(cluster: &Cluster) -> Daemon<'_> {
+    let manifest = cluster.virtual_ip.as_ref().and_then(|virtual_ip| virtual_ip.manifest.as_ref());
+    // keepalived(8), SIGNALS.
+    let pod = manifest.map(|manifest| Pod { manifest, file: "/etc/keepalived/keepalived.conf", reload_signal: "HUP" });
+    Daemon { name: "keepalived", pod }
+}
 
 pub fn prove(moment: &Moment<'_>, candidates: &[MachineName], below: u8) -> Sheet {
     let mut context = context(moment);
@@ -46,7 +54,8 @@ pub fn reconfigure(moment: &Moment<'_>, machine: &MachineName, priority: u8) -> 
 
 /// Connections end before the address goes: those of the load balancer, or else of `api_server`, where that is a service.
 pub fn hand_over(moment: &Moment<'_>, leaving: &[MachineName], api_server: Option<&'static str>) -> Sheet {
-    let service = moment.migration.cluster.balancer.as_ref().map(|balancer| balancer.program.service).or(api_server);
+    let service = moment.migration.cluster.balancer.as_ref().map(super::load_balancer::daemon);
+    let service = service.or(api_server.map(|name| Daemon { name, pod: None }));
     let mut context = context(moment);
     let staying = moment.step.standing.virtual_ip.iter().filter(|name| !leaving.contains(name));
     context.insert("everyone".into(), moment.machines(&moment.step.standing.virtual_ip));
@@ -60,7 +69,7 @@ pub fn hand_over(moment: &Moment<'_>, leaving: &[MachineName], api_server: Optio
     context.insert("leaving".into(), leaving.iter().map(leaver).collect());
     context.insert("retiring".into(), moment.machines(leaving.iter().filter(|name| retires(name))));
     context.insert("staying".into(), moment.machines(staying));
-    context.insert("service".into(), json!(service));
+    context.insert("service".into(), json!(service.map(|service| service.value(moment))));
     context.insert("balancer".into(), super::load_balancer::value(moment));
     let gap = moment.row.after.virtual_ip.as_ref().and_then(|frame| frame.predicted_gap_milliseconds);
     context.insert("gap".into(), json!(gap));
@@ -122,6 +131,7 @@ fn value(moment: &Moment<'_>) -> Value {
         "is_ipv6": vip.address.value.address.is_ipv6(),
         "authenticates": vip.password.is_some(),
         "oldest": OLDEST,
+        "daemon": daemon(&moment.migration.cluster).value(moment),
         "password_file": file,
         "password_directory": file.rsplit_once('/').map_or("/", |(directory, _)| directory),
         "password_variable": variable,
@@ -136,7 +146,7 @@ fn value(moment: &Moment<'_>) -> Value {
 
 fn configuration(moment: &Moment<'_>, machine: &MachineName, priority: u8) -> Artifact {
     let context = json!({ "machine": machine, "priority": priority, "virtual_ip": value(moment) });
-    artifact("keepalived.conf", ArtifactKind::KeepalivedConf, machine, "0644", context)
+    artifact(moment, "keepalived.conf", ArtifactKind::KeepalivedConf, machine, "0644", context)
 }
 
 fn check(moment: &Moment<'_>, machine: &MachineName) -> Artifact {
@@ -147,14 +157,22 @@ fn check(moment: &Moment<'_>, machine: &MachineName) -> Artifact {
         "url": url, "virtual_ip": value(moment),
         "refuses_anonymous": certificate.is_some(), "certificate": certificate.filter(|_| is_server),
     });
-    artifact("check_apiserver.sh", ArtifactKind::ShellScript, machine, "0755", context)
+    artifact(moment, "check_apiserver.sh", ArtifactKind::ShellScript, machine, "0755", context)
 }
 
-fn artifact(name: &'static str, kind: ArtifactKind, machine: &MachineName, mode: &'static str, context: Value) -> Artifact {
+fn artifact(
+    moment: &Moment<'_>,
+    name: &'static str,
+    kind: ArtifactKind,
+    machine: &MachineName,
+    mode: &'static str,
+    context: Value,
+) -> Artifact {
+    let path = daemon(&moment.migration.cluster).destination(&format!("/etc/keepalived/{name}"));
     Artifact {
         name,
         kind,
-        destination: Destination::OnMachine { host: machine.clone(), path: format!("/etc/keepalived/{name}"), owner: "root:root", mode },
+        destination: Destination::OnMachine { host: machine.clone(), path, owner: "root:root", mode },
         body: Body::Template { template: name, context: object(context) },
     }
 }

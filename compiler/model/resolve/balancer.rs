@@ -3,6 +3,7 @@
 //! Does not know the endpoint that clients are given.
 
 use super::context::Context;
+use super::static_pod;
 use crate::diag::{Code, Diagnostic};
 use crate::model::{AbsolutePath, Balancer, BalancerConfiguration, BalancerProgram, NameError, Port};
 use crate::spec::v1alpha1 as spec;
@@ -32,14 +33,34 @@ pub(super) fn resolve(context: &mut Context<'_>) -> Option<Balancer> {
     let file = written.file.as_ref().map_or(default, |file| file.0.as_str());
     // A wrong file is reported; the default keeps the rest of the spec from looking wrong as well.
     let file = context.parse(&format!("{BALANCER}/file"), file, |text| configuration_file(program, text));
+    let manifest = manifest(context, written, program);
     Some(Balancer {
         program,
         port: Port::new(u64::from(written.port)).ok()?,
         configuration,
         file: file.or(AbsolutePath::parse(default).ok())?,
         has_own_machines,
+        manifest,
         place: context.key(BALANCER),
     })
+}
+
+fn manifest(context: &mut Context<'_>, written: &spec::Balancer, program: &BalancerProgram) -> Option<AbsolutePath> {
+    let runs = written.runs.as_ref()?;
+    let of_keepalived = context.document.migration.spec.cluster.virtual_ip.as_ref().and_then(|address| address.runs.as_ref());
+    let obstacle = if program.signal_in_a_pod.is_none() {
+        format!("expected `program: haproxy`, found {}", program.name)
+    } else if written.configuration == spec::BalancerConfiguration::Included {
+        "expected `configuration: whole`, found `included`".to_owned()
+    } else if of_keepalived
+        .is_some_and(|other| other.static_pod.manifest.is_some() && other.static_pod.manifest == runs.static_pod.manifest)
+    {
+        "expected a manifest of its own, found that of keepalived".to_owned()
+    } else {
+        return static_pod::manifest(context, BALANCER, Some(runs), program.service);
+    };
+    static_pod::refuse(context, BALANCER, &obstacle);
+    None
 }
 
 /// Whether there is a load balancer, and no candidate for the virtual IP has another role at any time.

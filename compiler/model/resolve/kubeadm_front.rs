@@ -9,7 +9,7 @@ use super::kubeadm::KUBEADM;
 use super::topology::Roles;
 use super::{kubeadm_endpoint, kubeadm_workers};
 use crate::diag::{Code, Diagnostic};
-use crate::model::{AbsolutePath, Cluster, Endpoint, Front, Host, KubeVip, Kubeadm, MachineName, NameError, Port};
+use crate::model::{Cluster, Endpoint, Front, Host, KubeVip, Kubeadm, MachineName, Port};
 use crate::source::Located;
 use crate::spec::v1alpha1 as spec;
 
@@ -34,10 +34,7 @@ pub(super) fn resolve(
 }
 
 fn kube_vip(context: &mut Context<'_>, written: &spec::KubeVip) -> Option<KubeVip> {
-    let manifest = |text: &str| match text.strip_prefix("/etc/kubernetes/manifests/") {
-        Some(name) if name.contains("vip") && !name.contains('/') && !name.starts_with('.') => AbsolutePath::parse(text),
-        Some(_) | None => Err(NameError("expected a file in /etc/kubernetes/manifests with `vip` in its name".into())),
-    };
+    let manifest = |text: &str| super::static_pod::parse_manifest(text, "vip");
     let address = context.parse_address(&format!("{KUBEADM}/kubeVip/address"), &written.address.0, super::machines::parse_address);
     let manifest = context.parse(&format!("{KUBEADM}/kubeVip/manifest"), &written.manifest.0, manifest);
     Some(KubeVip { address: address?, manifest: manifest? })

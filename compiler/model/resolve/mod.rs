@@ -38,6 +38,7 @@ mod paths;
 mod policy;
 mod ports;
 mod schedule;
+mod static_pod;
 mod static_pods;
 mod storage;
 mod systemd;

@@ -38,6 +38,7 @@ pub(super) fn resolve(context: &mut Context<'_>, written: &spec::VirtualIp, mach
             source_priorities.insert(machine.value, *priority);
         }
     }
+    let manifest = super::static_pod::manifest(context, VIRTUAL_IP, written.runs.as_ref(), "keepalived");
     let place = context.place(&at);
     if let (Some(address), Some(_)) = (address, &written.password)
         && address.address.is_ipv6()
@@ -58,6 +59,7 @@ pub(super) fn resolve(context: &mut Context<'_>, written: &spec::VirtualIp, mach
             Some(_) | None => None,
         },
         source_priorities,
+        manifest,
         place: context.key(VIRTUAL_IP),
     })
 }

@@ -5,7 +5,7 @@ use super::balancers::Listener;
 /// Prints the files of its youngest worker, and ends with 3 where one is newer than that.
 pub const DUMP: &str = r#"
 worker=$(pgrep -n -x haproxy) || exit 0
-files=$(tr '\0' '\n' </proc/$worker/cmdline | sed -n '/^-f$/{ n; p; }' | xargs -I PLACE find PLACE -name '*.cfg')
+files=$(tr '\0' '\n' </proc/$worker/cmdline | sed -n '/^-f$/{ n; p; }' | xargs -I PLACE find /proc/$worker/rootPLACE -name '*.cfg')
 [ -n "$files" ] && cat $files || exit 1
 began=$(date -d "$(ps -o lstart= -p "$worker")" +%s) || exit 0
 find $files -newermt "@$((began + 2))" | grep -q . && exit 3

@@ -43,10 +43,18 @@ awk '$1 == "priority" { own = $2 } END { print own ? own : 100 }' "$file"
 if [ /etc/keepalived/keepalived.conf -nt /run/stand-in/keepalived.service.read ]; then echo unread; fi
 "#;
 
+/// The priority with which it runs, from its own dump (keepalived(8), SIGNALS).
+const CANDIDATE_IN_A_POD: &str = r#"
+pid=$(pgrep -o -x keepalived) && dump=/proc/$pid/root/tmp/keepalived.data && rm -f "$dump" && kill -USR1 "$pid" || exit 0
+for _ in $(seq 50); do sed -n 's/^ *Priority = //p' "$dump" 2>/dev/null | grep . && break; sleep 0.1; done
+"#;
+
 fn candidates(stage: &Stage<'_>) -> Result<Vec<Candidate>> {
+    let is_pod = stage.cluster().virtual_ip.as_ref().is_some_and(|virtual_ip| virtual_ip.manifest.is_some());
+    let question = if is_pod { CANDIDATE_IN_A_POD } else { CANDIDATE };
     let mut found = Vec::new();
     for machine in stage.world.machines_that_run("keepalived")? {
-        let said = stage.world.run(machine, CANDIDATE, std::time::Duration::from_secs(10))?.stdout;
+        let said = stage.world.run(machine, question, std::time::Duration::from_secs(10))?.stdout;
         let mut lines = said.lines();
         if let Some(priority) = lines.next() {
             found.push(Candidate { machine: machine.to_owned(), priority: priority.parse().ok(), is_unread: lines.next().is_some() });

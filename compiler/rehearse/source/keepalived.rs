@@ -5,6 +5,9 @@ use crate::rehearse::finding::Result;
 use crate::rehearse::stage::{Stage, VRRP_PASSWORD};
 use crate::render::document::{SecretDocument, VirtualIpDocument};
 
+const CONFIGURATION: &str = "/etc/keepalived/keepalived.conf";
+const CHECK: &str = "/etc/keepalived/check_apiserver.sh";
+
 pub fn start(stage: &Stage<'_>) -> Result<()> {
     let Some(virtual_ip) = &stage.cluster().virtual_ip else { return Ok(()) };
     hand_out(stage)?;
@@ -18,10 +21,20 @@ pub fn start(stage: &Stage<'_>) -> Result<()> {
             (false, _) => (100_usize.saturating_sub(10 * index), "BACKUP\n    nopreempt"),
         };
         let priority = virtual_ip.source_priorities.get(machine).copied().map_or(usual, usize::from);
-        stage.world.write(machine, "/etc/keepalived/keepalived.conf", "0644", &configuration(stage, virtual_ip, priority, state))?;
-        stage.shell(machine, "systemctl enable --now keepalived")?;
+        stage.world.write(machine, CONFIGURATION, "0644", &configuration(stage, virtual_ip, priority, state))?;
+        match &virtual_ip.manifest {
+            Some(manifest) => start_pod(stage, machine, manifest)?,
+            None => stage.shell(machine, "systemctl enable --now keepalived").map(|_| ())?,
+        }
     }
     Ok(())
+}
+
+fn start_pod(stage: &Stage<'_>, machine: &str, manifest: &str) -> Result<()> {
+    let check = format!("#!/bin/sh\nexec curl -sfk --max-time 2 -o /dev/null https://localhost:{}/healthz\n", stage.endpoint_port());
+    stage.world.write(machine, CHECK, "0755", &check)?;
+    let mounts = [(CONFIGURATION, "/usr/local/etc/keepalived/keepalived.conf"), (CHECK, CHECK)];
+    super::static_pod::place(stage, machine, manifest, "osixia/keepalived:2.0.20", &mounts)
 }
 
 /// Candidates take some seconds to agree, in which the rest is built.
@@ -48,9 +61,10 @@ fn configuration(stage: &Stage<'_>, virtual_ip: &VirtualIpDocument, priority: us
         Some(_) => format!("    authentication {{\n        auth_type PASS\n        auth_pass {VRRP_PASSWORD}\n    }}\n"),
         None => String::new(),
     };
+    // Without `router_id`, keepalived first waits some seconds for a DNS that a rehearsal does not have.
     format!(
-        "vrrp_instance {instance} {{\n    state {state}\n    interface {interface}\n    virtual_router_id {id}\n    \
-         priority {priority}\n    advert_int 1\n{authentication}    virtual_ipaddress {{\n        {address}\n    }}\n}}\n",
+        "global_defs {{\n    router_id source\n}}\nvrrp_instance {instance} {{\n    state {state}\n    interface {interface}\n    \
+         virtual_router_id {id}\n    priority {priority}\n    advert_int 1\n{authentication}    virtual_ipaddress {{\n        {address}\n    }}\n}}\n",
         interface = virtual_ip.interface,
         id = virtual_ip.router_id,
         // Without a prefix length, as keepalived's own examples have it.

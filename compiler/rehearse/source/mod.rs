@@ -16,6 +16,7 @@ mod kubean;
 mod neighbour;
 mod ocboot;
 mod own_balancers;
+mod static_pod;
 mod systemd;
 
 pub use failed::{switch_off, switch_on};

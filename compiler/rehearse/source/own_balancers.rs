@@ -22,7 +22,11 @@ pub fn start(stage: &Stage<'_>) -> Result<()> {
     let machines = if balancer.has_own_machines || source.virtual_ip.is_empty() { &source.virtual_ip } else { &source.control_plane };
     let started = together::each(machines, |machine| {
         stage.world.write(machine, &balancer.file, "0644", &configuration)?;
-        stage.shell(machine, &format!("systemctl enable --now {}", balancer.program()))
+        let mounts = [(balancer.file.as_str(), "/usr/local/etc/haproxy/haproxy.cfg")];
+        match &balancer.manifest {
+            Some(manifest) => super::static_pod::place(stage, machine, manifest, "haproxy:2.8", &mounts),
+            None => stage.shell(machine, &format!("systemctl enable --now {}", balancer.program())).map(|_| ()),
+        }
     });
     started.map(|_| ())
 }
@@ -33,6 +37,7 @@ pub fn install(stage: &Stage<'_>, machine: &str) -> Result<()> {
     let folder = balancer.file.rsplit_once('/').map_or("", |(folder, _)| folder);
     let write = |path, text: &str| stage.world.write(machine, path, "0644", text);
     match (balancer.program(), balancer.is_whole) {
+        _ if balancer.manifest.is_some() => stage.shell(machine, "rm -rf /etc/haproxy").map(|_| ()),
         ("haproxy", true) => write("/etc/haproxy/haproxy.cfg", HAPROXY),
         ("haproxy", false) => {
             stage.shell(machine, &format!("mkdir -p {folder}"))?;

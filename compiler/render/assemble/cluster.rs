@@ -166,13 +166,14 @@ fn kubeadm(kubeadm: &Kubeadm) -> KubeadmDocument {
 }
 
 fn load_balancer(balancer: &Balancer) -> LoadBalancerDocument {
-    let Balancer { program, port, configuration, file, has_own_machines, place: _ } = balancer;
+    let Balancer { program, port, configuration, file, has_own_machines, manifest, place: _ } = balancer;
     let is_whole = match configuration {
         BalancerConfiguration::Whole => true,
         BalancerConfiguration::Included => false,
     };
     let program = (**program != BalancerProgram::NGINX).then(|| program.service.to_owned());
-    LoadBalancerDocument { port: port.get(), program, has_own_machines: *has_own_machines, is_whole, file: file.to_string() }
+    let manifest = manifest.as_ref().map(ToString::to_string);
+    LoadBalancerDocument { port: port.get(), program, has_own_machines: *has_own_machines, is_whole, file: file.to_string(), manifest }
 }
 
 fn etcd(migration: &Migration, etcd: &EtcdSettings) -> EtcdDocument {
@@ -231,7 +232,7 @@ fn certificates(files: &TlsFiles<MachinePath>) -> TlsDocument {
 }
 
 fn virtual_ip(migration: &Migration, virtual_ip: &VirtualIp) -> VirtualIpDocument {
-    let VirtualIp { address, interface, instance, router_id, password, source_priorities, place: _ } = virtual_ip;
+    let VirtualIp { address, interface, instance, router_id, password, source_priorities, manifest, place: _ } = virtual_ip;
     // In the machines' order: that of the spec's keys has no meaning, and must change no byte.
     let priorities = migration.machines.keys().filter_map(|machine| Some((machine.to_string(), *source_priorities.get(machine)?)));
     VirtualIpDocument {
@@ -242,6 +243,7 @@ fn virtual_ip(migration: &Migration, virtual_ip: &VirtualIp) -> VirtualIpDocumen
         instance: instance.to_string(),
         password: password.as_ref().map(secret),
         source_priorities: priorities.collect(),
+        manifest: manifest.as_ref().map(ToString::to_string),
     }
 }
 

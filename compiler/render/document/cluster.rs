@@ -165,6 +165,9 @@ pub struct LoadBalancerDocument {
     pub is_whole: bool,
     /// The file of its configuration that the plan writes: an absolute path.
     pub file: String,
+    /// The manifest, where it runs as a static pod. Since 1.11.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub manifest: Option<String>,
 }
 
 impl LoadBalancerDocument {
@@ -366,6 +369,9 @@ pub struct VirtualIpDocument {
     /// The priorities that keepalived has before the plan, 1 to 254, by machine. A candidate that is absent has one that the spec does
     /// not declare.
     pub source_priorities: IndexMap<String, u8>,
+    /// The manifest, where keepalived runs as a static pod. Since 1.11.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub manifest: Option<String>,
 }
 
 /// Where a secret is kept: `{"file": "/path"}` or `{"env": "NAME"}`.

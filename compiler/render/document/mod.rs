@@ -33,8 +33,8 @@ pub use systemd::{ComponentDocument, DnsDocument, FlannelDocument, SettingDocume
 /// and `storage`; 1.5 which steps are `destructive`, and the `policy`; 1.6 settings of single machines, and accepted
 /// risks in Chinese; 1.7 the `scripts` of the steps; 1.8 the command that says whether an application's
 /// volumes are `healed`; 1.9 `schedule`, `phases`, `nodes`, kubeadm's `workersOnly`, and the `impact` of each step; 1.10 stacked etcd,
-/// and who answers at the endpoint.
-pub const FORMAT_VERSION: &str = "1.10";
+/// and who answers at the endpoint; 1.11 the `manifest` of keepalived and of the load balancer.
+pub const FORMAT_VERSION: &str = "1.11";
 
 /// A compiled migration plan.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]

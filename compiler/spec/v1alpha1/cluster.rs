@@ -236,6 +236,25 @@ pub struct VirtualIp {
     #[serde(default)]
     #[schemars(schema_with = "priorities")]
     pub source_priorities: IndexMap<word::MachineName, u8>,
+    /// What runs keepalived. Default: `keepalived.service` of systemd.
+    pub runs: Option<Runs>,
+}
+
+/// What runs keepalived or a load balancer instead of systemd.
+#[derive(Debug, Clone, Serialize, Deserialize, JsonSchema)]
+#[serde(deny_unknown_fields, rename_all = "camelCase")]
+pub struct Runs {
+    /// A static pod on control planes of kubeadm, with its configuration mounted from the machine, as in kubeadm's guide. `{}` takes the
+    /// default.
+    pub static_pod: CopiedPod,
+}
+
+/// A static pod whose manifest new machines get from one that runs it.
+#[derive(Debug, Clone, Serialize, Deserialize, JsonSchema)]
+#[serde(deny_unknown_fields, rename_all = "camelCase")]
+pub struct CopiedPod {
+    /// The manifest on every machine. Default: `keepalived.yaml` or `haproxy.yaml` in `/etc/kubernetes/manifests`.
+    pub manifest: Option<word::AbsolutePath>,
 }
 
 fn flags(generator: &mut schemars::SchemaGenerator) -> schemars::Schema {

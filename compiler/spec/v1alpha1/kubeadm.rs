@@ -144,6 +144,8 @@ pub struct Balancer {
     /// The file that the plan writes. Default for `whole`: `/etc/nginx/nginx.conf` or `/etc/haproxy/haproxy.cfg`; for `included`:
     /// `/etc/nginx/stream.d/kube-apiserver.conf` or `/etc/haproxy/conf.d/kube-apiserver.cfg`.
     pub file: Option<word::AbsolutePath>,
+    /// What runs it. A static pod must be HAProxy with its `whole` configuration. Default: `nginx.service` or `haproxy.service` of systemd.
+    pub runs: Option<super::Runs>,
 }
 
 /// How much of its configuration the plan may replace.

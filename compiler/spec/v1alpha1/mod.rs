@@ -19,7 +19,7 @@ use indexmap::IndexMap;
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-pub use cluster::{Cluster, Distribution, Etcd, EtcdApi, EtcdRuns, NoTls, Secret, Tls, TlsFiles, VirtualIp};
+pub use cluster::{Cluster, CopiedPod, Distribution, Etcd, EtcdApi, EtcdRuns, NoTls, Runs, Secret, Tls, TlsFiles, VirtualIp};
 pub use flag::FlagValue;
 pub use k3s::{ConfigKeys, Datastore, K3s, K3sLoadBalancer, Media, Runtime};
 pub use kubeadm::{Balancer, BalancerConfiguration, BalancerProgram, Calico, KubeVip, Kubeadm, KubeadmTarget, Monitoring, TakesPods};

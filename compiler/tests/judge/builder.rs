@@ -143,6 +143,7 @@ impl Story {
             monitoring: Vec::new(),
         };
         let balancer = Balancer {
+            manifest: None,
             has_own_machines: false,
             program: &BalancerProgram::NGINX,
             port: Port::new(443).unwrap(),
@@ -254,6 +255,7 @@ fn cluster(book: &mut Book) -> Cluster {
         place: book.place("/spec/cluster/etcd", "{…}"),
     };
     let virtual_ip = VirtualIp {
+        manifest: None,
         address: book.located("/spec/cluster/virtualIp/address", "10.0.0.100/24", Cidr::parse("10.0.0.100/24").unwrap()),
         instance: Token::parse("VI_1").unwrap(),
         interface: InterfaceName::parse("eth0").unwrap(),

@@ -35,6 +35,8 @@ pub struct Cluster {
     is_ipv6: bool,
     /// Machines and endpoint have DNS names.
     has_domain: bool,
+    /// keepalived and HAProxy are static pods.
+    has_pods: bool,
 }
 
 pub fn cluster(front: Front, source: &str, target: &str) -> Cluster {
@@ -48,6 +50,7 @@ pub fn cluster(front: Front, source: &str, target: &str) -> Cluster {
         has_new_endpoint: false,
         is_ipv6: false,
         has_domain: false,
+        has_pods: false,
     }
 }
 
@@ -66,6 +69,11 @@ impl Cluster {
 
     pub fn external(self, source: &'static str, target: &'static str) -> Self {
         Self { members: Some([source, target]), ..self }
+    }
+
+    /// With a password, as in kubeadm's guide.
+    pub fn in_pods(self) -> Self {
+        Self { has_pods: true, ..self }
     }
 
     /// Clients use the API server of m-a today.
@@ -130,6 +138,14 @@ impl Cluster {
         }
         let address = format!("{}/{}", place.ip(), if self.is_ipv6 { 64 } else { 24 });
         cluster["virtualIp"] = json!({"address": address, "interface": "eth0", "routerId": 51});
+        if self.has_pods {
+            for key in ["virtualIp", "loadBalancer"] {
+                cluster.get_mut(key).into_iter().for_each(|program| program["runs"] = json!({"staticPod": {}}));
+            }
+            if !self.is_ipv6 {
+                cluster["virtualIp"]["password"] = json!({"file": "/etc/keepalived/vrrp-password"});
+            }
+        }
         cluster
     }
 
@@ -169,4 +185,13 @@ pub fn random() -> impl Strategy<Value = Cluster> {
             }
         },
     )
+}
+
+/// The same with keepalived, alone or with HAProxy, as static pods.
+pub fn random_in_pods() -> impl Strategy<Value = Cluster> {
+    (random(), select(&[Front::Keepalived, Front::Haproxy, Front::Haproxy][..])).prop_map(|(cluster, front)| Cluster {
+        front,
+        has_new_endpoint: false,
+        ..cluster.in_pods()
+    })
 }

@@ -15,5 +15,6 @@ mod reset;
 mod run_scoped;
 pub mod schemas;
 pub mod stacked;
+mod static_pods;
 mod unmanaged;
 pub mod workers;

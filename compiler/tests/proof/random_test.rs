@@ -80,7 +80,7 @@ fn a_random_topology_of_kubean_is_played_as_promised() {
 #[test]
 #[ignore = "two hours; before a release: cargo test --locked -- --ignored many_random_topologies"]
 fn many_random_topologies_are_played_as_promised() {
-    let asked = std::env::var("REPLANK_REHEARSALS").unwrap_or_else(|_| "5-34,1000-1011".to_owned());
+    let asked = std::env::var("REPLANK_REHEARSALS").unwrap_or_else(|_| "5-34,1000-1011,2000-2005".to_owned());
     let ranges = asked.split(',').map(|range| range.split_once('-').unwrap_or((range, range)));
     let numbers: Vec<usize> = ranges.flat_map(|(first, last)| first.parse().unwrap()..=last.parse().unwrap()).collect();
     let pool = rayon::ThreadPoolBuilder::new().num_threads(3).build().unwrap();

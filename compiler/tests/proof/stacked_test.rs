@@ -8,10 +8,10 @@ fn plan(cluster: &Cluster) -> Plan {
     Plan::of_text(&cluster.accepting())
 }
 
-/// The example's actions on two machines. kubeadm fails once, after it has added its learner, and the step is run again.
+/// The example's actions on two machines, behind static pods. kubeadm fails once, after it has added its learner, and the step is run again.
 #[test]
 fn a_join_that_fails_leaves_no_learner_and_the_control_plane_moves_at_the_second_attempt() {
-    let mut plan = plan(&cluster(Front::Haproxy, "a", "b"));
+    let mut plan = plan(&cluster(Front::Haproxy, "a", "b").in_pods());
 
     let step = plan.step("40-add-control-plane/m-b");
     let join = step.run.iter().position(|command| command.shell.contains("kubeadm join --config")).unwrap();
@@ -36,6 +36,12 @@ fn a_join_that_fails_leaves_no_learner_and_the_control_plane_moves_at_the_second
 #[ignore = "ten minutes; before a release: cargo test --locked -- --ignored behind_haproxy"]
 fn one_of_three_is_replaced_behind_haproxy() {
     plays_as_promised("kubeadm-stacked-replace", &SAMPLED);
+}
+
+#[test]
+#[ignore = "six minutes; before a release: cargo test --locked -- --ignored behind_haproxy"]
+fn a_control_plane_moves_behind_haproxy_and_keepalived_as_static_pods() {
+    whole(&plan(&cluster(Front::Haproxy, "a", "b").in_pods()), &SAMPLED);
 }
 
 #[test]

@@ -18,7 +18,7 @@ const MACHINES: usize = 12;
 
 const STACKED: &str = "kubeadm, stacked";
 
-/// The kinds in turn, and from 1000 on kubeadm with stacked etcd.
+/// The kinds in turn, and from 1000 on kubeadm with stacked etcd; from 2000 on behind static pods.
 pub fn kind_of(number: usize) -> &'static str {
     if number < 1000 { KINDS[number % KINDS.len()] } else { STACKED }
 }
@@ -40,6 +40,7 @@ pub fn drawn(number: usize, most: usize) -> (String, Compiled) {
     let mut runner = TestRunner::new_with_rng(Config::default(), TestRng::from_seed(RngAlgorithm::ChaCha, &seed));
     loop {
         let text = match wanted {
+            STACKED if number >= 2000 => crate::kubeadm::clusters::random_in_pods().new_tree(&mut runner).unwrap().current().accepting(),
             STACKED => crate::kubeadm::clusters::random().new_tree(&mut runner).unwrap().current().accepting(),
             "kubean" => generate::spec((0..1000_usize).new_tree(&mut runner).unwrap().current()),
             "k3s, embedded" => embedded::draw().new_tree(&mut runner).unwrap().current().accepting(),

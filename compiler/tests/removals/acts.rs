@@ -186,6 +186,9 @@ pub fn of(call: &Call, settings: &Settings<'_>) -> Vec<Act> {
         "kill" if plain == ["[0-9]*"] && call.known.iter().any(|known| **known == *"grep -qs kubepods \"/proc/[0-9]*/cgroup\"") => {
             acts.push(Act::EndsPods);
         }
+        // keepalived and HAProxy reload.
+        "kill" if rest.first().is_some_and(|signal| ["-HUP", "-USR2"].contains(&signal.as_str())) => {}
+        "nsenter" if plain.get(1).is_some_and(|inner| HARMLESS.contains(inner) || inner.ends_with("/check_apiserver.sh")) => {}
         "kill" | "pkill" | "killall" => acts.extend(plain.iter().map(|process| killed(process))),
         // Which package a file is of.
         "rpm" if rest.first().is_some_and(|option| option.starts_with("-q")) => {}
@@ -221,7 +224,16 @@ pub fn of(call: &Call, settings: &Settings<'_>) -> Vec<Act> {
         _ if HARMLESS.contains(&program) => {}
         _ => acts.extend(outside::of(program, rest, &call.on, settings).unwrap_or(vec![Act::Unclear])),
     }
-    acts
+    let started: Vec<Act> = acts.iter().filter_map(|act| started_pod(act, settings)).collect();
+    [acts, started].concat()
+}
+
+/// keepalived or a load balancer whose manifest is put in place runs, as if its unit was started.
+fn started_pod(act: &Act, settings: &Settings<'_>) -> Option<Act> {
+    let (Act::Replaces(path, _), cluster) = (act, settings.cluster()) else { return None };
+    let keepalived = cluster.virtual_ip.iter().map(|address| (&address.manifest, "keepalived"));
+    let mut pods = keepalived.chain(cluster.load_balancer.iter().map(|balancer| (&balancer.manifest, balancer.program())));
+    pods.find(|(manifest, _)| manifest.as_ref() == Some(path)).map(|(_, name)| Act::Starts(name.into()))
 }
 
 fn removes(path: &str) -> Act {

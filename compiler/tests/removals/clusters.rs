@@ -65,6 +65,12 @@ pub fn all() -> Vec<Cluster> {
         only_workers("kubeadm, only workers, external etcd"),
         Cluster { etcd: Etcd::Inside, machines: WITHOUT_MEMBERS, ..only_workers("kubeadm, only workers, stacked etcd") },
         with(stacked("kubeadm, stacked etcd, HAProxy"), "/loadBalancer/program", json!("haproxy")),
+        in_pods(stacked("kubeadm, stacked etcd, keepalived and HAProxy as static pods")),
+        in_pods(Cluster {
+            asks_all: false,
+            plans: 30,
+            ..kubeadm("kubeadm, external etcd, static pods in front", "v1.27.16", &own_certificates())
+        }),
         kube_vip(Cluster { plans: 10, ..stacked("kubeadm, stacked etcd, kube-vip") }),
         kube_vip(Cluster { asks_all: false, plans: 30, ..kubeadm("kubeadm, external etcd, kube-vip", "v1.27.16", &own_certificates()) }),
         k3s(),
@@ -123,6 +129,11 @@ fn stacked(name: &'static str) -> Cluster {
     };
     cluster.described.as_object_mut().unwrap().remove("etcd");
     with(cluster, "/distribution/kubeadm/clusterConfiguration/etcd", json!({"local": {}}))
+}
+
+fn in_pods(cluster: Cluster) -> Cluster {
+    let cluster = with(cluster, "/loadBalancer", json!({"program": "haproxy", "port": 443, "runs": {"staticPod": {}}}));
+    with(cluster, "/virtualIp/runs", json!({"staticPod": {}}))
 }
 
 fn kube_vip(mut cluster: Cluster) -> Cluster {

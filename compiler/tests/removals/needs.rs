@@ -202,11 +202,13 @@ fn node(settings: &Settings<'_>) -> Vec<Thing> {
 fn candidate(settings: &Settings<'_>) -> Vec<Thing> {
     let mut needs = paths("/etc/keepalived", &["keepalived.conf", "check_apiserver.sh"]);
     needs.push(Thing::Unit("keepalived".into()));
+    needs.extend(settings.cluster().virtual_ip.iter().filter_map(|address| address.manifest.clone()).map(Thing::Path));
     if settings.cluster().virtual_ip.as_ref().is_some_and(|address| address.password.is_some()) {
         needs.extend(paths("/etc/keepalived", &["auth.conf"]));
     }
     if let Some(balancer) = &settings.cluster().load_balancer {
         needs.extend([Thing::Unit(balancer.program().into()), Thing::Path(balancer.file.clone())]);
+        needs.extend(balancer.manifest.clone().map(Thing::Path));
     }
     needs
 }

@@ -273,6 +273,7 @@ pub fn output(program: &str, words: &[String], site: &Site<'_>, input: Option<&s
                 format!("FragmentPath=/etc/systemd/system/{unit}.service")
             })
         }
+        "pgrep" if words.iter().any(|word| word == "--oldest") => Some(format!("process:{last}")),
         // They all have this end.
         "find" if last == "*/manifests/*.skip" => Some(format!("{}/manifests/any.yaml.skip", words.get(1)?)),
         "tar" if words.iter().any(|word| word.starts_with("-t")) => Some(format!("{HELD_BY}{last}")),

@@ -63,7 +63,7 @@ run:
       {{ shell.install() }} '{{ k3s.install_script }}'
       systemctl daemon-reload
       {% if certificate_address %}
-      {{ shell.let_go(service, certificate_address) }}
+      {{ vrrp.let_go(service, certificate_address) }}
       {% endif %}
       {{ shell.restart(service) }}
       {{ shell.wait_ready(service, 300) }}
@@ -75,7 +75,7 @@ run:
     shell: |
       set -euo pipefail
       {{ shell.here(here) }}
-      {{ shell.candidate_again() }}
+      {{ vrrp.candidate_again() }}
     expect: keepalived is as before
     timeoutSeconds: 60
 verify:
@@ -118,7 +118,7 @@ rollback:
       tar -C / -xzf "$archive"
       systemctl daemon-reload
       {% if certificate_address %}
-      {{ shell.let_go(service, certificate_address) }}
+      {{ vrrp.let_go(service, certificate_address) }}
       {% endif %}
       {{ shell.restart(service) }}
       (
@@ -133,7 +133,7 @@ rollback:
     shell: |
       set -euo pipefail
       {{ shell.here(here) }}
-      {{ shell.candidate_again() }}
+      {{ vrrp.candidate_again() }}
     expect: keepalived is as before
     timeoutSeconds: 60
 leaves:

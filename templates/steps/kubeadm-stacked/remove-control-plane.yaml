@@ -67,7 +67,7 @@ run:
       set -euo pipefail
       {{ shell.here(here) }}
       {% if has_balancer %}
-      {{ shell.balancer_ended(balancer) }}
+      {{ balancing.ended(balancer) }}
       {% endif %}
       {{ stacked.api_server_stops() }}
     timeoutSeconds: 180

@@ -17,7 +17,7 @@ preconditions:
     shell: |
       set -euo pipefail
       {{ shell.here(here) }}
-      if systemctl is-active --quiet keepalived; then echo 'keepalived still runs here' >&2; exit 1; fi
+      if {{ daemon.runs(keepalived) }}; then echo 'keepalived still runs here' >&2; exit 1; fi
       curl --globoff --silent --cacert {{ kubeadm.certificates }}/ca.crt --max-time 5 {{ join_url }}/readyz
     expect: ^ok
     timeoutSeconds: 60
@@ -60,7 +60,7 @@ run:
     shell: |
       set -euo pipefail
       {{ shell.here(here) }}
-      {{ shell.balancer_ended(balancer) }}
+      {{ balancing.ended(balancer) }}
       echo 'it routes no requests any more'
     expect: it routes no requests any more
     timeoutSeconds: 60
@@ -138,7 +138,7 @@ rollback:
     shell: |
       set -euo pipefail
       {{ shell.here(here) }}
-      {{ shell.balancer_back(balancer) }}
+      {{ balancing.back(balancer) }}
       echo 'it leads again'
     expect: it leads again
     timeoutSeconds: 60
@@ -173,11 +173,12 @@ rollback:
     expect: a control plane as before
     timeoutSeconds: 120
 leaves:
+  - "{% if leads %}{{ daemon.leaves(balancer.daemon) }}{% endif %}"
   - "~/replank-backups/{{ migration }}"
 trouble:
   - when: has_balancer
     symptom: {en: "A process still listens on port {{ balancer.port }} (`something still listens on port …`)", zh: "端口 {{ balancer.port }} 上仍有进程监听（`something still listens on port …`）"}
-    action: {en: "{{ balancer.name }} was started again after the virtual IP had moved. No traffic should reach this {{ balancer.name }}: run `systemctl disable --now {{ balancer.service }}`, then run the verification again.", zh: "虚拟 IP 切换之后，{{ balancer.name }} 又被启动。该机器上不应再有流量：执行 `systemctl disable --now {{ balancer.service }}`，再重新执行验证。"}
+    action: {en: "{{ balancer.name }} was started again after the virtual IP had moved. No traffic should reach this {{ balancer.name }}: {% if balancer.daemon.pod %}remove {{ balancer.daemon.pod.manifest }}{% else %}run `systemctl disable --now {{ balancer.service }}`{% endif %}, then run the verification again.", zh: "虚拟 IP 切换之后，{{ balancer.name }} 又被启动。该机器上不应再有流量：{% if balancer.daemon.pod %}删除 {{ balancer.daemon.pod.manifest }}{% else %}执行 `systemctl disable --now {{ balancer.service }}`{% endif %}，再重新执行验证。"}
   - symptom: {en: "The step was interrupted", zh: "步骤中途中断"}
     action: {en: "Run this step again: what has been removed already is skipped.", zh: "重新执行本步骤即可：已移除的内容会跳过。"}
 pause: {en: "Yes, after the verification.", zh: "可以，须在验证通过之后。"}

@@ -46,9 +46,11 @@ run:
     shell: |
       set -euo pipefail
       {{ shell.here(here) }}
-      {% if has_balancer %}
+      {% if has_balancer and balancer.daemon.pod %}
+      {{ balancing.ended(balancer) }}
+      {% elif has_balancer %}
       if systemctl cat {{ balancer.service }} >/dev/null 2>&1; then
-        {{ shell.balancer_ended(balancer) }}
+        {{ balancing.ended(balancer) }}
       fi
       {% endif %}
       {{ master.reset(kubeadm, migration) }}

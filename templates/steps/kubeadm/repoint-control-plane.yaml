@@ -60,7 +60,10 @@ run:
       esac
       kubeadm init phase certs apiserver --config "$config"
       {% if lets_go %}
-      if ip -o addr show to '{{ certificate_address }}' | grep -q .; then touch /run/replank-let-go; systemctl stop keepalived; fi
+      if ip -o addr show to '{{ certificate_address }}' | grep -q .; then
+        touch /run/replank-let-go
+        {{ daemon.stopped(keepalived) | indent(2) }}
+      fi
       {% endif %}
       kubeadm init phase control-plane apiserver --config "$config"
       {{ master.restarted('kube-apiserver') }}
@@ -74,7 +77,7 @@ run:
     shell: |
       set -euo pipefail
       {{ shell.here(here) }}
-      {{ shell.candidate_again() }}
+      {{ vrrp.candidate_again(keepalived) }}
     expect: as before
 verify:
   - note: {en: "Its API server uses the etcd members of this step, and no others", zh: "其 API server 仅使用本步骤列出的 etcd 成员"}
@@ -102,7 +105,10 @@ rollback:
       {{ shell.here(here) }}
       {{ shell.kept(migration, step) }}
       {% if lets_go %}
-      if ip -o addr show to '{{ certificate_address }}' | grep -q .; then touch /run/replank-let-go; systemctl stop keepalived; fi
+      if ip -o addr show to '{{ certificate_address }}' | grep -q .; then
+        touch /run/replank-let-go
+        {{ daemon.stopped(keepalived) | indent(2) }}
+      fi
       {% endif %}
       tar -C / -xzpf "$archive"
       {{ master.runtimes(kubeadm) }}
@@ -122,9 +128,10 @@ rollback:
     shell: |
       set -euo pipefail
       {{ shell.here(here) }}
-      {{ shell.candidate_again() }}
+      {{ vrrp.candidate_again(keepalived) }}
     expect: as before
 leaves:
+  - "{% if lets_go %}{{ daemon.leaves(keepalived) }}{% endif %}"
   - "/var/backups/replank/{{ migration }}"
 trouble:
   - symptom: {en: "The API server does not become ready", zh: "API server 未就绪"}

@@ -9,6 +9,10 @@ preconditions:
     shell: |
       set -euo pipefail
       {{ shell.here(item) }}
+      {% if balancer.daemon.pod %}
+      {{ daemon.is_as_expected(balancer.daemon, item) }}
+      {{ balancer_program.is_new_enough(balancer) }}
+      {% endif %}
       {{ balancer_program.alone(balancer) }}
       grep -qx api <<< "$served" || { echo 'nothing there passes connections at port {{ balancer.port }} on' >&2; exit 1; }
       echo '{{ balancer.name }} routes to the API servers, and to nothing else'
@@ -17,3 +21,6 @@ preconditions:
 trouble:
   - symptom: {en: "{{ balancer.name }} serves more than the API (`has more than the API`)", zh: "{{ balancer.name }} 除 API 外还提供其他服务（`has more than the API`）"}
     action: {en: "{{ balancer_program.separate_first(balancer, 'en') }}", zh: "{{ balancer_program.separate_first(balancer, 'zh') }}"}
+  - when: balancer.daemon.pod
+    symptom: {en: "`the pod of {{ balancer.service }} …`", zh: "`the pod of {{ balancer.service }} …`"}
+    action: {en: "{{ daemon.advice(balancer.daemon, 'en') }}", zh: "{{ daemon.advice(balancer.daemon, 'zh') }}"}

@@ -32,7 +32,7 @@ run:
       set -euo pipefail
       {{ shell.here(here) }}
       test -e {{ balancer.file }}
-      {{ shell.balancer_kept(migration, step, balancer) }}
+      {{ balancing.kept(migration, step, balancer) }}
       echo 'the current file is backed up'
     expect: is backed up
   - ship: "{{ balancer.artifact }}"
@@ -41,10 +41,14 @@ run:
     shell: |
       set -euo pipefail
       {{ shell.here(here) }}
+      {% if balancer.daemon.pod %}
+      {{ daemon.entered(balancer.daemon) }}
+      {{ daemon.written(balancer.file, '0644') }}
+      {% endif %}
       # At a broken file a reload says nothing, and the old configuration goes on.
-      {{ shell.balancer_copy(migration, step, balancer) }}
+      {{ balancing.copy(migration, step, balancer) }}
       {{ balancer_program.check(balancer) }} || { cp -p "$kept.conf" {{ balancer.file }}; exit 1; }
-      {{ shell.balancer_reloaded(balancer) }}
+      {{ balancing.reloaded(balancer) }}
       echo '{{ balancer.name }} has read it'
     expect: "{{ balancer.name }} has read it"
     timeoutSeconds: 60
@@ -73,11 +77,15 @@ rollback:
     shell: |
       set -euo pipefail
       {{ shell.here(here) }}
-      {{ shell.balancer_copy(migration, step, balancer) }}
+      {{ balancing.copy(migration, step, balancer) }}
       if [ -e "$kept.state" ]; then
+        {% if balancer.daemon.pod %}
+        rm -f {{ balancer.file }}.replank
+        {{ daemon.entered(balancer.daemon) | indent(2) }}
+        {% endif %}
         cp -p "$kept.conf" {{ balancer.file }}
         {{ balancer_program.check(balancer) }}
-        {{ shell.balancer_reloaded(balancer) | indent(2) }}
+        {{ balancing.reloaded(balancer) | indent(2) }}
         {{ shell.brought_back('"$kept.state"') }}
       fi
       echo '{{ balancer.name }} is as before'

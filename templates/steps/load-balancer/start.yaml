@@ -21,25 +21,25 @@ run:
       set -euo pipefail
       {{ shell.here(here) }}
       mkdir -p {{ balancer.directory }}
-      {{ shell.balancer_kept(migration, step, balancer) }}
+      {{ balancing.kept(migration, step, balancer) }}
       echo 'ready for the new file'
     expect: ready for the new file
   - ship: "{{ balancer.artifact }}"
-  - note: {en: "Check the configuration, then start {{ balancer.name }}", zh: "校验配置，然后启动 {{ balancer.name }}"}
+  - note: {en: "{{ 'Write' if balancer.daemon.pod else 'Check' }} the configuration, then start {{ balancer.name }}", zh: "{{ '写入' if balancer.daemon.pod else '校验' }}配置，然后启动 {{ balancer.name }}"}
     on: "{{ here.name }}"
     shell: |
       set -euo pipefail
       {{ shell.here(here) }}
-      {{ balancer_program.check(balancer) }}
-      systemctl enable {{ balancer.service }}
+      {{ daemon.written(balancer.file, '0644') if balancer.daemon.pod else balancer_program.check(balancer) }}
       {% if balancer.is_whole %}
-      systemctl restart {{ balancer.service }}
+      {{ daemon.enabled(balancer.daemon, 'restart') }}
       {% else %}
+      systemctl enable {{ balancer.service }}
       if systemctl is-active --quiet {{ balancer.service }}; then systemctl reload {{ balancer.service }}; else systemctl start {{ balancer.service }}; fi
       {% endif %}
       echo '{{ balancer.name }} runs'
     expect: "{{ balancer.name }} runs"
-    timeoutSeconds: 60
+    timeoutSeconds: 120
 verify:
   - note: {en: "The API responds through this {{ balancer.name }}", zh: "通过该 {{ balancer.name }} 可访问 API"}
     on: "{{ here.name }}"
@@ -65,12 +65,19 @@ rollback:
     shell: |
       set -euo pipefail
       {{ shell.here(here) }}
-      {{ shell.balancer_copy(migration, step, balancer) }}
+      {{ balancing.copy(migration, step, balancer) }}
       if [ -e "$kept.state" ]; then
+        {% if balancer.daemon.pod %}
+        {{ daemon.stopped(balancer.daemon) | indent(2) }}
+        rm -f {{ balancer.file }}.replank
+        {% endif %}
         if {{ shell.made_in_this_run(migration, step, balancer.file) }}; then
           rm -f {{ balancer.file }}
           if [ -e "$kept.conf" ]; then cp -p "$kept.conf" {{ balancer.file }}; fi
         fi
+        {% if balancer.daemon.pod %}
+        rmdir {{ balancer.directory }} 2> /dev/null || true
+        {% else %}
         # The page of a distribution is served again where it was.
         if grep -qx active "$kept.state"; then
           {{ balancer_program.check(balancer) }}
@@ -79,6 +86,7 @@ rollback:
           systemctl stop {{ balancer.service }}
         fi
         if ! grep -qx enabled "$kept.state"; then systemctl disable {{ balancer.service }}; fi
+        {% endif %}
         {{ shell.brought_back('"$kept.state"') }}
       fi
       echo '{{ balancer.name }} is as before'
@@ -87,7 +95,8 @@ rollback:
 leaves:
   - "/var/backups/replank/{{ migration }}"
 trouble:
-  - symptom: {en: "{{ balancer_program.is_confined(balancer, 'en') }}", zh: "{{ balancer_program.is_confined(balancer, 'zh') }}"}
+  - when: "!balancer.daemon.pod"
+    symptom: {en: "{{ balancer_program.is_confined(balancer, 'en') }}", zh: "{{ balancer_program.is_confined(balancer, 'zh') }}"}
     action: {en: "{{ balancer_program.allow_it(balancer, 'en') }}", zh: "{{ balancer_program.allow_it(balancer, 'zh') }}"}
   - symptom: {en: "The step was interrupted", zh: "步骤中途中断"}
     action: {en: "Run the step again: no client uses this load balancer yet.", zh: "重新执行即可：此时还没有客户端使用该负载均衡。"}

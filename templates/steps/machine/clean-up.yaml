@@ -10,10 +10,10 @@ run:
       conf=/etc/keepalived/keepalived.conf
       if grep -rqswF '{{ virtual_ip_address }}' /etc/keepalived; then
         if systemctl is-active --quiet keepalived; then echo 'keepalived still runs here' >&2; exit 1; fi
-        if {{ shell.keepalived_runs() }}; then
+        if {{ vrrp.runs_anyhow() }}; then
           echo 'another keepalived runs here, and may read the files in /etc/keepalived: they stay'
         else
-          {{ shell.keepalived_kept(migration, step) | indent(4) }}
+          {{ vrrp.kept(migration, step) | indent(4) }}
           rm -f "$conf" /etc/keepalived/auth.conf /etc/keepalived/check_apiserver.sh
         fi
       fi

@@ -13,10 +13,10 @@ preconditions:
     shell: |
       set -euo pipefail
       {{ shell.here(item) }}
-      systemctl is-active --quiet keepalived
+      {{ daemon.runs(virtual_ip.daemon) }}
       if grep -qs '^# Made by replank ' /etc/keepalived/check_apiserver.sh; then /etc/keepalived/check_apiserver.sh; fi
       {{ shell.api_responds(api, virtual_ip.own_url) }} > /dev/null
-      {{ shell.no_fault() }}
+      {{ vrrp.no_fault(virtual_ip.daemon) }}
       echo 'ready to take the address'
     expect: ready to take the address
     timeoutSeconds: 60
@@ -44,7 +44,7 @@ run:
       if ip -o addr show to '{{ virtual_ip.address }}' | grep -q .; then
         echo 'holds the address: stops last'
       else
-        systemctl disable --now keepalived
+        {{ daemon.disabled(virtual_ip.daemon) | indent(2) }}
         echo 'stopped as a backup'
       fi
     expect: stops last|stopped as a backup
@@ -56,24 +56,24 @@ run:
       set -euo pipefail
       {{ shell.here(item) }}
       {% if virtual_ip.has_balancer %}
-      if systemctl is-active --quiet keepalived; then
-        {{ shell.connections_end_and_address_goes(service, virtual_ip.api_port) | indent(2) }}
+      if {{ daemon.runs(virtual_ip.daemon) }}; then
+        {{ vrrp.connections_end_and_address_goes(virtual_ip, service) | indent(2) }}
       fi
-      systemctl disable keepalived
+      {{ daemon.stopped(virtual_ip.daemon, 'disable') }}
       {% if item.retires %}
-      {{ shell.balancer_ended(balancer) }}
+      {{ balancing.ended(balancer) }}
       {% else %}
-      systemctl restart {{ service }}
+      {{ daemon.started(service, 'restart') }}
       {% endif %}
       {% elif not service %}
-      systemctl disable --now keepalived
+      {{ daemon.disabled(virtual_ip.daemon) }}
       {% else %}
-      if systemctl is-active --quiet keepalived; then
-        systemctl stop {{ service }}
-        systemctl disable --now keepalived
+      if {{ daemon.runs(virtual_ip.daemon) }}; then
+        systemctl stop {{ service.name }}
+        {{ daemon.disabled(virtual_ip.daemon) | indent(2) }}
       fi
       # Also where an earlier run was interrupted after the stop.
-      systemctl start --no-block {{ service }}
+      systemctl start --no-block {{ service.name }}
       {% endif %}
       echo 'keepalived is stopped'
     expect: keepalived is stopped
@@ -102,18 +102,26 @@ verify:
     shell: |
       set -euo pipefail
       {% if item.retires and virtual_ip.has_balancer %}
-      {{ shell.balancer_is_gone(balancer) }}
-      if systemctl is-enabled --quiet keepalived; then exit 1; fi
+      {{ balancing.is_gone(balancer) }}
+      if {{ daemon.is_enabled(virtual_ip.daemon) }}; then exit 1; fi
       echo 'routes no requests, and is no candidate'
       {% else %}
-      systemctl is-active --quiet {{ service or 'kubelet' }}
-      if systemctl is-enabled --quiet keepalived; then exit 1; fi
+      {{ daemon.runs(service) if service else 'systemctl is-active --quiet kubelet' }}
+      if {{ daemon.is_enabled(virtual_ip.daemon) }}; then exit 1; fi
       echo 'serves, and is no candidate'
       {% endif %}
     expect: and is no candidate
     timeoutSeconds: 180
     retryEverySeconds: 5
 rollback:
+  - when: virtual_ip.has_balancer
+    each: leaving
+    note: {en: "{{ item.name }}: start {{ balancer.name }} before the address comes back", zh: "{{ item.name }}：在虚拟 IP 漂回之前启动 {{ balancer.name }}"}
+    on: "{{ item.name }}"
+    shell: |
+      set -euo pipefail
+      {{ shell.here(item) }}
+      {{ balancing.listens_again(balancer) }}
   - note: {en: "If a candidate that this step stopped held the address before: release it on the candidates that stay, on the holder last", zh: "若虚拟 IP 原先在本步骤停止的候选节点上：由保留的候选节点逐台释放，当前持有者最后释放"}
     on: workstation
     shell: |
@@ -140,20 +148,19 @@ rollback:
       set -euo pipefail
       if ip -o addr show to '{{ virtual_ip.address }}' | grep -q .; then
       {% if virtual_ip.has_balancer %}
-        {{ shell.connections_end_and_address_goes(service, virtual_ip.api_port) | indent(2) }}
-        systemctl restart {{ service }}
+        {{ vrrp.connections_end_and_address_goes(virtual_ip, service) | indent(2) }}
       {% elif not service %}
-        systemctl stop keepalived
+        {{ daemon.stopped(virtual_ip.daemon) | indent(2) }}
       {% else %}
-        systemctl stop {{ service }}
-        systemctl stop keepalived
+        systemctl stop {{ service.name }}
+        {{ daemon.stopped(virtual_ip.daemon) | indent(2) }}
       {% endif %}
       else
-        systemctl stop keepalived
+        {{ daemon.stopped(virtual_ip.daemon) | indent(2) }}
       fi
-      {% if service %}
+      {% if service and not virtual_ip.has_balancer %}
       # Also where an earlier run was interrupted after the stop, and the address is held here no more.
-      systemctl start {% if not virtual_ip.has_balancer %}--no-block {% endif %}{{ service }}
+      systemctl start --no-block {{ service.name }}
       {% endif %}
       THERE
       done <<'CANDIDATES'
@@ -175,7 +182,12 @@ rollback:
         if [ "$name" != "$before" ]; then continue; fi
         $reach bash -s <<'THERE' || { echo "$name is no candidate, or does not answer" >&2; exit 1; }
       set -euo pipefail
-      {{ shell.old_candidate_again(virtual_ip, service, balancer | default('')) }}
+      {{ daemon.started(virtual_ip.daemon) }}
+      # Three advertisements and the skew.
+      for _ in $(seq 50); do
+        if ip -o addr show to '{{ virtual_ip.address }}' | grep -q .; then break; fi
+        sleep 0.2
+      done
       THERE
       done <<'CANDIDATES'
       {% for m in leaving %}
@@ -191,17 +203,23 @@ rollback:
     shell: |
       set -euo pipefail
       {{ shell.here(item) }}
-      {{ shell.old_candidate_again(virtual_ip, service, balancer | default('')) }}
+      {{ vrrp.old_candidate_again(virtual_ip, balancer) }}
     expect: ^active$
-  - note: {en: "Start keepalived again on the candidates that stay", zh: "在保留的候选节点上重新启动 keepalived"}
+  - note: {en: "Start {% if virtual_ip.has_balancer %}{{ balancer.name }} and {% endif %}keepalived again on the candidates that stay", zh: "在保留的候选节点上重新启动 {% if virtual_ip.has_balancer %}{{ balancer.name }} 与 {% endif %}keepalived"}
     on: workstation
     shell: |
       set -euo pipefail
       while read -r name reach; do
-        $reach 'systemctl start keepalived' || { echo "$name does not answer" >&2; exit 1; }
+        $reach bash -s <<'THERE' || { echo "$name is no candidate, or does not answer" >&2; exit 1; }
+      set -euo pipefail
+      {% if virtual_ip.has_balancer %}
+      {{ daemon.started(service) }}
+      {% endif %}
+      {{ daemon.started(virtual_ip.daemon) }}
+      THERE
       done <<'CANDIDATES'
       {% for m in staying %}
-      {{ m.name }} {{ m.ssh | replace('ssh ', 'ssh -n ') }} {{ m.sudo }}
+      {{ m.name }} {{ m.ssh }} {{ m.sudo }}
       {% endfor %}
       CANDIDATES
       # When the step is done again, somebody else may hold it.
@@ -211,6 +229,8 @@ rollback:
     expect: all are candidates
     timeoutSeconds: 120
 leaves:
+  - "{{ daemon.leaves(virtual_ip.daemon) }}"
+  - "{{ daemon.leaves(service) }}"
   - "~/replank-backups/{{ migration }}"
 trouble:
   - symptom: {en: "No machine holds the address", zh: "没有机器持有该地址"}

@@ -5,7 +5,7 @@ run:
     shell: |
       set -euo pipefail
       {{ shell.here(here) }}
-      {{ shell.keepalived_kept(migration, step) }}
+      {{ vrrp.kept(migration, step) }}
   - when: virtual_ip.copies_password
     note: {en: "Copy the VRRP password from a current candidate, unless this machine has one", zh: "从现有候选节点复制 VRRP 密码（若本机尚无密码）"}
     on: workstation

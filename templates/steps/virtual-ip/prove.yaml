@@ -10,15 +10,21 @@ preconditions:
     shell: |
       set -euo pipefail
       {{ shell.here(item.machine) }}
+      {% if virtual_ip.daemon.pod %}
+      {{ daemon.is_as_expected(virtual_ip.daemon, item.machine) }}
+      {{ daemon.sees(virtual_ip.daemon, '/etc/keepalived/check_apiserver.sh', '/etc/keepalived/check_apiserver.sh') }}
+      in_pod curl --version > /dev/null || wrong 'its image has no curl'
+      {% else %}
       if ! systemctl is-active --quiet keepalived; then
-        if {{ shell.keepalived_runs() }}; then echo 'keepalived runs here, and not as keepalived.service: in a pod, or by hand' >&2; else echo 'keepalived does not run here' >&2; fi
+        if {{ vrrp.runs_anyhow() }}; then echo 'keepalived runs here, and not as keepalived.service: in a pod, or by hand' >&2; else echo 'keepalived does not run here' >&2; fi
         exit 1
       fi
       pid=$(systemctl show -p MainPID keepalived)
       pid=${pid#MainPID=}
       file=$({{ settings.of_process() }} | sed -nE 's/^(f|use-file)=//p')
       [ "${file:-/etc/keepalived/keepalived.conf}" = /etc/keepalived/keepalived.conf ] || { echo "keepalived reads $file, and the plan knows /etc/keepalived/keepalived.conf alone" >&2; exit 1; }
-      {{ shell.keepalived_settings(virtual_ip.address) }}
+      {% endif %}
+      {{ vrrp.settings(virtual_ip.address) }}
       value() { sed -n "s/^$1=//p" <<< "$found"; }
       running=$(grep -vE '^(priority|nopreempt)=' <<< "$found")
       planned='virtual_ipaddress={{ virtual_ip.address }}
@@ -29,12 +35,14 @@ preconditions:
       planned="$planned
       interface={{ virtual_ip.interface }}
       vrrp_instance={{ virtual_ip.instance }}"
-      {{ shell.keepalived_is_new_enough(virtual_ip) }}
       {% else %}
       # What it calls its instance, and the interface of its own address, may differ: it keeps both until it stops.
       running=$(grep -v '^vrrp_instance=' <<< "$running")
       interface=$(value interface)
       if ip -o addr show dev "$interface" to '{{ item.machine.address }}' | grep -q .; then running=$(grep -vxF "interface=$interface" <<< "$running"); fi
+      {% endif %}
+      {% if item.is_reconfigured or virtual_ip.daemon.pod %}
+      {{ vrrp.is_new_enough(virtual_ip) }}
       {% endif %}
       {{ settings.agree('keepalived', 'virtualIp', '/etc/keepalived/*') }}
       {% if virtual_ip.copies_password %}
@@ -85,15 +93,19 @@ rollback:
       set -euo pipefail
       echo 'nothing to undo'
 trouble:
-  - symptom: {en: "keepalived runs in a pod, as in kubeadm's guide, or was started by hand", zh: "keepalived 以 Pod 运行（kubeadm 指南的做法），或由人工启动"}
-    action: {en: "The plan works with keepalived.service. Change one candidate after the other, the holder of the address last: install keepalived on it and keep its /etc/keepalived as it is, move the manifest out of /etc/kubernetes/manifests, wait until `pgrep keepalived` finds nothing, and run `systemctl enable --now keepalived`. Then check again.", zh: "计划只操作 keepalived.service。请逐台处理候选节点，持有该地址的一台放在最后：在该机器上安装 keepalived，保留现有的 /etc/keepalived，把静态 Pod 清单移出 /etc/kubernetes/manifests，等到 `pgrep keepalived` 没有结果后执行 `systemctl enable --now keepalived`。然后重新检查。"}
+  - when: "!virtual_ip.daemon.pod"
+    symptom: {en: "keepalived runs in a pod, or was started by hand", zh: "keepalived 以 Pod 运行，或由人工启动"}
+    action: {en: "{% if kubeadm is defined %}For the static pod of kubeadm's guide, write `runs: {staticPod: {}}` under `virtualIp`, and compile again. Otherwise the{% else %}The{% endif %} plan works with keepalived.service. Change one candidate after the other, the holder of the address last: install keepalived on it and keep its /etc/keepalived as it is, stop the keepalived that runs, and run `systemctl enable --now keepalived`. Then check again.", zh: "{% if kubeadm is defined %}若是 kubeadm 指南中的静态 Pod，请在 `virtualIp` 下写入 `runs: {staticPod: {}}` 并重新生成计划。否则{% endif %}计划只操作 keepalived.service。请逐台处理候选节点，持有该地址的一台放在最后：在该机器上安装 keepalived，保留现有的 /etc/keepalived，停止正在运行的 keepalived，再执行 `systemctl enable --now keepalived`。然后重新检查。"}
+  - when: virtual_ip.daemon.pod
+    symptom: {en: "`the pod of keepalived …`", zh: "`the pod of keepalived …`"}
+    action: {en: "{{ daemon.advice(virtual_ip.daemon, 'en') }}", zh: "{{ daemon.advice(virtual_ip.daemon, 'zh') }}"}
   - symptom: {en: "keepalived is too old", zh: "keepalived 版本过旧"}
-    action: {en: "Upgrade its package, on the backups first and on the holder last, so that the address moves only once. Debian 10, Ubuntu 20.04 and Enterprise Linux 8 have a recent enough version. No change of the spec can replace the upgrade.", zh: "请升级其软件包，先备节点、后持有者，这样地址只漂移一次。Debian 10、Ubuntu 20.04 与 Enterprise Linux 8 自带的版本已满足要求。修改 spec 文件不能代替升级。"}
+    action: {en: "Upgrade its {{ 'image' if virtual_ip.daemon.pod else 'package' }}, on the backups first and on the holder last, so that the address moves only once.{% if not virtual_ip.daemon.pod %} Debian 10, Ubuntu 20.04 and Enterprise Linux 8 have a recent enough version.{% endif %} No change of the spec can replace the upgrade.", zh: "请升级其{{ '镜像' if virtual_ip.daemon.pod else '软件包' }}，先备节点、后持有者，这样地址只漂移一次。{% if not virtual_ip.daemon.pod %}Debian 10、Ubuntu 20.04 与 Enterprise Linux 8 自带的版本已满足要求。{% endif %}修改 spec 文件不能代替升级。"}
   - when: lowers
     symptom: {en: "`nopreempt is missing`", zh: "`nopreempt is missing`"}
-    action: {en: "On each candidate, backups first, replace `state MASTER` in its vrrp_instance by `state BACKUP` and `nopreempt`, and run `systemctl reload keepalived`. The address stays where it is. Then check again.", zh: "请在每个候选节点上（先备节点）把其 vrrp_instance 中的 `state MASTER` 改为 `state BACKUP` 并加上 `nopreempt`，再执行 `systemctl reload keepalived`。地址不会漂移。然后重新检查。"}
+    action: {en: "On each candidate, backups first, replace `state MASTER` in its vrrp_instance by `state BACKUP` and `nopreempt`, {% if virtual_ip.daemon.pod %}with an editor that writes the file in place, such as nano, {% endif %}and run `{{ 'pkill -HUP --oldest keepalived' if virtual_ip.daemon.pod else 'systemctl reload keepalived' }}`. The address stays where it is. Then check again.", zh: "请在每个候选节点上（先备节点）把其 vrrp_instance 中的 `state MASTER` 改为 `state BACKUP` 并加上 `nopreempt`{% if virtual_ip.daemon.pod %}（须使用原地写入文件的编辑器，如 nano）{% endif %}，再执行 `{{ 'pkill -HUP --oldest keepalived' if virtual_ip.daemon.pod else 'systemctl reload keepalived' }}`。地址不会漂移。然后重新检查。"}
   - symptom: {en: "keepalived does more than the spec says: another address, an instance, a virtual server, a script (`runs with this, and the spec does not say so`)", zh: "keepalived 带有 spec 文件中没有的内容：其他地址、实例、虚拟服务器或脚本（`runs with this, and the spec does not say so`）"}
-    action: {en: "Nothing has been changed yet. The plan gives keepalived a configuration with only the address of the cluster, and stops it on machines that will not be candidates any more, so everything else must work without it. Move the rest to other machines, or to a second keepalived on this machine with a unit and files of its own (`--use-file`, `--pid`, `--vrrp_pid`, `--checkers_pid`). Then reload this one, and check again.", zh: "尚未变更任何内容。计划会让 keepalived 的配置只保留集群地址，并在不再担任候选节点的机器上停止它，因此其余内容必须能脱离它继续工作。请把其余内容迁到其他机器，或在本机改由第二个 keepalived 承担（使用独立的 unit 与文件：`--use-file`、`--pid`、`--vrrp_pid`、`--checkers_pid`）。随后重新加载当前的 keepalived，并重新检查。"}
+    action: {en: "Nothing has been changed yet. The plan gives keepalived a configuration with only the address of the cluster, and stops it on machines that will not be candidates any more, so everything else must work without it. Move the rest to other machines{% if not virtual_ip.daemon.pod %}, or to a second keepalived on this machine with a unit and files of its own (`--use-file`, `--pid`, `--vrrp_pid`, `--checkers_pid`){% endif %}. Then reload this one, and check again.", zh: "尚未变更任何内容。计划会让 keepalived 的配置只保留集群地址，并在不再担任候选节点的机器上停止它，因此其余内容必须能脱离它继续工作。请把其余内容迁到其他机器{% if not virtual_ip.daemon.pod %}，或在本机改由第二个 keepalived 承担（使用独立的 unit 与文件：`--use-file`、`--pid`、`--vrrp_pid`、`--checkers_pid`）{% endif %}。随后重新加载当前的 keepalived，并重新检查。"}
   - symptom: {en: "An address, an interface, a router id or a priority differs from the spec (`the spec says this`, `sourcePriorities says`)", zh: "地址、网卡、router id 或优先级与 spec 文件不符（`the spec says this`、`sourcePriorities says`）"}
     action: {en: "Nothing has been changed yet. Correct `virtualIp` in the spec, and compile the plan again.", zh: "尚未变更任何内容。请更正 spec 文件中的 `virtualIp`，重新生成计划。"}
   - symptom: {en: "The certificate does not cover the virtual IP", zh: "证书不包含虚拟 IP"}

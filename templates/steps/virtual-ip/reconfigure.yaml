@@ -12,7 +12,7 @@ preconditions:
     shell: |
       set -euo pipefail
       {{ shell.here(here) }}
-      systemctl is-active --quiet keepalived
+      {{ daemon.runs(virtual_ip.daemon) }}
       {{ shell.api_responds(api, virtual_ip.own_url) }}
     expect: ^ok
     timeoutSeconds: 60
@@ -23,7 +23,7 @@ run:
     shell: |
       set -euo pipefail
       {{ shell.here(here) }}
-      {{ shell.keepalived_kept(migration, step) }}
+      {{ vrrp.kept(migration, step) }}
   - ship: check_apiserver.sh
   - ship: keepalived.conf
   - note: {en: "Check the configuration, then reload keepalived", zh: "校验配置，然后重新加载 keepalived"}
@@ -31,13 +31,20 @@ run:
     shell: |
       set -euo pipefail
       {{ shell.here(here) }}
+      {% if virtual_ip.daemon.pod %}
+      {{ daemon.entered(virtual_ip.daemon) }}
+      {{ vrrp.written(virtual_ip) }}
+      in_pod /etc/keepalived/check_apiserver.sh
+      in_pod keepalived --config-test --use-file "$file"
+      {% else %}
       /etc/keepalived/check_apiserver.sh
       keepalived --config-test --use-file /etc/keepalived/keepalived.conf
       systemctl enable keepalived
-      systemctl reload keepalived
+      {% endif %}
+      {{ daemon.reloaded(virtual_ip.daemon) }}
       sleep 5
-      {{ shell.no_fault() }}
-      systemctl is-active keepalived
+      {{ vrrp.no_fault(virtual_ip.daemon) }}
+      {{ vrrp.is_active(virtual_ip.daemon) }}
     expect: ^active$
     timeoutSeconds: 60
 verify:
@@ -55,12 +62,18 @@ rollback:
     shell: |
       set -euo pipefail
       {{ shell.here(here) }}
-      {{ shell.keepalived_copy(migration, step) }}
+      {{ vrrp.copy(migration, step) }}
       if [ ! -e "$archive" ]; then echo 'nothing to bring back here: the step stopped before it changed the configuration'; exit 0; fi
       tar -tzf "$archive" > /dev/null
+      {% if virtual_ip.daemon.pod %}
+      rm -f /etc/keepalived/check_apiserver.sh.replank /etc/keepalived/keepalived.conf.replank
+      # The pod would not see files that are made anew.
+      tar -C / -xzf "$archive" --overwrite
+      {% else %}
       rm -f /etc/keepalived/check_apiserver.sh
       tar -C / -xzf "$archive"
-      systemctl reload keepalived
+      {% endif %}
+      {{ daemon.reloaded(virtual_ip.daemon) }}
       {{ shell.brought_back('"$archive"') }}
 leaves:
   - "/var/backups/replank/{{ migration }}"

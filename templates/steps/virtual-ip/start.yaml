@@ -33,25 +33,29 @@ run:
       set -euo pipefail
       {{ shell.here(here) }}
       install -d -m 0755 /etc/keepalived
-      {{ shell.keepalived_kept(migration, step) }}
+      {{ vrrp.kept(migration, step) }}
   - ship: check_apiserver.sh
   - ship: keepalived.conf
-  - note: {en: "Check the configuration, then start keepalived", zh: "校验配置，然后启动 keepalived"}
+  - note: {en: "{{ 'Write' if virtual_ip.daemon.pod else 'Check' }} the configuration, then start keepalived", zh: "{{ '写入' if virtual_ip.daemon.pod else '校验' }}配置，然后启动 keepalived"}
     on: "{{ here.name }}"
     shell: |
       set -euo pipefail
       {{ shell.here(here) }}
+      {% if virtual_ip.daemon.pod %}
+      {{ vrrp.written(virtual_ip) }}
+      /etc/keepalived/check_apiserver.sh
+      {% else %}
       /etc/keepalived/check_apiserver.sh
       test -s /etc/keepalived/keepalived.conf
       keepalived --config-test --use-file /etc/keepalived/keepalived.conf
-      systemctl enable keepalived
-      systemctl restart keepalived
+      {% endif %}
+      {{ daemon.enabled(virtual_ip.daemon, 'restart') }}
       # Three advertisements and the skew, and a second more: by then a candidate that should not take the address has shown that.
       sleep 5
-      {{ shell.no_fault() }}
-      systemctl is-active keepalived
+      {{ vrrp.no_fault(virtual_ip.daemon) }}
+      {{ vrrp.is_active(virtual_ip.daemon) }}
     expect: ^active$
-    timeoutSeconds: 60
+    timeoutSeconds: 120
 verify:
   - note: {en: "{% if others %}The address stays where it was{% else %}It holds the address{% endif %}", zh: "{% if others %}虚拟 IP 仍在原处{% else %}它持有虚拟 IP{% endif %}"}
     on: workstation
@@ -68,13 +72,16 @@ rollback:
       set -euo pipefail
       {{ shell.here(here) }}
       if {{ shell.made_in_this_run(migration, step, '/etc/keepalived/keepalived.conf') }}; then
-        systemctl disable --now keepalived
+        {{ daemon.disabled(virtual_ip.daemon) | indent(2) }}
         rm -f /etc/keepalived/keepalived.conf
       else
         echo 'this step has written no keepalived.conf: keepalived is left as it is'
       fi
       if {{ shell.made_in_this_run(migration, step, '/etc/keepalived/check_apiserver.sh') }}; then rm -f /etc/keepalived/check_apiserver.sh; fi
-      {{ shell.keepalived_copy(migration, step) }}
+      {% if virtual_ip.daemon.pod %}
+      rm -f /etc/keepalived/check_apiserver.sh.replank /etc/keepalived/keepalived.conf.replank
+      {% endif %}
+      {{ vrrp.copy(migration, step) }}
       if [ -e "$archive" ]; then
         tar -C / -xzf "$archive"
         {{ shell.brought_back('"$archive"') }}

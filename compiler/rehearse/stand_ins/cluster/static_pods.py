@@ -11,7 +11,7 @@ import os
 import signal
 import subprocess
 import time
-from typing import Callable, NamedTuple
+from typing import Any, Callable, NamedTuple
 
 import yaml
 
@@ -30,6 +30,12 @@ PROGRAMS = {
     "etcd": "/stand-ins/programs/etcd",
     "/kube-vip": "/stand-ins/images/kube-vip",
     "nginx": "/usr/sbin/nginx",
+    "with-mounts": "/stand-ins/images/with-mounts",
+}
+# What images run whose manifest has no command (osixia/docker-keepalived v2.0.20, process.sh; docker-library/haproxy, docker-entrypoint.sh).
+ENTRY_POINTS = {
+    "osixia/keepalived": "keepalived -f /usr/local/etc/keepalived/keepalived.conf --dont-fork --log-console",
+    "haproxy": "haproxy -W -db -f /usr/local/etc/haproxy/haproxy.cfg",
 }
 
 
@@ -65,14 +71,21 @@ def called(command: list[str]) -> tuple[str, list[str]]:
     return interpreter, [command[0], *options, program, *command[1:]]
 
 
+def entry_point(spec: dict[str, Any]) -> list[str]:
+    container, paths = spec["containers"][0], {volume["name"]: volume["hostPath"]["path"] for volume in spec["volumes"]}
+    mounts = [f"{paths[each['name']]}:{each['mountPath']}" for each in container["volumeMounts"]]
+    return ["with-mounts", *mounts, "--", *ENTRY_POINTS[container["image"].rpartition(":")[0]].split()]
+
+
 def start(name: str, manifest: str) -> None:
     spec = yaml.safe_load(manifest)["spec"]
     container = spec["containers"][0]
     for mounted in (volume.get("hostPath", {}) for volume in spec.get("volumes", [])):
         if mounted.get("type") == "Directory" and not os.path.isdir(mounted["path"]):
             raise OSError(f"hostPath type check failed: {mounted['path']} is not a directory")
-    executable, arguments = called(container["command"])
-    own = {"IMAGE_TAG": container["image"].rpartition(":")[2], "PROGRAM_NAME": container["command"][0], "PATH": os.environ["PATH"], "GOMAXPROCS": "1"}
+    command = container.get("command") or entry_point(spec)
+    executable, arguments = called(command)
+    own = {"IMAGE_TAG": container["image"].rpartition(":")[2], "PROGRAM_NAME": command[0], "PATH": os.environ["PATH"], "GOMAXPROCS": "1"}
     own |= {each["name"]: each["value"] for each in container.get("env", [])}
     os.makedirs(STATE, exist_ok=True)
     with open(f"{STATE}/{name}.log", "ab") as said:

@@ -128,7 +128,9 @@ set -euo pipefail
 ip -o addr show to '10.30.0.11' | grep -q . || { echo 'stop: this machine is not server-1 (10.30.0.11)' >&2; exit 1; }
 if [ -e /run/replank-let-go ]; then
   # What a step of an earlier run has left counts no more: the record of a run that was begun later is newer.
-  if [ -z "$(find /var/backups/replank/*/run -newer /run/replank-let-go 2>/dev/null)" ]; then systemctl start keepalived; fi
+  if [ -z "$(find /var/backups/replank/*/run -newer /run/replank-let-go 2>/dev/null)" ]; then
+    systemctl start keepalived
+  fi
   rm -f /run/replank-let-go
 fi
 echo 'keepalived is as before'
@@ -199,7 +201,9 @@ set -euo pipefail
 ip -o addr show to '10.30.0.11' | grep -q . || { echo 'stop: this machine is not server-1 (10.30.0.11)' >&2; exit 1; }
 if [ -e /run/replank-let-go ]; then
   # What a step of an earlier run has left counts no more: the record of a run that was begun later is newer.
-  if [ -z "$(find /var/backups/replank/*/run -newer /run/replank-let-go 2>/dev/null)" ]; then systemctl start keepalived; fi
+  if [ -z "$(find /var/backups/replank/*/run -newer /run/replank-let-go 2>/dev/null)" ]; then
+    systemctl start keepalived
+  fi
   rm -f /run/replank-let-go
 fi
 echo 'keepalived is as before'

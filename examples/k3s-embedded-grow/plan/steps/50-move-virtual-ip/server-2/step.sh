@@ -50,7 +50,7 @@ scp -q -o BatchMode=yes -o ConnectTimeout=10 -o ServerAliveInterval=15 -P 22 'st
 ssh -o BatchMode=yes -o ConnectTimeout=10 -o ServerAliveInterval=15 -p 22 root@10.30.0.12 'install -D -o root -g root -m 0644 replank-incoming /etc/keepalived/keepalived.conf.replank-new && mv -f /etc/keepalived/keepalived.conf.replank-new /etc/keepalived/keepalived.conf && rm -f replank-incoming'
 COMMAND
 
-run on=server-2 expect='^active$' within=60 \
+run on=server-2 expect='^active$' within=120 \
   note='Check the configuration, then start keepalived' <<'COMMAND'
 set -euo pipefail
 ip -o addr show to '10.30.0.12' | grep -q . || { echo 'stop: this machine is not server-2 (10.30.0.12)' >&2; exit 1; }

@@ -257,12 +257,12 @@ while read -r name reach; do
   if [ "$name" != "$before" ]; then continue; fi
   $reach bash -s <<'THERE' || { echo "$name is no candidate, or does not answer" >&2; exit 1; }
 set -euo pipefail
-if ! systemctl is-active --quiet keepalived; then
-  systemctl start keepalived
-  sleep 5
-fi
-systemctl enable keepalived
-systemctl is-active keepalived
+systemctl start keepalived
+# Three advertisements and the skew.
+for _ in $(seq 50); do
+  if ip -o addr show to '10.20.0.100' | grep -q .; then break; fi
+  sleep 0.2
+done
 THERE
 done <<'CANDIDATES'
 vm-1 ssh -o BatchMode=yes -o ConnectTimeout=10 -o ServerAliveInterval=15 -p 22 root@10.20.0.11 
@@ -312,11 +312,14 @@ rollback on=workstation expect='all are candidates' within=120 \
   note='Start keepalived again on the candidates that stay' <<'COMMAND'
 set -euo pipefail
 while read -r name reach; do
-  $reach 'systemctl start keepalived' || { echo "$name does not answer" >&2; exit 1; }
+  $reach bash -s <<'THERE' || { echo "$name is no candidate, or does not answer" >&2; exit 1; }
+set -euo pipefail
+systemctl start keepalived
+THERE
 done <<'CANDIDATES'
-phy-1 ssh -n -o BatchMode=yes -o ConnectTimeout=10 -o ServerAliveInterval=15 -p 2222 root@10.20.0.21 
-phy-2 ssh -n -o BatchMode=yes -o ConnectTimeout=10 -o ServerAliveInterval=15 -p 2222 root@10.20.0.22 
-phy-3 ssh -n -o BatchMode=yes -o ConnectTimeout=10 -o ServerAliveInterval=15 -p 2222 root@10.20.0.23 
+phy-1 ssh -o BatchMode=yes -o ConnectTimeout=10 -o ServerAliveInterval=15 -p 2222 root@10.20.0.21 
+phy-2 ssh -o BatchMode=yes -o ConnectTimeout=10 -o ServerAliveInterval=15 -p 2222 root@10.20.0.22 
+phy-3 ssh -o BatchMode=yes -o ConnectTimeout=10 -o ServerAliveInterval=15 -p 2222 root@10.20.0.23 
 CANDIDATES
 # When the step is done again, somebody else may hold it.
 noted="${REPLANK_RECORD:-$HOME/replank-backups}/uecm-tier-1/virtual-ip-holder"

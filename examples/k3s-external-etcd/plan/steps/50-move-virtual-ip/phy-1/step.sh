@@ -50,7 +50,7 @@ scp -q -o BatchMode=yes -o ConnectTimeout=10 -o ServerAliveInterval=15 -P 2222 '
 ssh -o BatchMode=yes -o ConnectTimeout=10 -o ServerAliveInterval=15 -p 2222 root@10.20.0.21 'install -D -o root -g root -m 0644 replank-incoming /etc/keepalived/keepalived.conf.replank-new && mv -f /etc/keepalived/keepalived.conf.replank-new /etc/keepalived/keepalived.conf && rm -f replank-incoming'
 COMMAND
 
-run on=phy-1 expect='^active$' within=60 \
+run on=phy-1 expect='^active$' within=120 \
   note='Check the configuration, then start keepalived' <<'COMMAND'
 set -euo pipefail
 ip -o addr show to '10.20.0.21' | grep -q . || { echo 'stop: this machine is not phy-1 (10.20.0.21)' >&2; exit 1; }

@@ -121,7 +121,9 @@ set -euo pipefail
 ip -o addr show to '10.20.0.22' | grep -q . || { echo 'stop: this machine is not phy-2 (10.20.0.22)' >&2; exit 1; }
 if [ -e /run/replank-let-go ]; then
   # What a step of an earlier run has left counts no more: the record of a run that was begun later is newer.
-  if [ -z "$(find /var/backups/replank/*/run -newer /run/replank-let-go 2>/dev/null)" ]; then systemctl start keepalived; fi
+  if [ -z "$(find /var/backups/replank/*/run -newer /run/replank-let-go 2>/dev/null)" ]; then
+    systemctl start keepalived
+  fi
   rm -f /run/replank-let-go
 fi
 echo 'keepalived is as before'
@@ -181,7 +183,9 @@ set -euo pipefail
 ip -o addr show to '10.20.0.22' | grep -q . || { echo 'stop: this machine is not phy-2 (10.20.0.22)' >&2; exit 1; }
 if [ -e /run/replank-let-go ]; then
   # What a step of an earlier run has left counts no more: the record of a run that was begun later is newer.
-  if [ -z "$(find /var/backups/replank/*/run -newer /run/replank-let-go 2>/dev/null)" ]; then systemctl start keepalived; fi
+  if [ -z "$(find /var/backups/replank/*/run -newer /run/replank-let-go 2>/dev/null)" ]; then
+    systemctl start keepalived
+  fi
   rm -f /run/replank-let-go
 fi
 echo 'keepalived is as before'

@@ -120,7 +120,9 @@ set -euo pipefail
 ip -o addr show to '192.168.40.12' | grep -q . || { echo 'stop: this machine is not node-2 (192.168.40.12)' >&2; exit 1; }
 if [ -e /run/replank-let-go ]; then
   # What a step of an earlier run has left counts no more: the record of a run that was begun later is newer.
-  if [ -z "$(find /var/backups/replank/*/run -newer /run/replank-let-go 2>/dev/null)" ]; then systemctl start keepalived; fi
+  if [ -z "$(find /var/backups/replank/*/run -newer /run/replank-let-go 2>/dev/null)" ]; then
+    systemctl start keepalived
+  fi
   rm -f /run/replank-let-go
 fi
 echo 'keepalived is as before'
@@ -180,7 +182,9 @@ set -euo pipefail
 ip -o addr show to '192.168.40.12' | grep -q . || { echo 'stop: this machine is not node-2 (192.168.40.12)' >&2; exit 1; }
 if [ -e /run/replank-let-go ]; then
   # What a step of an earlier run has left counts no more: the record of a run that was begun later is newer.
-  if [ -z "$(find /var/backups/replank/*/run -newer /run/replank-let-go 2>/dev/null)" ]; then systemctl start keepalived; fi
+  if [ -z "$(find /var/backups/replank/*/run -newer /run/replank-let-go 2>/dev/null)" ]; then
+    systemctl start keepalived
+  fi
   rm -f /run/replank-let-go
 fi
 echo 'keepalived is as before'

@@ -225,6 +225,36 @@ if systemctl is-enabled --quiet keepalived; then exit 1; fi
 echo 'routes no requests, and is no candidate'
 COMMAND
 
+rollback on=oldmaster-1 within=120 \
+  note='oldmaster-1: start nginx before the address comes back' <<'COMMAND'
+set -euo pipefail
+ip -o addr show to '10.200.20.11' | grep -q . || { echo 'stop: this machine is not oldmaster-1 (10.200.20.11)' >&2; exit 1; }
+if [ -z "$(ss -ltn 'sport = :443' | sed 1d)" ]; then
+  systemctl enable nginx
+  systemctl start nginx
+fi
+COMMAND
+
+rollback on=oldmaster-2 within=120 \
+  note='oldmaster-2: start nginx before the address comes back' <<'COMMAND'
+set -euo pipefail
+ip -o addr show to '10.200.20.12' | grep -q . || { echo 'stop: this machine is not oldmaster-2 (10.200.20.12)' >&2; exit 1; }
+if [ -z "$(ss -ltn 'sport = :443' | sed 1d)" ]; then
+  systemctl enable nginx
+  systemctl start nginx
+fi
+COMMAND
+
+rollback on=oldmaster-3 within=120 \
+  note='oldmaster-3: start nginx before the address comes back' <<'COMMAND'
+set -euo pipefail
+ip -o addr show to '10.200.20.13' | grep -q . || { echo 'stop: this machine is not oldmaster-3 (10.200.20.13)' >&2; exit 1; }
+if [ -z "$(ss -ltn 'sport = :443' | sed 1d)" ]; then
+  systemctl enable nginx
+  systemctl start nginx
+fi
+COMMAND
+
 rollback on=workstation expect='those that stay have let go|which stays|nobody has to let go' within=120 \
   note='If a candidate that this step stopped held the address before: release it on the candidates that stay, on the holder last' <<'COMMAND'
 set -euo pipefail
@@ -258,12 +288,9 @@ if ip -o addr show to '10.200.20.241' | grep -q .; then
   done
   if [ "${holder#MainPID=}" -gt 1 ]; then kill -TERM "${holder#MainPID=}" || true; fi
   systemctl stop keepalived
-  systemctl restart nginx
 else
   systemctl stop keepalived
 fi
-# Also where an earlier run was interrupted after the stop, and the address is held here no more.
-systemctl start nginx
 THERE
 done <<'CANDIDATES'
 master-3 ssh -o BatchMode=yes -o ConnectTimeout=10 -o ServerAliveInterval=15 -p 22 root@10.200.20.103 
@@ -283,17 +310,12 @@ while read -r name reach; do
   if [ "$name" != "$before" ]; then continue; fi
   $reach bash -s <<'THERE' || { echo "$name is no candidate, or does not answer" >&2; exit 1; }
 set -euo pipefail
-if ! systemctl is-active --quiet keepalived; then
-  systemctl kill --signal=TERM nginx 2>/dev/null || true
-  systemctl start keepalived
-  sleep 5
-fi
-systemctl enable keepalived
-if [ -z "$(ss -ltn 'sport = :443' | sed 1d)" ]; then
-  systemctl enable nginx
-  systemctl start nginx
-fi
-systemctl is-active keepalived
+systemctl start keepalived
+# Three advertisements and the skew.
+for _ in $(seq 50); do
+  if ip -o addr show to '10.200.20.241' | grep -q .; then break; fi
+  sleep 0.2
+done
 THERE
 done <<'CANDIDATES'
 oldmaster-1 ssh -o BatchMode=yes -o ConnectTimeout=10 -o ServerAliveInterval=15 -p 22 root@10.200.20.11 
@@ -355,14 +377,18 @@ systemctl is-active keepalived
 COMMAND
 
 rollback on=workstation expect='all are candidates' within=120 \
-  note='Start keepalived again on the candidates that stay' <<'COMMAND'
+  note='Start nginx and keepalived again on the candidates that stay' <<'COMMAND'
 set -euo pipefail
 while read -r name reach; do
-  $reach 'systemctl start keepalived' || { echo "$name does not answer" >&2; exit 1; }
+  $reach bash -s <<'THERE' || { echo "$name is no candidate, or does not answer" >&2; exit 1; }
+set -euo pipefail
+systemctl start nginx
+systemctl start keepalived
+THERE
 done <<'CANDIDATES'
-master-1 ssh -n -o BatchMode=yes -o ConnectTimeout=10 -o ServerAliveInterval=15 -p 22 root@10.200.20.101 
-master-2 ssh -n -o BatchMode=yes -o ConnectTimeout=10 -o ServerAliveInterval=15 -p 22 root@10.200.20.102 
-master-3 ssh -n -o BatchMode=yes -o ConnectTimeout=10 -o ServerAliveInterval=15 -p 22 root@10.200.20.103 
+master-1 ssh -o BatchMode=yes -o ConnectTimeout=10 -o ServerAliveInterval=15 -p 22 root@10.200.20.101 
+master-2 ssh -o BatchMode=yes -o ConnectTimeout=10 -o ServerAliveInterval=15 -p 22 root@10.200.20.102 
+master-3 ssh -o BatchMode=yes -o ConnectTimeout=10 -o ServerAliveInterval=15 -p 22 root@10.200.20.103 
 CANDIDATES
 # When the step is done again, somebody else may hold it.
 noted="${REPLANK_RECORD:-$HOME/replank-backups}/relocate-masters/virtual-ip-holder"

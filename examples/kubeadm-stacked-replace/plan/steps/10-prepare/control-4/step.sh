@@ -59,6 +59,10 @@ case $release in *' version 1.'[0-7].*) echo 'this HAProxy is older than 1.8' >&
 if ! { grep -qs '^# Made by replank .* for step .*\.$' /etc/haproxy/haproxy.cfg && [ ! /var/backups/replank/replace-control-1/run -nt /etc/haproxy/haproxy.cfg ]; }; then
   # One that neither runs nor starts with the machine serves nobody; its configuration is kept.
   if systemctl is-active --quiet haproxy || systemctl is-enabled --quiet haproxy; then
+    if grep -qsE 'image:.*haproxy' /etc/kubernetes/manifests/* && ! systemctl is-active --quiet haproxy; then
+      echo 'HAProxy runs here in a pod: write runs.staticPod under loadBalancer' >&2
+      exit 1
+    fi
     release=$(haproxy -v) || { echo 'HAProxy is needed here' >&2; exit 1; }
     case $release in *' version 1.'[0-7].*) echo 'this HAProxy is older than 1.8' >&2; exit 1 ;; esac
     files=/etc/haproxy/haproxy.cfg
@@ -66,9 +70,6 @@ if ! { grep -qs '^# Made by replank .* for step .*\.$' /etc/haproxy/haproxy.cfg 
     if [ "$pid" != 0 ]; then
       files=$(tr '\0' '\n' < "/proc/$pid/cmdline" | sed -n '/^-f$/{ n; p; }' | xargs -r -I PLACE find PLACE -maxdepth 1 -name '*.cfg')
       grep -qxF /etc/haproxy/haproxy.cfg <<< "$files" || { echo 'HAProxy does not read /etc/haproxy/haproxy.cfg: name its file under loadBalancer' >&2; exit 1; }
-    elif grep -qsE 'image:.*haproxy' /etc/kubernetes/manifests/*; then
-      echo 'HAProxy runs here in a pod: the plan works with haproxy.service' >&2
-      exit 1
     fi
     served=$(xargs awk -v port='none' '
       { sub(/#.*/, ""); gsub(/["\047\r]/, "") }

@@ -402,6 +402,10 @@ precondition on=control-1 expect='HAProxy routes to the API servers, and to noth
   note='HAProxy on control-1 forwards to the API, and serves nothing else' <<'COMMAND'
 set -euo pipefail
 ip -o addr show to '10.40.0.11' | grep -q . || { echo 'stop: this machine is not control-1 (10.40.0.11)' >&2; exit 1; }
+if grep -qsE 'image:.*haproxy' /etc/kubernetes/manifests/* && ! systemctl is-active --quiet haproxy; then
+  echo 'HAProxy runs here in a pod: write runs.staticPod under loadBalancer' >&2
+  exit 1
+fi
 release=$(haproxy -v) || { echo 'HAProxy is needed here' >&2; exit 1; }
 case $release in *' version 1.'[0-7].*) echo 'this HAProxy is older than 1.8' >&2; exit 1 ;; esac
 files=/etc/haproxy/haproxy.cfg
@@ -409,9 +413,6 @@ pid=$(systemctl show -p MainPID haproxy | cut -d = -f 2)
 if [ "$pid" != 0 ]; then
   files=$(tr '\0' '\n' < "/proc/$pid/cmdline" | sed -n '/^-f$/{ n; p; }' | xargs -r -I PLACE find PLACE -maxdepth 1 -name '*.cfg')
   grep -qxF /etc/haproxy/haproxy.cfg <<< "$files" || { echo 'HAProxy does not read /etc/haproxy/haproxy.cfg: name its file under loadBalancer' >&2; exit 1; }
-elif grep -qsE 'image:.*haproxy' /etc/kubernetes/manifests/*; then
-  echo 'HAProxy runs here in a pod: the plan works with haproxy.service' >&2
-  exit 1
 fi
 served=$(xargs awk -v port='8443' '
   { sub(/#.*/, ""); gsub(/["\047\r]/, "") }
@@ -438,6 +439,10 @@ precondition on=control-2 expect='HAProxy routes to the API servers, and to noth
   note='HAProxy on control-2 forwards to the API, and serves nothing else' <<'COMMAND'
 set -euo pipefail
 ip -o addr show to '10.40.0.12' | grep -q . || { echo 'stop: this machine is not control-2 (10.40.0.12)' >&2; exit 1; }
+if grep -qsE 'image:.*haproxy' /etc/kubernetes/manifests/* && ! systemctl is-active --quiet haproxy; then
+  echo 'HAProxy runs here in a pod: write runs.staticPod under loadBalancer' >&2
+  exit 1
+fi
 release=$(haproxy -v) || { echo 'HAProxy is needed here' >&2; exit 1; }
 case $release in *' version 1.'[0-7].*) echo 'this HAProxy is older than 1.8' >&2; exit 1 ;; esac
 files=/etc/haproxy/haproxy.cfg
@@ -445,9 +450,6 @@ pid=$(systemctl show -p MainPID haproxy | cut -d = -f 2)
 if [ "$pid" != 0 ]; then
   files=$(tr '\0' '\n' < "/proc/$pid/cmdline" | sed -n '/^-f$/{ n; p; }' | xargs -r -I PLACE find PLACE -maxdepth 1 -name '*.cfg')
   grep -qxF /etc/haproxy/haproxy.cfg <<< "$files" || { echo 'HAProxy does not read /etc/haproxy/haproxy.cfg: name its file under loadBalancer' >&2; exit 1; }
-elif grep -qsE 'image:.*haproxy' /etc/kubernetes/manifests/*; then
-  echo 'HAProxy runs here in a pod: the plan works with haproxy.service' >&2
-  exit 1
 fi
 served=$(xargs awk -v port='8443' '
   { sub(/#.*/, ""); gsub(/["\047\r]/, "") }
@@ -474,6 +476,10 @@ precondition on=control-3 expect='HAProxy routes to the API servers, and to noth
   note='HAProxy on control-3 forwards to the API, and serves nothing else' <<'COMMAND'
 set -euo pipefail
 ip -o addr show to '10.40.0.13' | grep -q . || { echo 'stop: this machine is not control-3 (10.40.0.13)' >&2; exit 1; }
+if grep -qsE 'image:.*haproxy' /etc/kubernetes/manifests/* && ! systemctl is-active --quiet haproxy; then
+  echo 'HAProxy runs here in a pod: write runs.staticPod under loadBalancer' >&2
+  exit 1
+fi
 release=$(haproxy -v) || { echo 'HAProxy is needed here' >&2; exit 1; }
 case $release in *' version 1.'[0-7].*) echo 'this HAProxy is older than 1.8' >&2; exit 1 ;; esac
 files=/etc/haproxy/haproxy.cfg
@@ -481,9 +487,6 @@ pid=$(systemctl show -p MainPID haproxy | cut -d = -f 2)
 if [ "$pid" != 0 ]; then
   files=$(tr '\0' '\n' < "/proc/$pid/cmdline" | sed -n '/^-f$/{ n; p; }' | xargs -r -I PLACE find PLACE -maxdepth 1 -name '*.cfg')
   grep -qxF /etc/haproxy/haproxy.cfg <<< "$files" || { echo 'HAProxy does not read /etc/haproxy/haproxy.cfg: name its file under loadBalancer' >&2; exit 1; }
-elif grep -qsE 'image:.*haproxy' /etc/kubernetes/manifests/*; then
-  echo 'HAProxy runs here in a pod: the plan works with haproxy.service' >&2
-  exit 1
 fi
 served=$(xargs awk -v port='8443' '
   { sub(/#.*/, ""); gsub(/["\047\r]/, "") }
@@ -532,7 +535,7 @@ set -euo pipefail
 echo 'nothing to undo'
 COMMAND
 
-trouble 'keepalived runs in a pod, as in kubeadm'\''s guide, or was started by hand' 'The plan works with keepalived.service. Change one candidate after the other, the holder of the address last: install keepalived on it and keep its /etc/keepalived as it is, move the manifest out of /etc/kubernetes/manifests, wait until `pgrep keepalived` finds nothing, and run `systemctl enable --now keepalived`. Then check again.'
+trouble 'keepalived runs in a pod, or was started by hand' 'For the static pod of kubeadm'\''s guide, write `runs: {staticPod: {}}` under `virtualIp`, and compile again. Otherwise the plan works with keepalived.service. Change one candidate after the other, the holder of the address last: install keepalived on it and keep its /etc/keepalived as it is, stop the keepalived that runs, and run `systemctl enable --now keepalived`. Then check again.'
 trouble 'keepalived is too old' 'Upgrade its package, on the backups first and on the holder last, so that the address moves only once. Debian 10, Ubuntu 20.04 and Enterprise Linux 8 have a recent enough version. No change of the spec can replace the upgrade.'
 trouble 'keepalived does more than the spec says: another address, an instance, a virtual server, a script (`runs with this, and the spec does not say so`)' 'Nothing has been changed yet. The plan gives keepalived a configuration with only the address of the cluster, and stops it on machines that will not be candidates any more, so everything else must work without it. Move the rest to other machines, or to a second keepalived on this machine with a unit and files of its own (`--use-file`, `--pid`, `--vrrp_pid`, `--checkers_pid`). Then reload this one, and check again.'
 trouble 'An address, an interface, a router id or a priority differs from the spec (`the spec says this`, `sourcePriorities says`)' 'Nothing has been changed yet. Correct `virtualIp` in the spec, and compile the plan again.'

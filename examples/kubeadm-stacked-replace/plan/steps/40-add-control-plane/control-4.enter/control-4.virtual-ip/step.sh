@@ -48,7 +48,7 @@ scp -q -o BatchMode=yes -o ConnectTimeout=10 -o ServerAliveInterval=15 -P 22 'st
 ssh -o BatchMode=yes -o ConnectTimeout=10 -o ServerAliveInterval=15 -p 22 root@10.40.0.14 'install -D -o root -g root -m 0644 replank-incoming /etc/keepalived/keepalived.conf.replank-new && mv -f /etc/keepalived/keepalived.conf.replank-new /etc/keepalived/keepalived.conf && rm -f replank-incoming'
 COMMAND
 
-run on=control-4 expect='^active$' within=60 \
+run on=control-4 expect='^active$' within=120 \
   note='Check the configuration, then start keepalived' <<'COMMAND'
 set -euo pipefail
 ip -o addr show to '10.40.0.14' | grep -q . || { echo 'stop: this machine is not control-4 (10.40.0.14)' >&2; exit 1; }

@@ -137,6 +137,16 @@ if systemctl is-enabled --quiet keepalived; then exit 1; fi
 echo 'routes no requests, and is no candidate'
 COMMAND
 
+rollback on=control-1 within=120 \
+  note='control-1: start HAProxy before the address comes back' <<'COMMAND'
+set -euo pipefail
+ip -o addr show to '10.40.0.11' | grep -q . || { echo 'stop: this machine is not control-1 (10.40.0.11)' >&2; exit 1; }
+if [ -z "$(ss -ltn 'sport = :8443' | sed 1d)" ]; then
+  systemctl enable haproxy
+  systemctl start haproxy
+fi
+COMMAND
+
 rollback on=workstation expect='those that stay have let go|which stays|nobody has to let go' within=120 \
   note='If a candidate that this step stopped held the address before: release it on the candidates that stay, on the holder last' <<'COMMAND'
 set -euo pipefail
@@ -168,12 +178,9 @@ if ip -o addr show to '10.40.0.100' | grep -q .; then
   done
   if [ "${holder#MainPID=}" -gt 1 ]; then kill -TERM "${holder#MainPID=}" || true; fi
   systemctl stop keepalived
-  systemctl restart haproxy
 else
   systemctl stop keepalived
 fi
-# Also where an earlier run was interrupted after the stop, and the address is held here no more.
-systemctl start haproxy
 THERE
 done <<'CANDIDATES'
 control-4 ssh -o BatchMode=yes -o ConnectTimeout=10 -o ServerAliveInterval=15 -p 22 root@10.40.0.14 
@@ -193,17 +200,12 @@ while read -r name reach; do
   if [ "$name" != "$before" ]; then continue; fi
   $reach bash -s <<'THERE' || { echo "$name is no candidate, or does not answer" >&2; exit 1; }
 set -euo pipefail
-if ! systemctl is-active --quiet keepalived; then
-  systemctl kill --signal=TERM haproxy 2>/dev/null || true
-  systemctl start keepalived
-  sleep 5
-fi
-systemctl enable keepalived
-if [ -z "$(ss -ltn 'sport = :8443' | sed 1d)" ]; then
-  systemctl enable haproxy
-  systemctl start haproxy
-fi
-systemctl is-active keepalived
+systemctl start keepalived
+# Three advertisements and the skew.
+for _ in $(seq 50); do
+  if ip -o addr show to '10.40.0.100' | grep -q .; then break; fi
+  sleep 0.2
+done
 THERE
 done <<'CANDIDATES'
 control-1 ssh -o BatchMode=yes -o ConnectTimeout=10 -o ServerAliveInterval=15 -p 22 root@10.40.0.11 
@@ -229,14 +231,18 @@ systemctl is-active keepalived
 COMMAND
 
 rollback on=workstation expect='all are candidates' within=120 \
-  note='Start keepalived again on the candidates that stay' <<'COMMAND'
+  note='Start HAProxy and keepalived again on the candidates that stay' <<'COMMAND'
 set -euo pipefail
 while read -r name reach; do
-  $reach 'systemctl start keepalived' || { echo "$name does not answer" >&2; exit 1; }
+  $reach bash -s <<'THERE' || { echo "$name is no candidate, or does not answer" >&2; exit 1; }
+set -euo pipefail
+systemctl start haproxy
+systemctl start keepalived
+THERE
 done <<'CANDIDATES'
-control-2 ssh -n -o BatchMode=yes -o ConnectTimeout=10 -o ServerAliveInterval=15 -p 22 root@10.40.0.12 
-control-3 ssh -n -o BatchMode=yes -o ConnectTimeout=10 -o ServerAliveInterval=15 -p 22 root@10.40.0.13 
-control-4 ssh -n -o BatchMode=yes -o ConnectTimeout=10 -o ServerAliveInterval=15 -p 22 root@10.40.0.14 
+control-2 ssh -o BatchMode=yes -o ConnectTimeout=10 -o ServerAliveInterval=15 -p 22 root@10.40.0.12 
+control-3 ssh -o BatchMode=yes -o ConnectTimeout=10 -o ServerAliveInterval=15 -p 22 root@10.40.0.13 
+control-4 ssh -o BatchMode=yes -o ConnectTimeout=10 -o ServerAliveInterval=15 -p 22 root@10.40.0.14 
 CANDIDATES
 # When the step is done again, somebody else may hold it.
 noted="${REPLANK_RECORD:-$HOME/replank-backups}/replace-control-1/virtual-ip-holder"
