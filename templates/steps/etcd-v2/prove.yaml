@@ -4,7 +4,8 @@ why:
   en: "The one key that this plan wrote to etcd is deleted. Then all keys are read from each member's own copy, without quorum, and the results must be equal. The remaining lifetime of keys that expire is ignored, and so are keys that are written during the comparison. Each member is read last once, and every key that has not changed since the first member was read must exist on all members."
   zh: "先删除本计划写入 etcd 的唯一一个键。然后分别从每个成员的本地副本读取全部键（不要求 quorum），结果必须一致。比较时忽略会过期的键的剩余时间，以及比较期间写入的键。每个成员轮流最后被读取一次；自读取首个成员以来未变化的键，必须存在于所有成员上。"
 preconditions:
-  - on: "{{ etcd.witness.name }}"
+  - note: {en: "All members are started voters", zh: "所有成员均已启动且为投票成员"}
+    on: "{{ etcd.witness.name }}"
     shell: |
       set -euo pipefail
       etcdctl() { {{ etcd.ctl }} --peers='{{ etcd.voters.endpoints }}' "$@"; }
@@ -12,7 +13,8 @@ preconditions:
     expect: "{{ etcd.voters.count }} members, all voting and started"
     timeoutSeconds: 60
 run:
-  - on: "{{ etcd.witness.name }}"
+  - note: {en: "Delete the key that this plan wrote", zh: "删除本计划写入的键"}
+    on: "{{ etcd.witness.name }}"
     shell: |
       set -euo pipefail
       etcdctl() { {{ etcd.ctl }} --peers='{{ etcd.voters.endpoints }}' "$@"; }

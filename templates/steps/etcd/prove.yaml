@@ -4,14 +4,16 @@ why:
   en: "The one key that this plan wrote to etcd is deleted. Then every member computes a hash of its keys up to the same revision, and all hashes must be equal."
   zh: "先删除本计划写入 etcd 的唯一一个键。然后每个成员对同一修订版本以内的键计算哈希，结果必须一致。"
 preconditions:
-  - on: "{{ etcd.witness.name }}"
+  - note: {en: "All members are started voters", zh: "所有成员均已启动且为投票成员"}
+    on: "{{ etcd.witness.name }}"
     shell: |
       set -euo pipefail
       etcdctl() { {{ etcd.ctl }} --endpoints='{{ etcd.voters.endpoints }}' "$@"; }
       {{ shell.settled(etcd.voters) }}
     expect: "{{ etcd.voters.count }} members, all voting and started"
 run:
-  - on: "{{ etcd.witness.name }}"
+  - note: {en: "Delete the key that this plan wrote", zh: "删除本计划写入的键"}
+    on: "{{ etcd.witness.name }}"
     shell: |
       set -euo pipefail
       etcdctl() { {{ etcd.ctl }} --endpoints='{{ etcd.voters.endpoints }}' "$@"; }

@@ -44,7 +44,8 @@ run:
       done
     timeoutSeconds: 300
 verify:
-  - on: workstation
+  - note: {en: "The copy can be read, and has the unit of the API server", zh: "副本可读，且包含 API server 的 unit"}
+    on: workstation
     shell: |
       set -euo pipefail
       names=$(tar -tzf "${REPLANK_RECORD:-$HOME/replank-backups}/{{ migration }}/{{ here.name }}.tar.gz")

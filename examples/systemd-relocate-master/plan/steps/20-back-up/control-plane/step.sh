@@ -46,7 +46,8 @@ for kind in nodes services endpoints rc; do
 done
 COMMAND
 
-verify on=workstation expect='is whole' within=120 <<'COMMAND'
+verify on=workstation expect='is whole' within=120 \
+  note='The copy can be read, and has the unit of the API server' <<'COMMAND'
 set -euo pipefail
 names=$(tar -tzf "${REPLANK_RECORD:-$HOME/replank-backups}/relocate-master/master-old.tar.gz")
 grep -q 'kube-apiserver' <<< "$names"

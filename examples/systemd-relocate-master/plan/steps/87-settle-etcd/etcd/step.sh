@@ -13,7 +13,8 @@ commands() {
 title 'Verify that all etcd members hold the same data'
 reach etcd-new-2 root@10.17.33.22 22
 
-precondition on=etcd-new-2 expect='3 members, all voting and started' within=60 <<'COMMAND'
+precondition on=etcd-new-2 expect='3 members, all voting and started' within=60 \
+  note='All members are started voters' <<'COMMAND'
 set -euo pipefail
 etcdctl() { timeout 30 env -i ETCDCTL_API=2 /usr/sbin/domeos/etcd/current/etcdctl --peers='http://10.17.33.21:4012,http://10.17.33.22:4012,http://10.17.33.23:4012' "$@"; }
 etcdctl member list | awk '
@@ -22,7 +23,8 @@ etcdctl member list | awk '
   END { print n + 0, "members" (bad ? "" : ", all voting and started"); exit bad || n != 3 }'
 COMMAND
 
-run on=etcd-new-2 expect='the key is gone' within=120 <<'COMMAND'
+run on=etcd-new-2 expect='the key is gone' within=120 \
+  note='Delete the key that this plan wrote' <<'COMMAND'
 set -euo pipefail
 etcdctl() { timeout 30 env -i ETCDCTL_API=2 /usr/sbin/domeos/etcd/current/etcdctl --peers='http://10.17.33.21:4012,http://10.17.33.22:4012,http://10.17.33.23:4012' "$@"; }
 if message=$(etcdctl rm --recursive '/replank' 2>&1); then echo 'the key is gone'; exit 0; fi
