@@ -65,6 +65,7 @@ fn machines(plan: &PlanDocument, step: &StepDocument) -> Vec<String> {
         | "packages.import"
         | "network.repoint"
         | "dns.roll"
+        | "load-balancer.await"
         | "control-plane.publish"
         | "bootstrap.repoint"
         | "inventory.reorder" => Vec::new(),

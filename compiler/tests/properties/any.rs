@@ -2,6 +2,7 @@
 
 use proptest::strategy::{Strategy, ValueTree};
 use proptest::test_runner::{Config, RngAlgorithm, TestRng, TestRunner};
+use replank::ir::{Action, Step};
 use replank::pipeline::{Compiled, compile};
 use replank::render::document::{DistributionDocument, PlanDocument};
 use replank::source::SourceFile;
@@ -32,13 +33,13 @@ fn kind(plan: &PlanDocument) -> &'static str {
     }
 }
 
-/// The spec that a number stands for, always the same, and its plan: of its kind, with at most so many steps.
+/// The spec that a number stands for, always the same, and its plan: of its kind, with at most so many steps besides those that wait.
 pub fn drawn(number: usize, most: usize) -> (String, Compiled) {
     let wanted = kind_of(number);
     let mut seed = [7; 32];
     seed[..8].copy_from_slice(&(number as u64).to_le_bytes());
     let mut runner = TestRunner::new_with_rng(Config::default(), TestRng::from_seed(RngAlgorithm::ChaCha, &seed));
-    loop {
+    for _ in 0..1000 {
         let text = match wanted {
             STACKED if number >= 2000 => crate::kubeadm::clusters::random_in_pods().new_tree(&mut runner).unwrap().current().accepting(),
             STACKED => crate::kubeadm::clusters::random().new_tree(&mut runner).unwrap().current().accepting(),
@@ -51,13 +52,15 @@ pub fn drawn(number: usize, most: usize) -> (String, Compiled) {
             }
         };
         let Ok(compiled) = compile(&SourceFile::new("migration.yaml", &text), &[]) else { continue };
-        if (3..=most).contains(&compiled.plan.steps.len()) {
+        let works = |step: &&Step| !matches!(step.action, Action::AwaitLoadBalancer { .. });
+        if (3..=most).contains(&compiled.plan.steps.iter().filter(works).count()) {
             let plan = compiled.tree.document().unwrap();
             if plan.machines.len() <= MACHINES && ([KINDS[1], STACKED].contains(&wanted) || kind(&plan) == wanted) {
                 return (text, compiled);
             }
         }
     }
+    panic!("no plan of {wanted} has at most {most} steps");
 }
 
 /// Such a cluster uses etcd's v2 API, which the etcd of this machine serves only when it is told to.

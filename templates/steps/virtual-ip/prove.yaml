@@ -13,7 +13,7 @@ preconditions:
       {% if virtual_ip.daemon.pod %}
       {{ daemon.is_as_expected(virtual_ip.daemon, item.machine) }}
       {{ daemon.sees(virtual_ip.daemon, '/etc/keepalived/check_apiserver.sh', '/etc/keepalived/check_apiserver.sh') }}
-      in_pod curl --version > /dev/null || wrong 'its image has no curl'
+      in_pod sh -c 'command -v curl' > /dev/null || wrong 'its image has no curl'
       {% else %}
       if ! systemctl is-active --quiet keepalived; then
         if {{ vrrp.runs_anyhow() }}; then echo 'keepalived runs here, and not as keepalived.service: in a pod, or by hand' >&2; else echo 'keepalived does not run here' >&2; fi
