@@ -114,22 +114,28 @@ pub fn bring_the_address_home(stage: &Stage<'_>, row: &FrameDocument) -> Result<
     let Some(virtual_ip) = row.virtual_ip.as_ref().filter(|virtual_ip| !virtual_ip.possible_holders.is_empty()) else { return Ok(()) };
     let is_home = |holder: &String| virtual_ip.possible_holders.contains(holder);
     let deadline = Instant::now() + Duration::from_secs(15);
-    // A pod is started again by its kubelet.
-    let (stop, start) = if stage.ocboot().is_some() || stage.cluster().virtual_ip.as_ref().is_some_and(|own| own.manifest.is_some()) {
-        ("pkill -o -x keepalived", "true")
-    } else {
-        ("systemctl stop keepalived", "systemctl start keepalived")
-    };
+    let (stop, start) = stop_and_start_of_keepalived(stage);
     let mut stopped = Vec::new();
     while !matches!(&holders(stage)?[..], [one] if is_home(one)) && Instant::now() < deadline {
         for holder in holders(stage)?.into_iter().filter(|holder| !is_home(holder)) {
             // A keepalived that does not obey is a difference, and the comparison that follows finds it.
-            stage.world.run(&holder, stop, A_WHILE)?;
+            stage.world.run(&holder, &stop, A_WHILE)?;
             stopped.push(holder);
         }
         std::thread::sleep(Duration::from_millis(200));
     }
-    stopped.iter().try_for_each(|holder| stage.world.run(holder, start, A_WHILE).map(|_| ()))
+    stopped.iter().try_for_each(|holder| stage.world.run(holder, &start, A_WHILE).map(|_| ()))
+}
+
+/// One that came back at once could take the address again before a candidate with a lower priority.
+fn stop_and_start_of_keepalived(stage: &Stage<'_>) -> (String, String) {
+    const ASIDE: &str = "/etc/kubernetes/keepalived-of-the-rehearsal";
+    match stage.cluster().virtual_ip.as_ref().and_then(|virtual_ip| virtual_ip.manifest.as_ref()) {
+        Some(manifest) => (format!("mv {manifest} {ASIDE}"), format!("mv {ASIDE} {manifest}")),
+        // Its kubelet starts that of ocboot again.
+        None if stage.ocboot().is_some() => ("pkill -o -x keepalived".into(), "true".into()),
+        None => ("systemctl stop keepalived".into(), "systemctl start keepalived".into()),
+    }
 }
 
 /// Which hosts are cut after a step: one that must not fail, and one that matters and may, another one at each row.
