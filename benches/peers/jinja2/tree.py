@@ -53,7 +53,7 @@ def parts(plan):
     found, lines, after = [], [], []
     for line in steps.splitlines(keepends=True):
         bare = line.rstrip("\n")
-        if after or bare == "  ]":
+        if after or bare in ("  ]", "  ],"):
             after.append(line)
         elif bare in ("    }", "    },"):
             found.append("".join(lines) + "    }")
