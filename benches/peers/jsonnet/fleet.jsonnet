@@ -26,6 +26,7 @@ local install(machine) = head('60-add-workers', machine) + |||
   # Read by a shell, exported as a whole. One word a value: the script corrupts quoted ones.
   INSTALL_K3S_SKIP_DOWNLOAD=true
   INSTALL_K3S_SKIP_START=true
+  INSTALL_K3S_SELINUX_WARN=true
   INSTALL_K3S_EXEC=agent
 |||;
 
