@@ -260,6 +260,9 @@ pub struct ContinueArguments {
     /// The file for the new spec. Default: standard output
     #[arg(short, long, value_name = "FILE")]
     pub output: Option<PathBuf>,
+    /// Replace the file of `--output` if it exists with other content
+    #[arg(long, requires = "output")]
+    pub force: bool,
     #[command(flatten)]
     pub diagnostics: Diagnostics,
 }

@@ -75,18 +75,29 @@ fn deliver(continuation: &Continuation, arguments: &ContinueArguments, output: &
     match &arguments.output {
         None => output.text(continuation.spec.text()),
         Some(path) => {
-            let folder = path.parent().filter(|folder| !folder.as_os_str().is_empty()).unwrap_or(Path::new("."));
-            let Some(name) = path.file_name().and_then(|name| name.to_str()) else {
-                output.error(&format!("`{}` is not the name of a file", path.display()));
-                return Exit::Usage;
-            };
-            if let Err(error) = write::put_file(folder, name, continuation.spec.text()) {
-                return compile::failure(&error, output);
+            if let Err(exit) = save(continuation.spec.text(), path, arguments.force, output) {
+                return exit;
             }
         }
     }
     remarks(continuation, arguments, output);
     Exit::Done
+}
+
+/// A spec is edited by hand after it is written, so even a file of an earlier call is not replaced without `--force`.
+fn save(spec: &str, path: &Path, force: bool, output: &Output) -> Result<(), Exit> {
+    let folder = path.parent().filter(|folder| !folder.as_os_str().is_empty()).unwrap_or(Path::new("."));
+    let Some(name) = path.file_name().and_then(|name| name.to_str()) else {
+        output.error(&format!("`{}` is not the name of a file", path.display()));
+        return Err(Exit::Usage);
+    };
+    if !force && write::would_lose_content(path, spec) {
+        output.error(&format!("`{}` exists with other content: choose another name, or add `--force` to replace it", path.display()));
+        return Err(Exit::Machine);
+    }
+    write::put_file(folder, name, spec).map_err(|error| compile::failure(&error, output))?;
+    output.notice(&format!("written: {}", path.display()));
+    Ok(())
 }
 
 /// What the new spec cannot say and a person can do, in the order in which it is done.

@@ -68,7 +68,7 @@ pub fn languages(typed: &[Lang]) -> Vec<Language> {
 /// The verdict, in a line or two.
 pub fn verdict(plan: &Plan, ledger: &Ledger) -> String {
     if plan.steps.is_empty() {
-        return "nothing to do: source and target are the same\ncompared: control planes, workers, etcd members, candidates for the virtual IP, the join address and operating systems; the settings under `cluster` apply to both, and no plan changes them"
+        return "nothing to do: source and target are the same\ncompared: control planes, workers, etcd members, candidates for the virtual IP, the join address and operating systems; the settings under `cluster` apply to both, and no plan changes them\nto reinstall a machine with the same operating system, switch it off and give it `state: failed` and `os`"
             .to_owned();
     }
     let survives = match ledger.survives_any_one_host {
@@ -82,7 +82,9 @@ pub fn verdict(plan: &Plan, ledger: &Ledger) -> String {
     };
     let accepted = counted(ledger.accepted.len(), "accepted risk");
     let steps = counted(plan.steps.len(), "step");
-    format!("{steps}: {survives}\nlowest etcd tolerance: {} {at}; {accepted}", ledger.lowest_etcd_tolerance)
+    let tolerance =
+        if ledger.lowest_etcd_tolerance < 0 { "0, and no quorum for a time".to_owned() } else { ledger.lowest_etcd_tolerance.to_string() };
+    format!("{steps}: {survives}\nlowest etcd tolerance: {tolerance} {at}; {accepted}")
 }
 
 pub fn counted(count: usize, noun: &str) -> String {

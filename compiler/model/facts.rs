@@ -59,6 +59,8 @@ pub struct Facts<'a> {
     pub publishes_its_control_plane: bool,
     /// Whether an API server keeps its data on the etcd member of its own machine, and asks no other.
     pub api_server_uses_its_own_member: bool,
+    /// Whether the release of the distribution contains etcd 3.5.0, which can bring removed members back.
+    pub etcd_revives_members: bool,
     /// Packages that must be brought to where machines find them.
     pub imports: &'a [(OperatingSystem, Import)],
     pub etcd_restarts: EtcdRestarts,

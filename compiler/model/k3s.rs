@@ -6,6 +6,7 @@ use std::fmt;
 
 use indexmap::IndexMap;
 
+use super::k3s_releases::ETCD_KEEPS_MEMBERS_REMOVED;
 use super::{
     AbsolutePath, EtcdRestarts, Facts, Host, HostName, MachineName, NameError, Ocboot, PodsOnControlPlanes, Port, RoleTravel,
     SecretReference, WorkerAccess,
@@ -76,6 +77,7 @@ impl K3s {
             control_planes_have_an_address: false,
             publishes_its_control_plane: false,
             api_server_uses_its_own_member: self.datastore == Datastore::Embedded,
+            etcd_revives_members: self.datastore == Datastore::Embedded && !self.version.value.has(ETCD_KEEPS_MEMBERS_REMOVED),
             imports: &[],
             etcd_restarts: EtcdRestarts::Never,
             control_plane_is_described: true,

@@ -17,6 +17,9 @@ pub const TOKENS_HAVE_TWO_FORMS: Since = Since(&[(19, 13), (20, 9), (21, 3)]);
 /// Servers pass over keys of their configuration that they do not know; agents still refuse to start (pull request 4464, issue 6565).
 pub const SERVERS_PASS_OVER_KEYS: Since = Since(&[(21, 7), (22, 4)]);
 
+/// The embedded etcd is 3.5.1 or later. Commit c08d39499 was merged on 2022-01-14; these are the first releases after that day.
+pub const ETCD_KEEPS_MEMBERS_REMOVED: Since = Since(&[(22, 6), (23, 2)]);
+
 /// The etcd inside is 3.5.3 or later (issues 5449 and 5450).
 pub const ETCD_IS_SOUND: Since = Since(&[(22, 9), (23, 6)]);
 

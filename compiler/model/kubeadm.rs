@@ -106,6 +106,7 @@ impl Kubeadm {
             control_planes_have_an_address: true,
             publishes_its_control_plane: !self.moves_members() || !self.monitoring.is_empty(),
             api_server_uses_its_own_member: self.is_stacked,
+            etcd_revives_members: false,
             imports: &[],
             etcd_restarts: EtcdRestarts::Never,
             control_plane_is_described: !self.workers_only,

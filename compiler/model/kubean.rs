@@ -275,6 +275,7 @@ impl Kubean {
             control_planes_have_an_address: false,
             publishes_its_control_plane: false,
             api_server_uses_its_own_member: self.etcd_deployment == EtcdDeployment::Kubeadm,
+            etcd_revives_members: false,
             imports: self.offline.as_ref().map_or(&[], |offline| &offline.imports),
             etcd_restarts: self.etcd_restarts(),
             control_plane_is_described: true,

@@ -127,6 +127,7 @@ impl Systemd {
             control_planes_have_an_address: false,
             publishes_its_control_plane: false,
             api_server_uses_its_own_member: false,
+            etcd_revives_members: false,
             imports: &[],
             etcd_restarts: EtcdRestarts::Never,
             control_plane_is_described: true,

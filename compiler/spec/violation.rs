@@ -75,7 +75,9 @@ pub(super) fn missing_key(subject: &Subject<'_>, property: &Value, findings: &mu
     let description = field.and_then(|field| field.get("description")).and_then(Value::as_str).unwrap_or("");
     let description = description.split(". ").next().unwrap_or(description);
     let sentence = if description.is_empty() { "add".to_owned() } else { format!("add it ({})", lower_first(description)) };
-    findings.push(diagnostic.help_copy(sentence, format!("{name}:")));
+    let diagnostic = diagnostic.help_copy(sentence, format!("{name}:"));
+    let has_etcd_alone = name == "distribution" && matches!(&*subject.node.content, Content::Map(entries) if entries.contains_key("etcd"));
+    findings.push(if has_etcd_alone { diagnostic.help("etcd without Kubernetes is not supported") } else { diagnostic });
 }
 
 pub(super) fn wrong_type(subject: &Subject<'_>, findings: &mut Findings) {

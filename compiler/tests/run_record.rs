@@ -11,6 +11,7 @@ use replank::render::Language;
 use replank::source::SourceFile;
 
 use crate::compiled::document;
+use crate::confined::Confined;
 
 const SPEC: &str = include_str!("../../examples/k3s-replace-one/migration.yaml");
 const STEP: &str = "10-prepare/workstation";
@@ -39,13 +40,13 @@ impl Site {
         let folder = self.path("plan");
         fs::create_dir_all(folder.join("steps").join(STEP)).unwrap();
         fs::create_dir_all(self.path(home)).unwrap();
-        fs::write(folder.join("steps").join(STEP).join("machines"), "# who\nnode-1 ssh -p 22 root@192.0.2.1\n").unwrap();
+        fs::write(folder.join("steps").join(STEP).join("machines"), "# who\nnode-1 192.0.2.1 ssh -p 22 root@192.0.2.1\n").unwrap();
         fs::write(folder.join("SHA256SUMS"), plan).unwrap();
         let commands: Vec<String> = step.run.iter().map(|command| format!("(\n{}\n)\n[ $? = 0 ] || exit 1", command.shell)).collect();
         let machine = self.path("machine");
         let commands = commands.join("\n").replace("/var/backups/replank", machine.to_str().unwrap());
         let path = format!("{}:{}", self.path("bin").display(), std::env::var("PATH").unwrap());
-        Command::new("bash").arg("-c").arg(commands).current_dir(folder).env("HOME", self.path(home)).env("PATH", path).output().unwrap()
+        Command::new("bash").arg("-c").arg(commands).current_dir(folder).env("HOME", self.path(home)).env("PATH", path).confined_output()
     }
 
     /// A copy for a rollback, at both places.

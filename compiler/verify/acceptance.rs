@@ -19,6 +19,7 @@ pub const RISKS: &[(&str, Code)] = &[
     ("api-no-redundancy", Code::V103),
     ("etcd-no-tolerance", Code::V202),
     ("etcd-restart", Code::V211),
+    ("etcd-revives-members", Code::V212),
     ("virtual-ip-no-candidate", Code::V302),
     ("no-room-for-pods", Code::V402),
     ("application-outage", Code::V407),

@@ -22,4 +22,4 @@ pub use listed::{Listed, is_directory, read_listed};
 pub use problem::WriteError;
 pub use protect::needed_force;
 pub use replace::{Force, Outcome, Replaced, Written, replace, replace_each};
-pub use single::{make_directory, put_file};
+pub use single::{make_directory, put_file, would_lose_content};

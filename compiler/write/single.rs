@@ -19,6 +19,16 @@ pub fn make_directory(directory: &Path) -> Result<(), WriteError> {
     fs::create_dir_all(directory).map_err(WriteError::io("make", directory))
 }
 
+/// Whether something other than an empty file, or a file with this text, is at the path.
+pub fn would_lose_content(path: &Path, text: &str) -> bool {
+    match fs::symlink_metadata(path) {
+        Ok(found) if found.is_file() && found.len() == 0 => false,
+        Ok(found) if found.is_file() && found.len() == text.len() as u64 => !fs::read(path).is_ok_and(|bytes| bytes == text.as_bytes()),
+        Ok(_) => true,
+        Err(error) => error.kind() != io::ErrorKind::NotFound,
+    }
+}
+
 /// Writes the file in a directory that is there, and answers its path.
 ///
 /// # Errors

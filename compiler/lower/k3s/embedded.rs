@@ -43,6 +43,7 @@ fn back_up_etcd(moment: &Moment<'_>, k3s: &K3s, member: &MachineName) -> Sheet {
     };
     let mut context = moment.context();
     context.insert("asked".into(), json!(flag.map(|flag| format!("{flag}={}", moment.api_url(member)))));
+    context.insert("revives_members".into(), json!(moment.migration.facts().etcd_revives_members));
     Sheet::new("k3s-embedded/back-up-etcd", context)
 }
 
@@ -51,6 +52,8 @@ fn prepare_machine(moment: &Moment<'_>, k3s: &K3s, machine: &MachineName) -> She
     let migration = moment.migration;
     let is_there = migration.source.is_control_plane(machine) && !shared::machine::is_installed_anew(moment, machine);
     let becomes_server = migration.becomes_control_plane(machine) && !is_there;
+    let is_asked_about = becomes_server || sheet.removes_leftovers() && !is_there;
+    let sheet = if is_asked_about { sheet.join(Sheet::new("k3s-embedded/not-a-member", Map::new())) } else { sheet };
     if becomes_server { sheet.join(Sheet::new("k3s-embedded/prepare-machine", Map::new())) } else { sheet }
 }
 

@@ -37,9 +37,9 @@ pub fn prepare(moment: &Moment<'_>) -> Sheet {
     Sheet::new("workstation/prepare", context).with(machines(taking_part)).with(list("nodes", ArtifactKind::NodeList, &nodes))
 }
 
-/// Whom a command asks, and how each is reached.
+/// One line for each machine: its name, its `address`, and the ssh command, which may name another address.
 pub fn machines<'a>(machines: impl IntoIterator<Item = &'a Machine>) -> Artifact {
-    let lines: Vec<String> = machines.into_iter().map(|machine| format!("{} {}", machine.name, ssh(machine))).collect();
+    let lines: Vec<String> = machines.into_iter().map(|machine| format!("{} {} {}", machine.name, machine.address, ssh(machine))).collect();
     list("machines", ArtifactKind::MachineList, &lines)
 }
 

@@ -8,7 +8,9 @@ use indexmap::IndexMap;
 
 use super::context::{Context, Machines, escape};
 use super::k3s::K3S;
-use super::k3s_keys::{ADDRESSES, BOTH, OF_ALL_SERVERS, OF_ONE_MACHINE, SERVER, instead, needs_embedded_etcd, renamed, since};
+use super::k3s_keys::{
+    ADDRESSES, BOTH, OF_ALL_SERVERS, OF_ONE_MACHINE, SERVER, disabled_component, instead, needs_embedded_etcd, renamed, since, sql_database,
+};
 use super::{embedded, k3s_addresses, node_ports};
 use crate::diag::render::is_hidden;
 use crate::diag::{Code, Diagnostic, suggest};
@@ -75,7 +77,7 @@ pub(super) fn sorted(keys: &spec::ConfigKeys) -> ConfigKeys {
 fn check(context: &mut Context<'_>, keys: &Keys<'_>, version: Option<&K3sVersion>) {
     for (key, value) in keys.keys {
         let pointer = keys.pointer(key);
-        if let Some(diagnostic) = wrong_key(context, keys, key) {
+        if let Some(diagnostic) = unsupported(context, keys, key, value).or_else(|| wrong_key(context, keys, key)) {
             context.find(diagnostic);
         } else if let Some(diagnostic) = version.and_then(|version| too_new(context, keys, key, version)) {
             context.find(diagnostic);
@@ -91,6 +93,22 @@ fn check(context: &mut Context<'_>, keys: &Keys<'_>, version: Option<&K3sVersion
             node_ports::check(context, key, value, &pointer);
         }
     }
+}
+
+/// A setting that makes a kind of cluster for which there is no plan.
+fn unsupported(context: &Context<'_>, keys: &Keys<'_>, key: &str, value: &serde_json::Value) -> Option<Diagnostic> {
+    let place = context.key(&keys.pointer(key));
+    if key == "datastore-endpoint" {
+        let database = sql_database(value.as_str()?)?;
+        let diagnostic = Diagnostic::at(Code::M221, &place, format!("expected etcd as the datastore, found {database}"));
+        return Some(
+            diagnostic.help(format!("k3s with {database} is not supported: add and remove its nodes as the k3s documentation describes")),
+        );
+    }
+    let component = disabled_component(key, keys.machine.is_some()).filter(|_| !keys.is_agent && *value != false && *value != "false")?;
+    let diagnostic = Diagnostic::at(Code::M207, &place, format!("expected servers that run all components, found `{key}`"))
+        .why(format!("the plan counts on {component} on every server: its verdict would be false, and it would stop half-way."));
+    Some(diagnostic.help("servers with split roles are not supported: run all components on every server first, then remove the key"))
 }
 
 fn wrong_key(context: &Context<'_>, keys: &Keys<'_>, key: &str) -> Option<Diagnostic> {

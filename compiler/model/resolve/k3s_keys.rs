@@ -226,3 +226,25 @@ pub(super) fn instead(key: &str) -> Option<&'static str> {
 pub(super) fn needs_embedded_etcd(key: &str) -> bool {
     key == "cluster-init" || key == "disable-etcd" || key.starts_with("cluster-reset") || key.starts_with("etcd-")
 }
+
+/// The component that a key takes away from a server (docs.k3s.io/installation/server-roles). A cluster may run the scheduler or the controller
+/// manager outside of k3s, so these two count only where single servers differ.
+pub(super) fn disabled_component(key: &str, is_of_one_machine: bool) -> Option<&'static str> {
+    match key {
+        "disable-apiserver" => Some("an API server"),
+        "disable-agent" => Some("a kubelet"),
+        "disable-controller-manager" if is_of_one_machine => Some("a controller manager"),
+        "disable-scheduler" if is_of_one_machine => Some("a scheduler"),
+        _ => None,
+    }
+}
+
+/// The database that a `datastore-endpoint` names by its scheme (docs.k3s.io/datastore).
+pub(super) fn sql_database(endpoint: &str) -> Option<&'static str> {
+    match endpoint.split_once("://")?.0 {
+        "postgres" | "postgresql" => Some("PostgreSQL"),
+        "mysql" => Some("MySQL"),
+        "sqlite" => Some("SQLite"),
+        _ => None,
+    }
+}

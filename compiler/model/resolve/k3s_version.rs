@@ -7,7 +7,9 @@ use super::embedded;
 use super::k3s::K3S;
 use crate::diag::{Code, Diagnostic};
 use crate::model::K3sVersion;
-use crate::model::k3s_releases::{ETCD_IS_SOUND, SERVERS_ARE_ASKED, SERVERS_ARE_ASKED_WELL, TOKENS_HAVE_TWO_FORMS};
+use crate::model::k3s_releases::{
+    ETCD_IS_SOUND, ETCD_KEEPS_MEMBERS_REMOVED, SERVERS_ARE_ASKED, SERVERS_ARE_ASKED_WELL, TOKENS_HAVE_TWO_FORMS,
+};
 use crate::spec::v1alpha1 as spec;
 
 /// The first line of releases with an embedded etcd that all take `etcd-snapshot save`: it came during v1.21 (k3s pull request 3336), and
@@ -35,12 +37,11 @@ pub(super) fn check(context: &mut Context<'_>, version: &K3sVersion) {
         );
         return context.find(diagnostic.help(upgrade));
     }
-    if is_embedded && !version.has(ETCD_IS_SOUND) && servers_change(written) {
+    // For etcd 3.5.0 the verifier has a finding of its own, which a spec can accept.
+    if is_embedded && version.has(ETCD_KEEPS_MEMBERS_REMOVED) && !version.has(ETCD_IS_SOUND) && servers_change(written) {
         let label = format!("expected {ETCD_IS_SOUND} or later, found {version}");
-        let diagnostic = Diagnostic::at(Code::M215, &place, label).why(
-            "the embedded etcd, 3.5.0 to 3.5.2, can bring back members that were removed long ago when all servers restart, and \
-                  can lose writes when it is killed (k3s issue 4870, etcd issue 13766).",
-        );
+        let diagnostic = Diagnostic::at(Code::M215, &place, label)
+            .why("the embedded etcd, 3.5.1 or 3.5.2, can lose writes when it is killed under load (etcd issue 13766).");
         context.find(diagnostic.help(upgrade));
     }
     let may_hang = version.has(SERVERS_ARE_ASKED) && !version.has(SERVERS_ARE_ASKED_WELL);

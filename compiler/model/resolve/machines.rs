@@ -145,7 +145,9 @@ fn check_addresses_differ(context: &mut Context<'_>, machines: &Machines) {
             let label = format!("expected a unique address for `{}`, found that of `{}`", machine.name, other.name);
             let diagnostic = Diagnostic::at(Code::M106, &place, label).related(there.span, format!("`{}` has it", other.name));
             let help = "use another address; if it is the same machine and is reinstalled, keep its name and set `os`";
-            context.find(diagnostic.help(help));
+            let two_plans =
+                "if a successor takes over the address, use two plans: the first removes the old machine, the second adds the new one";
+            context.find(diagnostic.help(help).help(two_plans));
         } else {
             first.insert(machine.address, machine);
         }

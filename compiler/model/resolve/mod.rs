@@ -67,6 +67,10 @@ pub fn resolve(document: &Document) -> Result<(Migration, Findings), Findings> {
 
 /// While the name of a machine is unknown, lists of roles lack it: what follows from that is not said beside it.
 fn without_consequences(findings: Findings) -> Findings {
+    // No edit of the spec helps a cluster that is not supported.
+    if findings.iter().any(|finding| finding.code == Code::M221) {
+        return findings.only(|finding| finding.code == Code::M221);
+    }
     if !findings.iter().any(|finding| finding.code == Code::M101) {
         return findings;
     }

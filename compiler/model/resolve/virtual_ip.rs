@@ -199,7 +199,8 @@ fn check_priorities(context: &mut Context<'_>, described: &VirtualIp, source: &R
             context.find(
                 Diagnostic::at(Code::M409, &context.place(&pointer), label)
                     .related(there.span, format!("`{other}` has it"))
-                    .help("leave `sourcePriorities` out if all priorities are below 130, as in kubeadm's guide: the plan gives its own"),
+                    .why("of the two, the machine with the higher address takes the virtual IP.")
+                    .help("nothing needs to change if `keepalived.conf` has these priorities, as in kubeadm's guide"),
             );
         }
     }

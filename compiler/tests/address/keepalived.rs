@@ -52,6 +52,7 @@ fn with(conf: &str) -> Machine {
 /// keepalived's own reader, in a network where the interface exists.
 #[track_caller]
 fn is_known_to_keepalived(machine: &Machine) {
+    crate::proof::requirements::require_root("a network for keepalived", &[("keepalived", "keepalived"), ("ip", "iproute2")]);
     let script = "ip link add eth0 type bridge; ip link add eth1 type bridge; exec keepalived --config-test --use-file \"$1\"";
     let file = machine.path("etc/keepalived/keepalived.conf");
     let output = Command::new("unshare").args(["--net", "sh", "-c", script, "sh"]).arg(file).output().unwrap();
@@ -65,7 +66,7 @@ fn changed(from: &str, to: &str) -> String {
 }
 
 #[test]
-fn an_ordinary_configuration_is_no_obstacle() {
+fn as_root_an_ordinary_configuration_is_no_obstacle() {
     let address = "        192.0.2.100\n";
     let texts = [
         ORDINARY.to_owned(),
@@ -88,7 +89,7 @@ fn an_ordinary_configuration_is_no_obstacle() {
 }
 
 #[test]
-fn included_files_count_as_if_they_stood_there() {
+fn as_root_included_files_count_as_if_they_stood_there() {
     let (head, instance) = ORDINARY.split_at(ORDINARY.find("vrrp_instance").unwrap());
     let machine = with(&format!("{head}include conf.d/*.conf\n"));
     machine.write("etc/keepalived/conf.d/api.conf", &instance.replace("    authentication", "    include ../more\n    authentication"));

@@ -18,7 +18,7 @@ fn write_before_the_run(machine: &Machine, path: &str, text: &str) {
 }
 
 #[test]
-fn nginx_goes_back_to_what_an_earlier_migration_has_made() {
+fn as_root_nginx_goes_back_to_what_an_earlier_migration_has_made() {
     let conf = "etc/nginx/nginx.conf";
     for id in ["47-start-load-balancers/a", "47-start-load-balancers/d"] {
         let (step, name) = (step(SWAP, id), &id[id.len() - 1..]);

@@ -6,6 +6,8 @@ use std::os::unix::fs::PermissionsExt;
 use std::path::PathBuf;
 use std::process::{Command, Output};
 
+use crate::confined::Confined;
+
 /// Paths of a machine that lie below its directory.
 const BELOW: &[&str] = &["/etc/", "/var/", "/run/", "/proc/", "/usr/share/nginx/"];
 
@@ -19,7 +21,8 @@ case $verb in
 esac"#;
 
 /// nginx opens the ports that it reads of: in a network of its own.
-const NGINX: &str = r#"exec unshare --net /usr/sbin/nginx -e stderr -p "$STATE" -c "$STATE/etc/nginx/nginx.conf" "$@""#;
+const NGINX: &str = r#"grep -q '^pid ' "$STATE/etc/nginx/nginx.conf" || set -- -g "pid $STATE/run/nginx.pid;" "$@"
+exec unshare --net /usr/sbin/nginx -e stderr -p "$STATE" -c "$STATE/etc/nginx/nginx.conf" "$@""#;
 
 pub struct Machine(tempfile::TempDir);
 
@@ -81,7 +84,7 @@ impl Machine {
         let search = format!("{}:{}", self.path("bin").display(), std::env::var("PATH").unwrap());
         let mut command = Command::new("bash");
         command.arg("-c").arg(self.moved(shell)).env("PATH", search).env("STATE", self.0.path()).env("HOME", self.path("home"));
-        command.current_dir(self.0.path()).output().unwrap()
+        command.current_dir(self.0.path()).confined_output()
     }
 
     #[track_caller]

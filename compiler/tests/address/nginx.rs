@@ -22,7 +22,7 @@ const API: &str = "    upstream apiserver {   # three of them
 /// The page that Debian's package brings, and that of nginx' own packages.
 const PAGES: [&str; 2] = [
     "server {\n    listen 80 default_server;\n    listen [::]:80 default_server;\n    root /var/www/html;\n    index index.html index.nginx-debian.html;\n    \
-     server_name _;\n    location / {\n        # First attempt to serve request as file; then\n        try_files $uri $uri/ =404;\n    }\n}\n",
+     server_name _;\n    location / {\n\t\t# Debian's comments are indented by tabs\n        try_files $uri $uri/ =404;\n    }\n}\n",
     "server {\n    listen 80;\n    server_name localhost;\n    location / {\n        root /usr/share/nginx/html;\n        index index.html;\n    }\n    \
      error_page 500 502 /50x.html;\n    location = /50x.html {\n        root /usr/share/nginx/html;\n    }\n}\n",
 ];
@@ -34,7 +34,7 @@ fn with(stream: &str, http: &str) -> Machine {
     machine.write("var/www/html/index.nginx-debian.html", "Welcome to nginx!");
     machine.write("usr/share/nginx/html/index.html", "Welcome to nginx!");
     machine.write("etc/nginx/sites-enabled/default", http);
-    machine.write("etc/nginx/nginx.conf", &format!("{HEAD}http {{ include /etc/nginx/sites-enabled/*; }}\nstream {{\n{API}{stream}}}\n"));
+    machine.write("etc/nginx/nginx.conf", &format!("{HEAD}http {{ access_log off; include /etc/nginx/sites-enabled/*; }}\nstream {{\n{API}{stream}}}\n"));
     machine.write("units/nginx", "active\nenabled\n");
     machine
 }
@@ -45,7 +45,7 @@ fn looks_at(machine: &str) -> &'static str {
 }
 
 #[test]
-fn a_load_balancer_of_the_api_is_no_obstacle_nor_is_the_page_of_a_distribution() {
+fn as_root_a_load_balancer_of_the_api_is_no_obstacle_nor_is_the_page_of_a_distribution() {
     for page in ["", PAGES[0], PAGES[1]] {
         for name in ["a", "c"] {
             with("", page).succeeds(looks_at(name));
@@ -54,7 +54,7 @@ fn a_load_balancer_of_the_api_is_no_obstacle_nor_is_the_page_of_a_distribution()
 }
 
 #[test]
-fn whatever_else_nginx_serves_is_found_before_anything_changes() {
+fn as_root_whatever_else_nginx_serves_is_found_before_anything_changes() {
     let stream = [
         ("    server { listen 80; proxy_pass 192.0.2.30:80; }\n", "server at 80, which routes to 192.0.2.30:80"),
         (
@@ -79,7 +79,7 @@ fn whatever_else_nginx_serves_is_found_before_anything_changes() {
 
 /// The plan's own file would let everybody in.
 #[test]
-fn rules_about_who_may_come_are_found() {
+fn as_root_rules_about_who_may_come_are_found() {
     let machine = with("", "");
     let guarded = API.replace("proxy_timeout 24h;", "allow 192.0.2.0/24; deny all;");
     machine.write("etc/nginx/nginx.conf", &format!("{HEAD}stream {{\n{guarded}}}\n"));
@@ -88,14 +88,14 @@ fn rules_about_who_may_come_are_found() {
 }
 
 #[test]
-fn a_page_that_somebody_has_made_is_a_service() {
+fn as_root_a_page_that_somebody_has_made_is_a_service() {
     let machine = with("", PAGES[0]);
     machine.write("var/www/html/price list.html", "");
     assert!(machine.fails(looks_at("c")).contains("\npage /var/www/html/price list.html"));
 }
 
 #[test]
-fn nginx_that_does_not_lead_to_the_api_is_found() {
+fn as_root_nginx_that_does_not_lead_to_the_api_is_found() {
     let machine = with("", "");
     machine.write("etc/nginx/nginx.conf", HEAD);
     assert!(machine.fails(looks_at("a")).contains("nothing there passes connections at port 443 on"));
@@ -103,11 +103,11 @@ fn nginx_that_does_not_lead_to_the_api_is_found() {
 
 /// Packages of Debian start nginx with their page as soon as they are installed.
 #[test]
-fn a_newcomer_may_serve_the_page_of_its_distribution_and_nothing_else() {
+fn as_root_a_newcomer_may_serve_the_page_of_its_distribution_and_nothing_else() {
     let prepare = command(&step(SWAP, "10-prepare/d").preconditions, "d", "nginx -V");
     let machine = with("", PAGES[0]);
     assert!(machine.fails(prepare).contains("server at 443"), "another cluster's API");
-    machine.write("etc/nginx/nginx.conf", &format!("{HEAD}http {{ include /etc/nginx/sites-enabled/*; }}\n"));
+    machine.write("etc/nginx/nginx.conf", &format!("{HEAD}http {{ access_log off; include /etc/nginx/sites-enabled/*; }}\n"));
     machine.succeeds(prepare);
     machine.write("listens", "State\nLISTEN 0 511 0.0.0.0:443 users:((\"nginx\",pid=9))\n");
     assert!(machine.fails(prepare).contains("port 443 is taken"), "by an nginx in a container");
@@ -115,7 +115,7 @@ fn a_newcomer_may_serve_the_page_of_its_distribution_and_nothing_else() {
 
 /// Where only one file is the plan's, the others are none of its business.
 #[test]
-fn a_file_of_the_plan_has_nothing_but_the_api() {
+fn as_root_a_file_of_the_plan_has_nothing_but_the_api() {
     let spec = SWAP.replace("{port: 443}", "{port: 443, configuration: included}");
     let looks = |machine: &str| command(&step(&spec, "10-prepare/virtual-ip").preconditions, machine, "kube-apiserver.conf");
     let machine = with("    server { listen 80; proxy_pass 192.0.2.30:80; }\n", "server { listen 8080; }");
@@ -134,7 +134,7 @@ fn a_file_of_the_plan_has_nothing_but_the_api() {
 
 /// Where the address does not move, no earlier step has looked.
 #[test]
-fn nginx_that_serves_others_is_neither_configured_anew_nor_ended() {
+fn as_root_nginx_that_serves_others_is_neither_configured_anew_nor_ended() {
     let spec = SWAP.replace("virtualIp: [a, b, c]", "virtualIp: [a, b]").replace("virtualIp: [a, b, d]", "virtualIp: [a, b]");
     let removed = command(&step(&spec, "70-remove-nodes/c").run, "c", "kubeadm reset");
     let led_elsewhere = command(&step(&spec, "47-start-load-balancers/a").preconditions, "a", "nginx -T");

@@ -23,6 +23,22 @@ fn the_spec_is_printed_and_what_it_cannot_say_is_said_beside_it() {
 }
 
 #[test]
+fn a_file_with_other_content_is_replaced_only_by_force() {
+    let story = Story::new();
+    let read = |name: &str| fs::read_to_string(story.path().join(name)).unwrap();
+    let write = |name: &str, further: &[&str]| after(&story, "70-remove-nodes/vm-1", &[&["-o", name], further].concat());
+    assert_eq!((write("rest.yaml", &[]).exit, write("rest.yaml", &[]).exit), (0, 0));
+    let written = read("rest.yaml");
+    story.edit("rest.yaml", "{address: 10.20.0.12}", "{address: 10.20.0.12, state: failed}");
+    for name in ["rest.yaml", "migration.yaml"] {
+        let (before, ran) = (read(name), write(name, &[]));
+        assert!(ran.exit == 1 && ran.err.contains("--force"), "{}: {}", ran.exit, ran.err);
+        assert_eq!(read(name), before);
+    }
+    assert_eq!((write("rest.yaml", &["--force"]).exit, read("rest.yaml")), (0, written));
+}
+
+#[test]
 fn a_step_that_is_not_there_has_a_suggestion() {
     let story = Story::new();
     let ran = after(&story, "30-grow-etcd/phy1", &[]);

@@ -28,16 +28,14 @@ fn programs() -> PathBuf {
 const RELEASES: [&str; 2] = ["1.22", "1.34"];
 
 #[test]
-fn kubectl_takes_every_call_of_every_plan() {
-    if !crate::proof::requirements::met("to try commands", crate::proof::requirements::HOSTS) {
-        return;
-    }
+fn as_root_kubectl_takes_every_call_of_every_plan() {
+    crate::proof::requirements::require_root("to try commands", crate::proof::requirements::HOSTS);
     judge(&RELEASES.map(str::to_owned));
 }
 
 /// For releases of replank: all that lie in `target/kubectl`. `cargo test --locked -- --ignored every_kubectl`
 #[test]
-#[ignore = "takes some 20 seconds for each release"]
+#[ignore = "some 20 seconds for each release: ./test release"]
 fn every_kubectl_takes_every_call_of_every_plan() {
     let mut releases: Vec<String> =
         fs::read_dir(programs()).into_iter().flatten().map(|entry| entry.unwrap().file_name().into_string().unwrap()).collect();
@@ -77,10 +75,8 @@ const MISTAKES: [(&str, Option<&str>, &str); 4] = [
 ];
 
 #[test]
-fn what_one_release_refuses_is_found() {
-    if !crate::proof::requirements::met("to try commands", crate::proof::requirements::HOSTS) {
-        return;
-    }
+fn as_root_what_one_release_refuses_is_found() {
+    crate::proof::requirements::require_root("to try commands", crate::proof::requirements::HOSTS);
     let command = |(shell, expect, _): &(&str, Option<&str>, &str)| Called { shell: (*shell).into(), expect: expect.map(str::to_owned) };
     let step = Step { place: "a plan".into(), commands: MISTAKES.iter().map(command).collect(), files: BTreeMap::new() };
     let faults = found(&[step], &RELEASES.map(str::to_owned));

@@ -7,6 +7,7 @@ use std::path::PathBuf;
 use std::process::{Child, Command, Output, Stdio};
 use std::time::{Duration, Instant};
 
+use crate::confined::Confined;
 use crate::kubeadm::compiled::{Compiled, changed, of};
 
 /// One of three members is replaced: `a` and `b` stay, `c` leaves, `d` joins.
@@ -113,12 +114,12 @@ impl Machine {
         let commands: Vec<String> =
             commands.iter().map(|command| format!("(\n{}\n)\n[ $? = 0 ] || exit 1", self.placed(command))).collect();
         let path = format!("{}:{}", self.path("bin").display(), std::env::var("PATH").unwrap());
-        Command::new("bash").arg("-c").arg(commands.join("\n")).env("PATH", path).env("ROOT", self.folder.path()).output().unwrap()
+        Command::new("bash").arg("-c").arg(commands.join("\n")).env("PATH", path).env("ROOT", self.folder.path()).confined_output()
     }
 
     /// Starts a program that ends with this machine.
     pub fn start(&mut self, command: &mut Command) -> u32 {
-        let child = command.stdin(Stdio::null()).stdout(Stdio::null()).stderr(Stdio::null()).spawn().unwrap();
+        let child = command.stdin(Stdio::null()).stdout(Stdio::null()).stderr(Stdio::null()).confined(Command::spawn);
         self.children.push(child);
         self.children.last().unwrap().id()
     }

@@ -10,6 +10,7 @@ use replank::render::document;
 use replank::write::{Force, replace};
 
 use super::{compiled, fleet, with_workers};
+use crate::confined::Confined;
 
 const FIRST: &str = "10-prepare/workstation";
 
@@ -35,7 +36,7 @@ fn asked(compiled: &Compiled, silent: &[&str]) -> Output {
     let plan = directory.path().join("plan");
     replace(&plan, &compiled.tree, Force::No).unwrap();
     let path = format!("{}:{}", directory.path().display(), std::env::var("PATH").unwrap());
-    Command::new("bash").args(["-c", &question(compiled).shell]).env("PATH", path).current_dir(plan).output().unwrap()
+    Command::new("bash").args(["-c", &question(compiled).shell]).env("PATH", path).current_dir(plan).confined_output()
 }
 
 fn lines(bytes: &[u8]) -> Vec<String> {

@@ -148,12 +148,13 @@ fn distribution() -> Vec<Case> {
         ),
         edit("M213", &[("10.20.0.31, ", "10.20.0.31, os: {source: centos-7.9, target: ubuntu-22.04}, ")]),
         edit("M214", &[("datastore: external", "datastore: embedded"), (ETCD, "    etcd: {dataDir: /mnt/etcd}\n")]),
-        raw("M215", changed(GROW, &[("v1.31.4+k3s1", "v1.22.5+k3s1")])),
+        raw("M215", changed(GROW, &[("v1.31.4+k3s1", "v1.22.7+k3s1")])),
         edit("M216", &[("v1.31.4+k3s1", "v1.28.5+k3s1"), ("agentConfig: {node-label: [tier=one]}", "agentConfig: {enable-pprof: true}")]),
         edit("M217", &[("v1.31.4+k3s1", "v1.24.17+k3s1"), (config, "serverConfig: {embedded-registry: true}")]),
         raw("M218", changed(&edited(&[]), &[(config, &machine("member", "{selinux: true}")), MEMBER[0], MEMBER[1]])),
         edit("M219", &[(config, &machine("new-1", "{node-ip: 192.0.2.7}"))]),
         edit("M220", &[(config, "serverConfig: {cluster-cidr: \"10.42.0.0/16,2001:db8:42::/56\"}")]),
+        edit("M221", &[(config, "serverConfig: {datastore-endpoint: \"postgres://192.0.2.50:5432/k3s\"}")]),
     ]
 }
 

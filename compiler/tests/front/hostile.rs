@@ -1,6 +1,6 @@
 //! Texts that mean harm: each is refused with a place, within bounds, and never by a panic.
 
-use std::time::{Duration, Instant};
+use std::time::Duration;
 
 use proptest::prelude::*;
 use replank::diag::render::{Format, Style, render};
@@ -10,14 +10,20 @@ use replank::source::{SourceFile, Span};
 
 use super::base::{BASE, edited, human, resolve};
 
-/// Far above what any of these takes; only a reader that has gone quadratic exceeds it.
+/// In processor time, which does not depend on the load of the machine. Far above what any of these takes; only a reader that has gone
+/// quadratic exceeds it.
 const GUARD: Duration = Duration::from_secs(20);
 
-#[allow(clippy::disallowed_methods, reason = "a guard against a reader that has gone quadratic")]
+/// proc_pid_stat(5): `utime`, in ticks of 10 ms.
+fn processor_time() -> Duration {
+    let status = std::fs::read_to_string("/proc/thread-self/stat").unwrap();
+    Duration::from_millis(10 * status.rsplit_once(") ").unwrap().1.split(' ').nth(11).unwrap().parse::<u64>().unwrap())
+}
+
 fn within_the_guard<T>(work: impl FnOnce() -> T) -> T {
-    let start = Instant::now();
+    let start = processor_time();
     let done = work();
-    assert!(start.elapsed() < GUARD, "took {:?}", start.elapsed());
+    assert!(processor_time() - start < GUARD, "took {:?}", processor_time() - start);
     done
 }
 

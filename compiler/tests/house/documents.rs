@@ -18,8 +18,9 @@ fn the_documents_that_a_newcomer_looks_for_are_there() {
 #[test]
 fn what_runs_in_ci_is_what_the_readme_says() {
     let read = |path: &str| fs::read_to_string(root().join(path)).unwrap_or_default();
-    assert!(read(".ci/run").ends_with("/../test\"\n"), ".ci/run does more than to run ./test");
-    assert!(read("test").ends_with("\nexec cargo test --locked \"$@\"\n"), "./test does not end with the summary of the tests");
+    let ci = read(".ci/run");
+    let levels: Vec<&str> = ci.lines().filter(|line| line.starts_with(COMMAND)).collect();
+    assert_eq!(levels, [COMMAND, "./test rehearsals", "./test e2e kubeadm-stacked-replace"]);
     assert!(read("README.md").contains(COMMAND), "README.md does not say that `{COMMAND}` runs the tests");
     for path in [".ci/run", "test"] {
         let mode = fs::metadata(root().join(path)).unwrap().permissions().mode();
@@ -59,4 +60,19 @@ fn every_program_of_a_rehearsal_has_its_place_on_a_page_and_no_page_tells_of_one
 fn programs_are_read_from_the_tables_that_are_headed_so_alone() {
     let page = "| program | is |\n| --- | --- |\n| `a/b` and `c` | `d` |\n\n| call | |\n| --- | --- |\n| `e` | |\n";
     assert_eq!(described_programs(page), BTreeSet::from(["a/b".to_owned(), "c".to_owned()]));
+}
+
+#[test]
+fn every_ignored_test_is_run_by_the_release_level_or_by_another_test() {
+    let script = fs::read_to_string(root().join("test")).unwrap();
+    let mut findings = Vec::new();
+    for (path, text) in files("compiler") {
+        for ignored in text.split("\n#[ignore").skip(1) {
+            let name = ignored.split_once("\nfn ").and_then(|(_, rest)| rest.split('(').next()).unwrap_or_default();
+            let is_long = ignored.lines().next().is_some_and(|line| line.ends_with(": ./test release\"]"));
+            findings.extend((is_long == script.contains(name)).then(|| format!("{path}: {name}")));
+        }
+    }
+    let mend = "end its reason with `: ./test release`; if another test starts it, name it under `helpers` in ./test instead";
+    assert_none(&findings, "a test that no command runs is not a test", mend);
 }

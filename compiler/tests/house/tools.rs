@@ -33,6 +33,8 @@ fn the_scripts_are_accepted_by_shellcheck() {
             "fuzz/run",
             "fuzz/keep",
             "compiler/tests/commands/get-kubectl",
+            "e2e/lab/hosts",
+            "e2e/lab/debian-image",
         ],
         "do what it says, or disable the check in a comment that gives the reason",
     );

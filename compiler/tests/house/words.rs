@@ -29,7 +29,7 @@ fn the_rooms_that_decide_and_judge_name_no_tool() {
 
 #[test]
 fn nothing_is_left_over() {
-    let folders = ["compiler", "templates", "docs", "examples", "schemas", ".ci"];
+    let folders = ["compiler", "templates", "docs", "examples", "schemas", ".ci", "e2e"];
     let findings: Vec<_> = folders.iter().flat_map(|folder| containing(folder, LEFT_OVER)).collect();
     assert_none(&findings, "half-done work and paths of one machine do not belong into the repository", "finish it or open an issue");
 }

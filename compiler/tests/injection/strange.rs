@@ -65,8 +65,8 @@ fn written(compiled: &Compiled, folder: &Path) -> PathBuf {
 
 /// `cargo test --locked -- --ignored the_strangest_plans`
 #[test]
-#[ignore = "takes minutes: plans are compiled until as much of it goes together as can"]
-fn the_strangest_plans_are_accepted_by_every_program_that_reads_them() {
+#[ignore = "minutes: ./test release"]
+fn as_root_the_strangest_plans_are_accepted_by_every_program_that_reads_them() {
     let (fields, payloads) = (fields::all(), payloads::all());
     let folder = tempfile::tempdir().unwrap();
     let bases = BASES.iter().filter(|base| fields.iter().any(|field| field.base.path == base.path));

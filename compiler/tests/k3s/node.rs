@@ -5,6 +5,8 @@ use std::os::unix::fs::PermissionsExt;
 use std::path::{Path, PathBuf};
 use std::process::{Command, Output};
 
+use crate::confined::Confined;
+
 /// What the commands name, each a folder of its own below the machine's.
 const PLACES: [&str; 5] = ["/etc/", "/usr/local/bin/", "/var/lib/", "/var/backups/", "/proc/self/"];
 
@@ -72,7 +74,7 @@ impl Node {
         let path = format!("{}:{}", self.path("programs").display(), std::env::var("PATH").unwrap());
         let mut command = Command::new("bash");
         command.arg("-c").arg(self.here(script)).arg("bash").args(arguments);
-        command.current_dir(folder).env("HOME", self.path("home")).env("PATH", path).output().unwrap()
+        command.current_dir(folder).env("HOME", self.path("home")).env("PATH", path).confined_output()
     }
 }
 

@@ -203,6 +203,6 @@ fn everybody_whose_settings_are_written_is_compared_first() {
             ("    virtualIp: [server-1,", "    joinAddress: virtualIp\n    virtualIp: [server-1,"),
         ],
     ));
-    assert!(moves.file("steps/20-back-up/control-plane/machines").lines().any(|line| line.starts_with("agent-1 ssh ")));
+    assert!(moves.file("steps/20-back-up/control-plane/machines").lines().any(|line| line.starts_with("agent-1 ")));
     assert!(moves.part("20-back-up/control-plane", "preconditions").contains("bash -s -- k3s-agent $name $address"));
 }

@@ -4,6 +4,8 @@ use std::os::unix::fs::{PermissionsExt, symlink};
 use std::path::{Path, PathBuf};
 use std::process::{Command, Output};
 
+use crate::confined::Confined;
+
 /// What commands may call besides what a test lays there.
 const TOOLS: &[&str] = &[
     "awk", "bash", "cat", "chmod", "comm", "cut", "diff", "dirname", "env", "grep", "gzip", "ls", "mkdir", "mktemp", "mv", "rm", "rmdir",
@@ -65,7 +67,9 @@ impl Machine {
     /// Runs commands as the machine's own.
     pub fn run(&self, shell: &str) -> Output {
         let own = self.0.path().display();
-        let shell = ROOTS.iter().fold(shell.to_owned(), |text, root| text.replace(root, &format!("{own}{root}")));
+        // The programs of this machine, such as iptables, stay out of reach.
+        let shell = shell.replace(":/usr/local/sbin:/usr/local/bin:/usr/sbin:/sbin", "");
+        let shell = ROOTS.iter().fold(shell, |text, root| text.replace(root, &format!("{own}{root}")));
         self.run_as_it_is(&shell.replace("tar -C / ", &format!("tar -C {own} ")).replace("cd / ", &format!("cd {own} ")))
     }
 
@@ -79,7 +83,7 @@ impl Machine {
             .env("PATH", self.path("/bin"))
             .env("HOME", self.path("/root"))
             .env("TMPDIR", self.0.path());
-        command.env("ROOT", self.0.path()).current_dir(self.0.path()).output().unwrap()
+        command.env("ROOT", self.0.path()).current_dir(self.0.path()).confined_output()
     }
 
     /// The same, where nothing may fail.

@@ -5,6 +5,7 @@ use std::os::unix::fs::PermissionsExt;
 use std::path::PathBuf;
 use std::process::Command;
 
+use crate::confined::Confined;
 use crate::kubeadm::compiled::of;
 
 const KUBECTL: &str = include_str!("kubectl.py");
@@ -76,7 +77,7 @@ impl Site {
             .fold(found[0].to_owned(), |text, path| text.replace(path, &format!("{root}{path}")))
             .replace("/usr/local/bin/etcdctl", &format!("{root}/bin/etcdctl"));
         let path = format!("{root}/bin:{}", std::env::var("PATH").unwrap());
-        let output = Command::new("bash").arg("-c").arg(shell).current_dir(&root).env("HOME", &root).env("PATH", path).output().unwrap();
+        let output = Command::new("bash").arg("-c").arg(shell).current_dir(&root).env("HOME", &root).env("PATH", path).confined_output();
         let said = [output.stdout, output.stderr].map(|bytes| String::from_utf8(bytes).unwrap()).concat();
         (output.status.success(), said)
     }

@@ -8,6 +8,7 @@ use std::process::{Command, Output};
 
 use super::spec::{SEED, compiled};
 use crate::compiled::document;
+use crate::confined::Confined;
 
 /// Holds what a shell and sed would take for something else, and YAML where it is not quoted with care.
 const PASSWORD: &str = "0ne'C1oud#DB&$(id)";
@@ -64,7 +65,7 @@ impl Site {
         let commands = document(&plan).steps.iter().flat_map(|step| &step.run);
         let command = commands.into_iter().find(|command| command.shell.contains("run.py")).unwrap();
         let search = format!("{here}/bin:{}", std::env::var("PATH").unwrap());
-        Command::new("bash").arg("-c").arg(&command.shell).env("PATH", search).envs(environment.iter().copied()).output().unwrap()
+        Command::new("bash").arg("-c").arg(&command.shell).env("PATH", search).envs(environment.iter().copied()).confined_output()
     }
 
     /// Neither here nor on the primary, where ocboot writes it into what it applies.

@@ -7,6 +7,8 @@ use std::os::unix::fs::PermissionsExt;
 use std::path::PathBuf;
 use std::process::{Command, Output};
 
+use crate::confined::Confined;
+
 /// Paths of a machine that lie below its directory.
 const BELOW: &[&str] = &["/etc/", "/var/", "/run/", "/proc/", "/usr/local/bin/"];
 
@@ -46,7 +48,7 @@ impl Machine {
         let search = format!("{root}/bin:{}", std::env::var("PATH").unwrap());
         let mut command = Command::new("bash");
         command.arg("-c").arg(moved).env("PATH", search).env("STATE", root).current_dir(root);
-        command.output().unwrap()
+        command.confined_output()
     }
 
     #[track_caller]

@@ -9,6 +9,7 @@ use replank::pipeline::{Compiled, Refusal};
 use super::reader::{Truth, read};
 use super::spec::{SEED, Servers, compiled, try_compile};
 use crate::compiled::document;
+use crate::confined::Confined;
 
 /// Each configuration of a plan with what is true when ocboot runs.
 fn configurations(plan: &Compiled) -> Vec<(String, Truth<'static>)> {
@@ -126,7 +127,7 @@ fn pods_that_did_not_run_before_are_known_by_name() {
     for (waiting, news) in [("", ""), ("pod/a", ""), ("pod/b\npod/a", ""), ("pod/c", "pod/c"), ("pod/a\npod/ab", "pod/ab")] {
         let script = format!("set -euo pipefail\nbefore=before\n{line}\nprintf %s \"$news\"");
         let output =
-            std::process::Command::new("bash").args(["-c", &script]).env("waiting", waiting).current_dir(&folder).output().unwrap();
+            std::process::Command::new("bash").args(["-c", &script]).env("waiting", waiting).current_dir(&folder).confined_output();
         assert!(output.status.success(), "{output:?}");
         assert_eq!(String::from_utf8(output.stdout).unwrap(), news, "{waiting:?}");
     }

@@ -8,17 +8,17 @@ const EXAMPLE: &str = "systemd-relocate-master";
 const HAND_OVER: &str = "52-hand-over-control-plane/master-new";
 
 #[test]
-fn the_api_moves_and_two_api_servers_never_write_at_once() {
-    let Some(report) = begins_as_promised(EXAMPLE, "66-start-controllers/master-new") else { return };
+fn as_root_the_api_moves_and_two_api_servers_never_write_at_once() {
+    let report = begins_as_promised(EXAMPLE, "66-start-controllers/master-new");
     one_writes_after_the_other(&report);
 }
 
 #[test]
-#[ignore = "four minutes, of which the first half is played in each run; before a release: cargo test --locked -- --ignored a_master_and_its_etcd"]
-fn a_master_and_its_etcd_move_and_two_api_servers_never_write_at_once() {
+#[ignore = "four minutes: ./test release"]
+fn as_root_a_master_and_its_etcd_move_and_two_api_servers_never_write_at_once() {
     // Cuts, rollbacks and interruptions are tried by hand (`replank rehearse`): they would take several times as long.
     // Evicted pods, docker that was restarted, and whoever names a machine that has left are findings.
-    let Some(report) = plays_as_promised(EXAMPLE, &QUICK) else { return };
+    let report = plays_as_promised(EXAMPLE, &QUICK);
     one_writes_after_the_other(&report);
 }
 

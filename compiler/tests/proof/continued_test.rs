@@ -7,7 +7,7 @@ use std::process::Command;
 use replank::rehearse::{self, EARLIER_PLAN, Earlier, Report};
 use replank::render::document::Command as Told;
 
-use super::rehearsing::{Plan, QUICK, able, play};
+use super::rehearsing::{Plan, QUICK, play, require_rehearsal};
 
 /// What happens in a night.
 struct Night {
@@ -54,9 +54,7 @@ fn old_plan_is_over(first: &Plan, last: &str) -> Told {
 fn goes_on(night: &Night) -> Option<Report> {
     let first = Plan::of(&night.spec);
     let mut second = rest(night, &first);
-    if !able(&second.document) {
-        return None;
-    }
+    require_rehearsal(&second.document);
     second.document.steps.last_mut().unwrap().verify.push(old_plan_is_over(&first, night.last));
     second.seal();
     let earlier = Earlier { directory: &first.directory(), plan: &first.document, last: night.last, dies: night.dies };
@@ -69,8 +67,8 @@ fn goes_on(night: &Night) -> Option<Report> {
 }
 
 #[test]
-#[ignore = "three minutes; before a release: cargo test --locked -- --ignored takes_its_place"]
-fn a_new_worker_dies_and_another_one_takes_its_place() {
+#[ignore = "three minutes: ./test release"]
+fn as_root_a_new_worker_dies_and_another_one_takes_its_place() {
     goes_on(&Night {
         spec: of_tests("one_worker.yaml"),
         last: "60-add-workers/new",
@@ -83,8 +81,8 @@ fn a_new_worker_dies_and_another_one_takes_its_place() {
 }
 
 #[test]
-#[ignore = "several minutes; before a release: cargo test --locked -- --ignored takes_its_place"]
-fn a_new_server_dies_and_another_one_takes_its_place() {
+#[ignore = "several minutes: ./test release"]
+fn as_root_a_new_server_dies_and_another_one_takes_its_place() {
     goes_on(&Night {
         spec: of_tests("two_of_three.yaml"),
         last: "40-add-control-plane/new-1",
@@ -100,8 +98,8 @@ fn a_new_server_dies_and_another_one_takes_its_place() {
 
 /// The nginx and the API server of every master that stays name the new one when it dies.
 #[test]
-#[ignore = "several minutes; before a release: cargo test --locked -- --ignored takes_its_place"]
-fn a_new_master_dies_and_another_one_takes_its_place() {
+#[ignore = "several minutes: ./test release"]
+fn as_root_a_new_master_dies_and_another_one_takes_its_place() {
     goes_on(&Night {
         spec: of_tests("one_master_of_three.yaml"),
         last: "47-start-load-balancers/old-2",
@@ -123,21 +121,20 @@ fn removes_the_failed(spec: &Path, machine: &str) {
     let failed = place.path().join("failed.yaml");
     std::fs::write(&failed, text.replace(machine, &machine.replace('}', ", state: failed}"))).unwrap();
     let plan = Plan::of(&failed);
-    if able(&plan.document) {
-        let report = plan.rehearse(&QUICK);
-        assert!(report.passed, "{:#?}", report.findings);
-    }
+    require_rehearsal(&plan.document);
+    let report = plan.rehearse(&QUICK);
+    assert!(report.passed, "{:#?}", report.findings);
 }
 
 #[test]
-#[ignore = "several minutes; before a release: cargo test --locked -- --ignored had_failed"]
-fn a_server_that_had_failed_is_replaced() {
+#[ignore = "several minutes: ./test release"]
+fn as_root_a_server_that_had_failed_is_replaced() {
     let example = Path::new(env!("CARGO_MANIFEST_DIR")).join("examples/k3s-replace-one/migration.yaml");
     removes_the_failed(&example, "node-3: {address: 192.168.40.13}");
 }
 
 #[test]
-#[ignore = "several minutes; before a release: cargo test --locked -- --ignored had_failed"]
-fn a_master_that_had_failed_is_replaced() {
+#[ignore = "several minutes: ./test release"]
+fn as_root_a_master_that_had_failed_is_replaced() {
     removes_the_failed(&of_tests("one_master_of_three.yaml"), "old-3: {address: 10.30.0.3}");
 }

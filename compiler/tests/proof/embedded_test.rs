@@ -5,17 +5,15 @@ use std::time::Duration;
 
 use replank::rehearse::{Host, Network, World};
 
-use super::rehearsing::{Plan, QUICK, able};
-use super::requirements::{HOSTS, met};
+use super::rehearsing::{Plan, QUICK, require_rehearsal};
+use super::requirements::{HOSTS, require_root};
 
 const SPEC: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/compiler/tests/proof/embedded.yaml");
 
 #[test]
-fn one_server_with_etcd_inside_becomes_three_and_no_write_is_lost() {
+fn as_root_one_server_with_etcd_inside_becomes_three_and_no_write_is_lost() {
     let plan = Plan::of(Path::new(SPEC));
-    if !able(&plan.document) {
-        return;
-    }
+    require_rehearsal(&plan.document);
     let report = plan.rehearse(&QUICK);
     assert!(report.passed, "{:#?}", report.findings);
     assert_eq!(report.ledger.rows, report.ledger.rows_agree, "{:?}", report.ledger);
@@ -55,10 +53,8 @@ fn start(world: &World, host: &str, address: &str, how: &str) {
 
 /// A member, its node's password and its data each outlive the others, and each keeps a machine from joining in its own way.
 #[test]
-fn a_server_comes_back_under_its_name_only_when_the_cluster_has_forgotten_it() {
-    if !met("the stand-ins", HOSTS) {
-        return;
-    }
+fn as_root_a_server_comes_back_under_its_name_only_when_the_cluster_has_forgotten_it() {
+    require_root("the stand-ins", HOSTS);
     let (_plan, world) = two_hosts();
     start(&world, "one", "10.9.0.1", "--cluster-init");
     start(&world, "two", "10.9.0.2", "--server https://10.9.0.1:6443");

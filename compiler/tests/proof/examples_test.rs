@@ -4,7 +4,7 @@ use std::path::{Path, PathBuf};
 
 use replank::rehearse::Report;
 
-use super::readers::read_plans;
+use super::readers::{read_plans, read_shell};
 use super::rehearsing::{Plan, QUICK, SAMPLED, plays_as_promised};
 
 fn specs() -> Vec<PathBuf> {
@@ -24,32 +24,38 @@ fn clients_are_answered(report: &Report) {
 }
 
 #[test]
-#[ignore = "four minutes: the other examples play the same actions; before a release: cargo test --locked -- --ignored three_machines"]
-fn three_machines_become_six_others_and_every_row_of_the_ledger_is_true() {
+#[ignore = "four minutes: ./test release"]
+fn as_root_three_machines_become_six_others_and_every_row_of_the_ledger_is_true() {
     // Its actions are those of the other example, and workers': to undo and to cut off here as well would take as long again.
-    let Some(report) = plays_as_promised("k3s-external-etcd", &QUICK) else { return };
+    let report = plays_as_promised("k3s-external-etcd", &QUICK);
     clients_are_answered(&report);
 }
 
 #[test]
-#[ignore = "two minutes: a random topology of k3s is played in each run; before a release: cargo test --locked -- --ignored one_machine_is_replaced"]
-fn one_machine_is_replaced_and_every_row_of_the_ledger_is_true() {
-    let Some(report) = plays_as_promised("k3s-replace-one", &QUICK) else { return }; // etcd with certificates
+#[ignore = "two minutes: ./test release"]
+fn as_root_one_machine_is_replaced_and_every_row_of_the_ledger_is_true() {
+    let report = plays_as_promised("k3s-replace-one", &QUICK); // etcd with certificates
     clients_are_answered(&report);
 }
 
 #[test]
-#[ignore = "eight minutes: rollbacks, interruptions and cuts are tried with wrong plans and with an older one in each run; before a release: cargo test --locked -- --ignored each_kind_of_step"]
-fn each_kind_of_step_is_rolled_back_and_interrupted_and_hosts_are_cut_off() {
-    let Some(report) = plays_as_promised("k3s-replace-one", &SAMPLED) else { return };
+#[ignore = "eight minutes: ./test release"]
+fn as_root_each_kind_of_step_is_rolled_back_and_interrupted_and_hosts_are_cut_off() {
+    let report = plays_as_promised("k3s-replace-one", &SAMPLED);
     assert!(report.ledger.pairs > 5, "{:?}", report.ledger);
     assert!(report.steps.iter().any(|step| step.rolled_back) && report.steps.iter().any(|step| step.interrupted));
 }
 
 #[test]
-fn every_program_accepts_what_the_examples_hand_to_it() {
+fn as_root_every_program_accepts_what_the_examples_hand_to_it() {
     let plans: Vec<_> = specs().iter().map(|spec| Plan::of(spec)).collect();
     let directories: Vec<_> = plans.iter().map(Plan::directory).collect();
     let complaints = read_plans(&directories);
     assert!(complaints.is_empty(), "{}", complaints.join("\n"));
+}
+
+#[test]
+fn shellcheck_accepts_every_command_of_the_examples() {
+    let committed: Vec<_> = specs().iter().map(|spec| spec.with_file_name("plan")).collect();
+    assert_eq!(read_shell(&committed), [""; 0]);
 }

@@ -19,7 +19,7 @@ fn compiled(text: &str) -> Option<Compiled> {
 }
 
 #[test]
-fn every_program_accepts_what_fifteen_random_plans_hand_to_it() {
+fn as_root_every_program_accepts_what_fifteen_random_plans_hand_to_it() {
     let mut runner = TestRunner::deterministic();
     let folder = tempfile::tempdir().unwrap();
     let mut directories = Vec::new();

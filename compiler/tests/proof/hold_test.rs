@@ -5,7 +5,7 @@ use std::process::{Command, Stdio};
 
 use replank::render::document::Command as Told;
 
-use super::rehearsing::{Plan, able};
+use super::rehearsing::{Plan, require_rehearsal};
 
 /// Each step waits once in its middle, and is interrupted there as Ctrl-C does it: every process of the group hears SIGINT.
 const NIGHT: &str = r#"
@@ -49,11 +49,9 @@ fn wait_once(step: &str) -> Told {
 }
 
 #[test]
-fn a_team_practises_by_hand_and_a_step_that_is_interrupted_is_ended_by_run_sh_or_by_ansible() {
+fn as_root_a_team_practises_by_hand_and_a_step_that_is_interrupted_is_ended_by_run_sh_or_by_ansible() {
     let mut plan = Plan::of_example("k3s-replace-one");
-    if !able(&plan.document) {
-        return;
-    }
+    require_rehearsal(&plan.document);
     plan.document.steps.truncate(2);
     plan.step("10-prepare/workstation").run.push(wait_once("first"));
     plan.step("10-prepare/virtual-ip").run.push(wait_once("second"));

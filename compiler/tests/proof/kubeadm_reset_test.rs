@@ -4,7 +4,7 @@ use std::time::Duration;
 
 use replank::rehearse::World;
 
-use super::requirements::{HOSTS, met};
+use super::requirements::{HOSTS, require_root};
 use super::stand_ins_test::{one_host, said};
 
 /// A member of etcd that is no business of kubeadm's, with its certificates where kubeadm's documents put them.
@@ -24,10 +24,8 @@ fn left_by(world: &World, release: &str, prepared: &str, flags: &str) -> String 
 }
 
 #[test]
-fn a_reset_takes_what_its_release_takes() {
-    if !met("the stand-in for kubeadm", HOSTS) {
-        return;
-    }
+fn as_root_a_reset_takes_what_its_release_takes() {
+    require_root("the stand-in for kubeadm", HOSTS);
     let (_plan, world) = one_host();
     let policy = "/etc/kubernetes/audit-policy.yaml";
     // Without a manifest etcd counts as external up to v1.25, and as a member in the default directory from then on.
@@ -41,10 +39,8 @@ fn a_reset_takes_what_its_release_takes() {
 }
 
 #[test]
-fn a_reset_that_its_release_does_not_know_takes_nothing() {
-    if !met("the stand-in for kubeadm", HOSTS) {
-        return;
-    }
+fn as_root_a_reset_that_its_release_does_not_know_takes_nothing() {
+    require_root("the stand-in for kubeadm", HOSTS);
     let (_plan, world) = one_host();
     let refused = |release: &str, flags: &str| {
         let shell =

@@ -15,24 +15,24 @@ const LONGEST_GAP_SECONDS: f64 = 3.0;
 const LONGEST_SILENCE_SECONDS: f64 = 5.0;
 
 #[test]
-fn the_address_moves_to_a_new_master_and_clients_hardly_notice() {
+fn as_root_the_address_moves_to_a_new_master_and_clients_hardly_notice() {
     let plan = Plan::of_text(&cluster(Front::Nginx, "a", "b").external("g", "g").text());
-    let Some(report) = whole(&plan, &QUICK) else { return };
+    let report = whole(&plan, &QUICK);
     hardly_notices(&report);
 }
 
 #[test]
-#[ignore = "five minutes: one master moves in each run; before a release: cargo test --locked -- --ignored three_masters"]
-fn three_masters_move_and_clients_at_the_virtual_ip_hardly_notice() {
+#[ignore = "five minutes: ./test release"]
+fn as_root_three_masters_move_and_clients_at_the_virtual_ip_hardly_notice() {
     // Cuts, rollbacks and interruptions are sampled by hand (docs/rehearsal/kubeadm.md): they would take several times as long.
-    let Some(report) = plays_as_promised(EXAMPLE, &QUICK) else { return };
+    let report = plays_as_promised(EXAMPLE, &QUICK);
     let without = report.virtual_ip.longest_without.as_ref().map_or(0.0, |gap| gap.seconds);
     assert!(without <= LONGEST_GAP_SECONDS, "{:?}", report.virtual_ip);
     hardly_notices(&report);
 }
 
 #[test]
-fn a_worker_is_replaced_behind_a_load_balancer_of_others() {
+fn as_root_a_worker_is_replaced_behind_a_load_balancer_of_others() {
     plays_as_promised("kubeadm-workers", &QUICK);
 }
 

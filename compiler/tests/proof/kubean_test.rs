@@ -4,7 +4,7 @@
 use replank::rehearse::{Finding, Kind};
 use replank::render::document::Command;
 
-use super::rehearsing::{Plan, QUICK, able, plays_as_promised};
+use super::rehearsing::{Plan, QUICK, plays_as_promised, require_rehearsal};
 
 const EXAMPLE: &str = "kubean-os-in-place";
 const INVENTORY: &str = "10-prepare/inventory";
@@ -45,21 +45,19 @@ fn found(plan: &Plan, step: &str) -> Finding {
 
 /// Members of etcd are removed, wiped and added again under their names and addresses, and every row of the ledger is true.
 #[test]
-#[ignore = "seven minutes: wrong plans of its steps are played in each run; before a release: cargo test --locked -- --ignored every_machine"]
-fn every_machine_gets_another_system_in_place_and_no_write_is_lost() {
+#[ignore = "seven minutes: ./test release"]
+fn as_root_every_machine_gets_another_system_in_place_and_no_write_is_lost() {
     // Cuts, rollbacks and interruptions are sampled by hand (docs/rehearsal/kubean.md): they would take as long again.
     plays_as_promised(EXAMPLE, &QUICK);
 }
 
 /// The document's own playbook has no `node`: then `kube_node` stands for it, and every control plane of this cluster is one of those.
 #[test]
-#[ignore = "two minutes: another wrong plan of kubean is played in each run; before a release: cargo test --locked -- --ignored a_hook_that_ends_every"]
-fn a_hook_that_ends_every_api_server_is_found_at_its_step() {
+#[ignore = "two minutes: ./test release"]
+fn as_root_a_hook_that_ends_every_api_server_is_found_at_its_step() {
     let removal = format!("{SECOND}/remove");
     let mut plan = plan_of(&[&removal]);
-    if !able(&plan.document) {
-        return;
-    }
+    require_rehearsal(&plan.document);
     plan.edit(&format!("steps/{removal}/clean-kube-apiserver.yaml"), |text| {
         text.replace("'{{ node }}'", "\"{{ node | default('kube_node') }}\"")
     });
@@ -74,12 +72,10 @@ fn a_hook_that_ends_every_api_server_is_found_at_its_step() {
 }
 
 #[test]
-fn a_control_plane_that_is_removed_while_it_is_the_first_of_the_list_is_found_at_its_step() {
+fn as_root_a_control_plane_that_is_removed_while_it_is_the_first_of_the_list_is_found_at_its_step() {
     let removal = format!("{FIRST}/remove");
     let mut plan = plan_of(&[&removal]);
-    if !able(&plan.document) {
-        return;
-    }
+    require_rehearsal(&plan.document);
     plan.until(&removal);
     let finding = found(&plan, &removal);
     assert_eq!(finding.kind, Kind::Command, "{finding}");
@@ -90,13 +86,11 @@ fn a_control_plane_that_is_removed_while_it_is_the_first_of_the_list_is_found_at
 
 /// A disk of its own that nobody wiped: what lies there says which member it was, and that one was removed.
 #[test]
-#[ignore = "two minutes: two other wrong plans of kubean are found in each run; before a release: cargo test --locked -- --ignored a_member_that_comes_back"]
-fn a_member_that_comes_back_with_its_old_data_is_found_at_its_step() {
+#[ignore = "two minutes: ./test release"]
+fn as_root_a_member_that_comes_back_with_its_old_data_is_found_at_its_step() {
     let (removal, addition) = (format!("{SECOND}/remove"), format!("{SECOND}/add"));
     let mut plan = plan_of(&[&removal, &format!("{SECOND}/reinstall"), &addition]);
-    if !able(&plan.document) {
-        return;
-    }
+    require_rehearsal(&plan.document);
     begin_with(&mut plan, &removal, "ssh -n root@10.6.1.12 tar -C / -cf - var/lib/etcd >/root/kept.tar || [ -s /root/kept.tar ]");
     begin_with(&mut plan, &addition, "ssh root@10.6.1.12 tar -C / -xf - </root/kept.tar");
     let finding = found(&plan, &addition);

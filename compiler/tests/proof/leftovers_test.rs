@@ -4,7 +4,7 @@ use std::path::Path;
 use std::process::{Child, Command, Stdio};
 use std::time::{Duration, Instant};
 
-use super::rehearsing::{Plan, QUICK, able};
+use super::rehearsing::{Plan, QUICK, require_rehearsal};
 
 /// What a rehearsal could leave, as this machine lists it.
 fn traces() -> String {
@@ -42,9 +42,7 @@ fn wait_until(what: &str, mut done: impl FnMut() -> bool) {
 /// Interrupts a rehearsal when its hosts run, and looks for what is left.
 fn interrupted_by(signal: &str) {
     let plan = Plan::of_example("k3s-replace-one");
-    if !able(&plan.document) {
-        return;
-    }
+    require_rehearsal(&plan.document);
     let report = tempfile::tempdir().unwrap();
     let mut child = start(&plan, report.path());
     // Some dozen processes: managers, members of etcd, witnesses.
@@ -61,11 +59,9 @@ fn interrupted_by(signal: &str) {
 }
 
 #[test]
-fn nothing_is_left_after_a_rehearsal_that_came_to_its_end() {
+fn as_root_nothing_is_left_after_a_rehearsal_that_came_to_its_end() {
     let mut plan = Plan::of_example("k3s-replace-one");
-    if !able(&plan.document) {
-        return;
-    }
+    require_rehearsal(&plan.document);
     let before = traces();
     plan.document.steps.truncate(1);
     plan.seal();
@@ -75,14 +71,14 @@ fn nothing_is_left_after_a_rehearsal_that_came_to_its_end() {
 }
 
 #[test]
-fn nothing_is_left_after_control_c() {
+fn as_root_nothing_is_left_after_control_c() {
     let before = traces();
     interrupted_by("INT");
     assert_eq!(traces(), before);
 }
 
 #[test]
-fn nothing_is_left_after_the_program_was_killed() {
+fn as_root_nothing_is_left_after_the_program_was_killed() {
     let before = traces();
     interrupted_by("KILL");
     assert_eq!(traces(), before);

@@ -2,25 +2,26 @@
 
 use replank::rehearse::{Extent, Kind, Options, Report};
 
-use super::rehearsing::{Plan, QUICK, able};
+use super::rehearsing::{Plan, QUICK, require_rehearsal};
 
 const SPEC: &str = include_str!("load_balancer.yaml");
 /// The step of the team's own that leads nginx to the new server, which is the last of the spec.
 const REPOINT: &str = "\n    - id: repoint-balancer";
 const REMOVAL: &str = "70-remove-nodes/node-3";
 
-/// Compiles the spec, and plays it. Nothing where that was switched off.
-fn played(spec: &str, options: &Options) -> Option<Report> {
+/// Compiles the spec, and plays it.
+fn played(spec: &str, options: &Options) -> Report {
     let file = tempfile::NamedTempFile::new().unwrap();
     std::fs::write(file.path(), spec).unwrap();
     let plan = Plan::of(file.path());
-    able(&plan.document).then(|| plan.rehearse(options))
+    require_rehearsal(&plan.document);
+    plan.rehearse(options)
 }
 
 #[test]
-#[ignore = "two minutes: nginx in front of API servers is played by the example of kubeadm; before a release: cargo test --locked -- --ignored load_balancer"]
-fn clients_behind_nginx_are_served_while_a_server_is_replaced() {
-    let Some(report) = played(SPEC, &Options { cuts: Extent::Sampled, ..QUICK }) else { return };
+#[ignore = "two minutes: ./test release"]
+fn as_root_clients_behind_nginx_are_served_while_a_server_is_replaced() {
+    let report = played(SPEC, &Options { cuts: Extent::Sampled, ..QUICK });
     assert!(report.passed, "{:?}", report.findings);
     let nginx = report.endpoints.iter().find(|endpoint| endpoint.name == "nginx on node-1, port 16443").unwrap();
     assert!(nginx.answers > 100, "{nginx:?}");
@@ -31,10 +32,10 @@ fn clients_behind_nginx_are_served_while_a_server_is_replaced() {
 }
 
 #[test]
-#[ignore = "two minutes: the verifier refuses such a plan, and other wrong plans are found in each run; before a release: cargo test --locked -- --ignored load_balancer"]
-fn a_load_balancer_that_leads_to_a_removed_server_is_found_at_the_removal() {
+#[ignore = "two minutes: ./test release"]
+fn as_root_a_load_balancer_that_leads_to_a_removed_server_is_found_at_the_removal() {
     let (without, _) = SPEC.split_once(REPOINT).unwrap();
-    let Some(report) = played(&format!("{without}\n"), &QUICK) else { return };
+    let report = played(&format!("{without}\n"), &QUICK);
     assert!(!report.passed);
     let [finding] = &report.findings[..] else { panic!("{:?}", report.findings) };
     assert_eq!((finding.step.as_str(), finding.kind), (REMOVAL, Kind::Ledger), "{finding}");

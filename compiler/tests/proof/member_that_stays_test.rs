@@ -4,18 +4,16 @@ use std::path::Path;
 
 use replank::rehearse::Kind;
 
-use super::rehearsing::{Plan, QUICK, able};
+use super::rehearsing::{Plan, QUICK, require_rehearsal};
 
 const SPEC: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/compiler/tests/proof/member_that_stays.yaml");
 const REMOVAL: &str = "70-remove-nodes/node-2";
 
 #[test]
-#[ignore = "two minutes: `removals` reads the commands of such plans, and the next test plays the damage; before a release: cargo test --locked -- --ignored its_member_of_etcd_keeps"]
-fn a_node_leaves_and_its_member_of_etcd_keeps_its_data() {
+#[ignore = "two minutes: ./test release"]
+fn as_root_a_node_leaves_and_its_member_of_etcd_keeps_its_data() {
     let plan = Plan::of(Path::new(SPEC));
-    if !able(&plan.document) {
-        return;
-    }
+    require_rehearsal(&plan.document);
     let report = plan.rehearse(&QUICK);
     assert!(report.passed, "{:#?}", report.findings);
     assert!(report.steps.iter().any(|step| step.id == REMOVAL && step.played), "{:?}", report.steps);
@@ -24,11 +22,9 @@ fn a_node_leaves_and_its_member_of_etcd_keeps_its_data() {
 /// From v1.26 on `kubeadm reset` empties /var/lib/etcd wherever it finds no manifest of etcd, unless it is told to leave that phase out. Whatever the
 /// plan does instead, and proves afterwards, is taken away here: the rehearsal itself must notice.
 #[test]
-fn a_reset_that_takes_the_data_of_a_member_is_found_at_its_step() {
+fn as_root_a_reset_that_takes_the_data_of_a_member_is_found_at_its_step() {
     let mut plan = Plan::of(Path::new(SPEC));
-    if !able(&plan.document) {
-        return;
-    }
+    require_rehearsal(&plan.document);
     let step = plan.step(REMOVAL);
     step.run.retain(|command| command.shell.contains("kubeadm reset"));
     let [reset] = &mut step.run[..] else { panic!("one command resets the node: {:?}", step.run) };

@@ -7,7 +7,7 @@ use std::collections::BTreeSet;
 use replank::rehearse::{Extent, Finding, Kind, Options, Report};
 use replank::render::document::Command;
 
-use super::rehearsing::{Plan, QUICK, able};
+use super::rehearsing::{Plan, QUICK, require_rehearsal};
 
 const FIRST: &str = "10-prepare/workstation";
 const SECOND: &str = "10-prepare/virtual-ip";
@@ -51,11 +51,9 @@ const LOSE_WRITES: &str = "env -i ETCDCTL_API=3 /usr/local/bin/etcdctl --cacert=
 /// Four mistakes of which none ends the rehearsal: a rollback that leaves a file, an address that is away, data that is lost, and a
 /// plan that stops before the target.
 #[test]
-fn what_a_rollback_leaves_what_clients_miss_what_etcd_loses_and_what_the_end_lacks_is_found() {
+fn as_root_what_a_rollback_leaves_what_clients_miss_what_etcd_loses_and_what_the_end_lacks_is_found() {
     let mut plan = Plan::of_example("k3s-replace-one");
-    if !able(&plan.document) {
-        return;
-    }
+    require_rehearsal(&plan.document);
     plan.document.steps.retain(|step| [FIRST, SECOND, THIRD].contains(&step.id.as_str()));
     begin_with(&mut plan, FIRST, "node-1", "touch /etc/left-behind");
     begin_with(&mut plan, SECOND, "workstation", LET_GO_OF_THE_ADDRESS);
@@ -78,11 +76,9 @@ fn what_a_rollback_leaves_what_clients_miss_what_etcd_loses_and_what_the_end_lac
 }
 
 #[test]
-fn a_step_that_cannot_be_done_again_from_its_middle_is_found() {
+fn as_root_a_step_that_cannot_be_done_again_from_its_middle_is_found() {
     let mut plan = Plan::of_example("k3s-replace-one");
-    if !able(&plan.document) {
-        return;
-    }
+    require_rehearsal(&plan.document);
     plan.until(FIRST);
     begin_with(&mut plan, FIRST, "node-1", "mkdir /srv/once");
     let report = report(&plan, &Options { interruptions: Extent::Sampled, ..QUICK });
@@ -92,11 +88,9 @@ fn a_step_that_cannot_be_done_again_from_its_middle_is_found() {
 }
 
 #[test]
-fn a_command_that_prints_the_token_is_found_and_the_report_does_not_hold_it() {
+fn as_root_a_command_that_prints_the_token_is_found_and_the_report_does_not_hold_it() {
     let mut plan = Plan::of_example("k3s-replace-one");
-    if !able(&plan.document) {
-        return;
-    }
+    require_rehearsal(&plan.document);
     plan.until(FIRST);
     begin_with(&mut plan, FIRST, "node-1", "cat /var/lib/rancher/k3s/server/token");
     let report = report(&plan, &QUICK);
@@ -108,12 +102,10 @@ fn a_command_that_prints_the_token_is_found_and_the_report_does_not_hold_it() {
 
 /// Nobody is left to read the rehearsal's own writes from, and still the plan is what is wrong.
 #[test]
-#[ignore = "two minutes: other mistakes are played in each run; before a release: cargo test --locked -- --ignored a_plan_that_stops_etcd"]
-fn a_plan_that_stops_etcd_for_good_is_found_and_not_blamed_on_the_machine() {
+#[ignore = "two minutes: ./test release"]
+fn as_root_a_plan_that_stops_etcd_for_good_is_found_and_not_blamed_on_the_machine() {
     let mut plan = Plan::of_example("k3s-replace-one");
-    if !able(&plan.document) {
-        return;
-    }
+    require_rehearsal(&plan.document);
     plan.until(FIRST);
     let stop =
         "for address in 192.168.40.11 192.168.40.12 192.168.40.13; do ssh root@$address systemctl stop etcd; done; /usr/bin/sleep 12";

@@ -8,7 +8,7 @@ use super::rehearsing::{QUICK, SAMPLED, plays_as_promised, spec_plays_as_promise
 use crate::ocboot::spec::{SEED, Servers, compiled};
 
 #[test]
-fn every_program_accepts_a_plan_with_ocboot() {
+fn as_root_every_program_accepts_a_plan_with_ocboot() {
     let elsewhere = SEED.replace("          stack:", "          runsOn: lzx-ha-env-2\n          stack:");
     let variable = |text: &str| text.replace("{file: /root/.database-password}", "{env: DATABASE_PASSWORD}");
     let alive = Servers { failed: 0, leaving: 2, staying: 1, joining: 2, stack: "cmp", order: "addThenRemove" };
@@ -28,12 +28,12 @@ fn every_program_accepts_a_plan_with_ocboot() {
 }
 
 #[test]
-fn ocboot_replaces_a_dead_server_and_its_volumes_are_made_anew() {
+fn as_root_ocboot_replaces_a_dead_server_and_its_volumes_are_made_anew() {
     plays_as_promised("k3s-replace-dead-server", &QUICK);
 }
 
 #[test]
-#[ignore = "four minutes: the example is played in each run; before a release: cargo test --locked -- --ignored a_run_of_ocboot"]
-fn a_run_of_ocboot_is_rolled_back_and_interrupted_and_its_former_primary_leaves() {
+#[ignore = "four minutes: ./test release"]
+fn as_root_a_run_of_ocboot_is_rolled_back_and_interrupted_and_its_former_primary_leaves() {
     spec_plays_as_promised("ocboot.yaml", &SAMPLED);
 }

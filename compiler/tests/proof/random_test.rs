@@ -5,7 +5,7 @@ use std::fmt::Write;
 use rayon::prelude::*;
 use replank::rehearse::{Options, Report, page, rehearse};
 
-use super::rehearsing::{Plan, QUICK, SAMPLED, able};
+use super::rehearsing::{Plan, QUICK, SAMPLED, require_rehearsal};
 use crate::properties::any::{drawn, kind_of};
 
 /// A row: what was moved, how long it took, and what was found.
@@ -43,9 +43,7 @@ fn played(number: usize, most: usize, options: &Options) -> (bool, String) {
     let (spec, compiled) = drawn(number, most);
     let plan = Plan::compiled(&compiled);
     keep(&format!("{number}.yaml"), &spec);
-    if !able(&plan.document) {
-        return (true, String::new());
-    }
+    require_rehearsal(&plan.document);
     let (passed, row, page) = match rehearse(&plan.directory(), &plan.document, options, &mut |_| ()) {
         Ok(report) => (report.passed, row(number, &plan, &report), page(&report).unwrap()),
         Err(reason) => (false, format!("| {number} | was not played |"), reason),
@@ -62,24 +60,24 @@ fn is_played_as_promised(number: usize) {
 }
 
 #[test]
-fn a_random_topology_of_k3s_is_played_as_promised() {
+fn as_root_a_random_topology_of_k3s_is_played_as_promised() {
     is_played_as_promised(0);
 }
 
 #[test]
-fn a_random_topology_of_kubeadm_is_played_as_promised() {
+fn as_root_a_random_topology_of_kubeadm_is_played_as_promised() {
     is_played_as_promised(2);
 }
 
 #[test]
-fn a_random_topology_of_kubean_is_played_as_promised() {
+fn as_root_a_random_topology_of_kubean_is_played_as_promised() {
     is_played_as_promised(4);
 }
 
 /// `REPLANK_REHEARSALS=10-14` plays those alone. The table is in `target/rehearsals/table.md`.
 #[test]
-#[ignore = "two hours; before a release: cargo test --locked -- --ignored many_random_topologies"]
-fn many_random_topologies_are_played_as_promised() {
+#[ignore = "two hours: ./test release"]
+fn as_root_many_random_topologies_are_played_as_promised() {
     let asked = std::env::var("REPLANK_REHEARSALS").unwrap_or_else(|_| "5-34,1000-1011,2000-2005".to_owned());
     let ranges = asked.split(',').map(|range| range.split_once('-').unwrap_or((range, range)));
     let numbers: Vec<usize> = ranges.flat_map(|(first, last)| first.parse().unwrap()..=last.parse().unwrap()).collect();

@@ -7,7 +7,7 @@ use serde_json::{Value, json};
 
 use super::fixture;
 use super::readers::{read_install_environment, read_plans};
-use super::requirements::{READERS, met};
+use super::requirements::{READERS, require_root};
 
 /// The plan written by hand, with further artifacts beside its unit and further commands.
 fn plan_with(artifacts: &[(&str, &str)], commands: &[&str]) -> tempfile::TempDir {
@@ -44,7 +44,7 @@ const KEEPALIVED: &str = "global_defs {\n    router_id phy-1\n    script_user ro
     include /etc/keepalived/auth.conf\n    virtual_ipaddress {\n        10.20.0.100/24 dev LAN1\n    }\n    track_script {\n        check_apiserver\n    }\n}\n";
 
 #[test]
-fn a_plan_that_every_reader_accepts_gives_no_complaint() {
+fn as_root_a_plan_that_every_reader_accepts_gives_no_complaint() {
     let artifacts = [
         ("keepalived.conf", KEEPALIVED),
         ("check_apiserver.sh", "#!/bin/sh\nexec curl --silent --fail --output /dev/null https://127.0.0.1:6443/readyz\n"),
@@ -57,10 +57,8 @@ fn a_plan_that_every_reader_accepts_gives_no_complaint() {
 }
 
 #[test]
-fn each_mistake_is_found_by_the_program_that_would_stumble_over_it() {
-    if !met("reading the artifacts", READERS) {
-        return;
-    }
+fn as_root_each_mistake_is_found_by_the_program_that_would_stumble_over_it() {
+    require_root("reading the artifacts", READERS);
     let unit = "[Unit]\nDescription=x\n[Service]\nExecStart=/usr/local/bin/etcd \\\n    --name x \\\nRestart=on-failure\n";
     let artifacts = [
         ("swallowing.service", unit),
@@ -93,10 +91,8 @@ fn each_mistake_is_found_by_the_program_that_would_stumble_over_it() {
 }
 
 #[test]
-fn files_that_are_missing_edited_or_not_listed_are_named() {
-    if !met("reading the artifacts", READERS) {
-        return;
-    }
+fn as_root_files_that_are_missing_edited_or_not_listed_are_named() {
+    require_root("reading the artifacts", READERS);
     let plan = plan_with(&[("config.yaml", "a: 1\n"), ("other.yaml", "a: 1\n")], &[]);
     let step = plan.path().join("steps").join(fixture::ADD);
     std::fs::write(step.join("config.yaml"), "a: 2\n").unwrap();
@@ -114,10 +110,8 @@ fn files_that_are_missing_edited_or_not_listed_are_named() {
 }
 
 #[test]
-fn an_install_environment_arrives_value_by_value() {
-    if !met("reading the artifacts", READERS) {
-        return;
-    }
+fn as_root_an_install_environment_arrives_value_by_value() {
+    require_root("reading the artifacts", READERS);
     let directory = tempfile::tempdir().unwrap();
     let file = directory.path().join("install.env");
     std::fs::write(

@@ -8,7 +8,7 @@ use replank::rehearse::{self, Event, Extent, Hooks, Options, Report, Through};
 use replank::render::document::PlanDocument;
 use replank::write::{Force, replace};
 
-use super::requirements::{HOSTS, met};
+use super::requirements::{HOSTS, require_root};
 
 /// Only the steps themselves, and every row of the ledger.
 pub const QUICK: Options =
@@ -120,50 +120,43 @@ fn is_readable(report: &Report) {
     assert!(wrong.is_none(), "{wrong:?}");
 }
 
-/// Whether this machine can rehearse. What is missing is a failure with the remedy.
-pub fn able(document: &PlanDocument) -> bool {
-    if !met("the rehearsal of plans", HOSTS) {
-        return false;
-    }
+/// Fails, with the remedy, unless this machine can rehearse the plan.
+pub fn require_rehearsal(document: &PlanDocument) {
+    require_root("the rehearsal of plans", HOSTS);
     if let Some(reason) = rehearse::unmet(document) {
         panic!("{reason}");
     }
-    true
 }
 
-/// Plays a whole example. Nothing where that was switched off.
-pub fn plays_as_promised(example: &str, options: &Options) -> Option<Report> {
+/// Plays a whole example.
+pub fn plays_as_promised(example: &str, options: &Options) -> Report {
     whole(&Plan::of_example(example), options)
 }
 
 /// The same for a spec beside these tests.
-pub fn spec_plays_as_promised(file: &str, options: &Options) -> Option<Report> {
+pub fn spec_plays_as_promised(file: &str, options: &Options) -> Report {
     whole(&Plan::of(&Path::new(env!("CARGO_MANIFEST_DIR")).join("compiler/tests/proof").join(file)), options)
 }
 
-pub fn whole(plan: &Plan, options: &Options) -> Option<Report> {
-    if !able(&plan.document) {
-        return None;
-    }
+pub fn whole(plan: &Plan, options: &Options) -> Report {
+    require_rehearsal(&plan.document);
     let report = plan.rehearse(options);
     eprintln!("{}", rehearse::page(&report).unwrap());
     is_as_promised(&report, plan.document.steps.len());
-    Some(report)
+    report
 }
 
 /// The same for the steps up to one: the target is not reached, and nothing else is found.
-pub fn begins_as_promised(example: &str, last: &str) -> Option<Report> {
+pub fn begins_as_promised(example: &str, last: &str) -> Report {
     let mut plan = Plan::of_example(example);
-    if !able(&plan.document) {
-        return None;
-    }
+    require_rehearsal(&plan.document);
     plan.until(last);
     plan.seal();
     let report = plan.rehearse(&QUICK);
     let found: Vec<_> = report.findings.iter().filter(|finding| finding.step != "(end)").collect();
     assert!(found.is_empty(), "{found:#?}");
     assert_eq!((report.ledger.rows, report.writes.lost), (report.ledger.rows_agree, 0));
-    Some(report)
+    report
 }
 
 fn is_as_promised(report: &Report, steps: usize) {

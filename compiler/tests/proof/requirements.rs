@@ -2,9 +2,6 @@
 
 use std::process::Command;
 
-/// Set to `1` where nobody may be root, such as in some build services: the proof then says that it did not run.
-const WITHOUT_ROOT: &str = "REPLANK_WITHOUT_ROOT";
-
 /// What the hosts of a rehearsal need; what a plan needs besides is said by `rehearse::unmet`.
 pub const HOSTS: &[(&str, &str)] =
     &[("ip", "iproute2"), ("unshare", "util-linux"), ("nsenter", "util-linux"), ("setpriv", "util-linux"), ("/usr/bin/python3", "python3")];
@@ -25,25 +22,27 @@ pub const READERS: &[(&str, &str)] = &[
 /// What the readers of kubean's objects need.
 pub const ANSIBLE: &[(&str, &str)] = &[("ansible-playbook", "ansible-core"), ("ansible-inventory", "ansible-core"), ("bash", "bash")];
 
-/// Whether the proof can run. Answers `false` only where that was asked for, and then says so.
-pub fn met(who: &str, tools: &[(&str, &str)]) -> bool {
-    if std::env::var(WITHOUT_ROOT).is_ok_and(|value| value == "1") {
-        eprintln!("NOT PROVED: {who}, because {WITHOUT_ROOT}=1");
-        return false;
-    }
+/// Fails unless these programs are installed.
+pub fn require_programs(purpose: &str, tools: &[(&str, &str)]) {
     let missing: Vec<_> = tools.iter().filter(|(tool, _)| !succeeds("sh", &["-c", &format!("command -v {tool}")])).collect();
     let packages: Vec<_> = missing.iter().map(|(_, package)| *package).collect();
     assert!(
         missing.is_empty(),
-        "{who} needs {}: apt-get install --no-install-recommends {}",
+        "{purpose} needs {}: apt-get install --no-install-recommends {}",
         missing.iter().map(|(tool, _)| *tool).collect::<Vec<_>>().join(", "),
         packages.join(" ")
     );
-    assert!(
-        succeeds("unshare", &["--mount", "--net", "--pid", "--fork", "true"]),
-        "{who} needs root and Linux namespaces: run as root, or set {WITHOUT_ROOT}=1 to go without this proof"
-    );
-    true
+}
+
+/// Fails unless the test can create namespaces, and has the name by which `./test` leaves it to `./test rehearsals`.
+pub fn require_root(purpose: &str, tools: &[(&str, &str)]) {
+    // The test harness names each thread after its test; with one thread, tests run on the main one.
+    let thread = std::thread::current();
+    let test = thread.name().filter(|name| name.contains("::"));
+    assert!(test.is_none_or(|name| name.contains("::as_root_")), "{purpose} needs root: begin the name of the test with `as_root_`");
+    require_programs(purpose, tools);
+    let has_namespaces = succeeds("unshare", &["--mount", "--net", "--pid", "--fork", "true"]);
+    assert!(has_namespaces, "{purpose} needs root and Linux namespaces: run `./test rehearsals` as root, or `./test` without these tests");
 }
 
 fn succeeds(program: &str, arguments: &[&str]) -> bool {

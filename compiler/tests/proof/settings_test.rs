@@ -4,7 +4,7 @@
 //! One rehearsal a distribution: each comparison is first asked while something is different, must refuse and name it, and must agree
 //! when that is taken back. The cluster's DNS and containerd of kubean have theirs in `kubean::rewritten`.
 
-use super::rehearsing::{Plan, QUICK, able};
+use super::rehearsing::{Plan, QUICK, require_rehearsal};
 
 /// What somebody has changed by hand where a command runs, how it is taken back, and what the comparison must say.
 struct Change<'a> {
@@ -35,9 +35,7 @@ impl Change<'_> {
 /// Only the steps at which something is compared.
 fn every_difference_is_named(example: &str, changes: &[Change<'_>]) {
     let mut plan = Plan::of_example(example);
-    if !able(&plan.document) {
-        return;
-    }
+    require_rehearsal(&plan.document);
     plan.document.steps.retain(|step| step.id == "10-prepare/workstation" || changes.iter().any(|change| change.step == step.id));
     changes.iter().for_each(|change| change.ask(&mut plan));
     plan.seal();
@@ -66,7 +64,7 @@ const KEEPALIVED: Change<'static> = Change {
 };
 
 #[test]
-fn k3s_its_etcd_and_its_keepalived_are_compared_before_anything_changes() {
+fn as_root_k3s_its_etcd_and_its_keepalived_are_compared_before_anything_changes() {
     let k3s = Change {
         step: "20-back-up/control-plane",
         compared: "node-1 runs with exactly the settings",
@@ -78,8 +76,8 @@ fn k3s_its_etcd_and_its_keepalived_are_compared_before_anything_changes() {
 }
 
 #[test]
-#[ignore = "two minutes: the same comparison is played with k3s in each run; before a release: cargo test --locked -- --ignored static_pods_and_nginx"]
-fn static_pods_and_nginx_of_kubeadm_are_compared_before_anything_changes() {
+#[ignore = "two minutes: ./test release"]
+fn as_root_static_pods_and_nginx_of_kubeadm_are_compared_before_anything_changes() {
     let control_plane = Change {
         step: "10-prepare/workstation",
         compared: "The control plane of oldmaster-1 runs with the flags",

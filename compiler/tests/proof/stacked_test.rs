@@ -1,7 +1,9 @@
 //! Control planes with stacked etcd, played with real etcd, HAProxy and keepalived.
 
+use replank::rehearse::{Extent, Options};
+
 use super::readers::read_plans;
-use super::rehearsing::{Plan, QUICK, SAMPLED, plays_as_promised, whole};
+use super::rehearsing::{Plan, QUICK, SAMPLED, plays_as_promised, require_rehearsal, whole};
 use crate::kubeadm::clusters::{Cluster, Front, cluster};
 
 fn plan(cluster: &Cluster) -> Plan {
@@ -10,7 +12,7 @@ fn plan(cluster: &Cluster) -> Plan {
 
 /// The example's actions on two machines, behind static pods. kubeadm fails once, after it has added its learner, and the step is run again.
 #[test]
-fn a_join_that_fails_leaves_no_learner_and_the_control_plane_moves_at_the_second_attempt() {
+fn as_root_a_join_that_fails_leaves_no_learner_and_the_control_plane_moves_at_the_second_attempt() {
     let mut plan = plan(&cluster(Front::Haproxy, "a", "b").in_pods());
 
     let step = plan.step("40-add-control-plane/m-b");
@@ -32,20 +34,34 @@ fn a_join_that_fails_leaves_no_learner_and_the_control_plane_moves_at_the_second
     whole(&plan, &QUICK);
 }
 
+/// The steps up to the join of a control plane, each of them rolled back once.
 #[test]
-#[ignore = "ten minutes; before a release: cargo test --locked -- --ignored behind_haproxy"]
-fn one_of_three_is_replaced_behind_haproxy() {
+fn as_root_the_join_of_a_control_plane_is_rolled_back() {
+    let mut plan = plan(&cluster(Front::Haproxy, "a", "b"));
+    require_rehearsal(&plan.document);
+    plan.until("40-add-control-plane/m-b");
+    plan.seal();
+    let report = plan.rehearse(&Options { rollbacks: Extent::Sampled, ..QUICK });
+    let found: Vec<_> = report.findings.iter().filter(|finding| finding.step != "(end)").collect();
+    assert!(found.is_empty(), "{found:#?}");
+    assert!(report.steps.iter().any(|step| step.id == "40-add-control-plane/m-b" && step.rolled_back), "{:?}", report.steps);
+    assert_eq!(report.writes.lost, 0);
+}
+
+#[test]
+#[ignore = "ten minutes: ./test release"]
+fn as_root_one_of_three_is_replaced_behind_haproxy() {
     plays_as_promised("kubeadm-stacked-replace", &SAMPLED);
 }
 
 #[test]
-#[ignore = "six minutes; before a release: cargo test --locked -- --ignored behind_haproxy"]
-fn a_control_plane_moves_behind_haproxy_and_keepalived_as_static_pods() {
+#[ignore = "six minutes: ./test release"]
+fn as_root_a_control_plane_moves_behind_haproxy_and_keepalived_as_static_pods() {
     whole(&plan(&cluster(Front::Haproxy, "a", "b").in_pods()), &SAMPLED);
 }
 
 #[test]
-fn every_program_accepts_what_the_example_does_not_have() {
+fn as_root_every_program_accepts_what_the_example_does_not_have() {
     let plans = [cluster(Front::KubeVip, "a", "b").new_endpoint(), cluster(Front::Unmanaged, "abc", "bc").first_failed().at("v1.21.14")]
         .each_ref()
         .map(plan);

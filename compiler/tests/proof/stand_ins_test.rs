@@ -4,7 +4,7 @@ use std::time::Duration;
 
 use replank::rehearse::{Host, Link, Network, WORKSTATION, World};
 
-use super::requirements::{HOSTS, met};
+use super::requirements::{HOSTS, require_root};
 
 const UNIT: &str = "[Service]\nExecStart=/bin/sh -c 'echo $0 >/run/said; exec sleep 1000' first\n[Install]\nWantedBy=multi-user.target\n";
 
@@ -27,10 +27,8 @@ pub fn said(world: &World, host: &str, shell: &str) -> String {
 }
 
 #[test]
-fn a_replaced_unit_runs_its_old_text_until_the_manager_reloads() {
-    if !met("the stand-ins", HOSTS) {
-        return;
-    }
+fn as_root_a_replaced_unit_runs_its_old_text_until_the_manager_reloads() {
+    require_root("the stand-ins", HOSTS);
     let (_plan, world) = one_host();
     let replaced = UNIT.replace("first", "second");
     let script = format!(
@@ -42,10 +40,8 @@ fn a_replaced_unit_runs_its_old_text_until_the_manager_reloads() {
 }
 
 #[test]
-fn a_service_that_fails_comes_back_and_one_that_is_disabled_does_not_stay_enabled() {
-    if !met("the stand-ins", HOSTS) {
-        return;
-    }
+fn as_root_a_service_that_fails_comes_back_and_one_that_is_disabled_does_not_stay_enabled() {
+    require_root("the stand-ins", HOSTS);
     let (_plan, world) = one_host();
     let unit = UNIT.replace("[Install]", "Restart=on-failure\nRestartSec=0.2\n[Install]");
     let script = format!(
@@ -60,10 +56,8 @@ fn a_service_that_fails_comes_back_and_one_that_is_disabled_does_not_stay_enable
 }
 
 #[test]
-fn who_is_not_root_may_look_at_services_and_changes_none() {
-    if !met("the stand-ins", HOSTS) {
-        return;
-    }
+fn as_root_who_is_not_root_may_look_at_services_and_changes_none() {
+    require_root("the stand-ins", HOSTS);
     let (_plan, world) = one_host();
     let script = format!(
         "set -eu\ncat >/etc/systemd/system/talk.service <<'EOF'\n{UNIT}EOF\nsystemctl daemon-reload; systemctl start talk\n\
@@ -74,10 +68,8 @@ fn who_is_not_root_may_look_at_services_and_changes_none() {
 }
 
 #[test]
-fn ssh_and_scp_reach_a_machine_at_its_address_and_port_only() {
-    if !met("the stand-ins", HOSTS) {
-        return;
-    }
+fn as_root_ssh_and_scp_reach_a_machine_at_its_address_and_port_only() {
+    require_root("the stand-ins", HOSTS);
     let (plan, world) = one_host();
     let script = "set -eu\nscp -q -P 2222 greeting 'root@[fd00::5]:/etc/greeting'\nssh -p 2222 root@fd00::5 'cat /etc/greeting; hostname; id -un'\n\
                   echo 'echo \"from $(hostname)\"' | ssh -p 2222 -l root fd00::5 bash -s\nssh -p 22 root@fd00::5 true || echo \"exit $?\"\nhostname";
@@ -88,20 +80,16 @@ fn ssh_and_scp_reach_a_machine_at_its_address_and_port_only() {
 }
 
 #[test]
-fn a_command_that_does_not_end_is_stopped_at_its_time() {
-    if !met("the stand-ins", HOSTS) {
-        return;
-    }
+fn as_root_a_command_that_does_not_end_is_stopped_at_its_time() {
+    require_root("the stand-ins", HOSTS);
     let (_plan, world) = one_host();
     let outcome = world.run(WORKSTATION, "ssh -p 2222 root@fd00::5 'echo begun; sleep 1000'", Duration::from_secs(1)).unwrap();
     assert_eq!((outcome.exit, outcome.stdout.as_str()), (None, "begun\n"));
 }
 
 #[test]
-fn a_machine_that_is_cut_off_is_not_reached_until_it_is_back() {
-    if !met("the stand-ins", HOSTS) {
-        return;
-    }
+fn as_root_a_machine_that_is_cut_off_is_not_reached_until_it_is_back() {
+    require_root("the stand-ins", HOSTS);
     let (_plan, world) = one_host();
     let reach = || world.run(WORKSTATION, "ssh -p 2222 root@fd00::5 hostname", Duration::from_secs(20)).unwrap();
     world.set_link("phy-1", Link::Down).unwrap();
@@ -113,19 +101,15 @@ fn a_machine_that_is_cut_off_is_not_reached_until_it_is_back() {
 }
 
 #[test]
-fn a_plan_may_lie_below_run_and_have_any_letter_in_its_path() {
-    if !met("the stand-ins", HOSTS) {
-        return;
-    }
+fn as_root_a_plan_may_lie_below_run_and_have_any_letter_in_its_path() {
+    require_root("the stand-ins", HOSTS);
     let (_plan, world) = one_host_with(tempfile::Builder::new().prefix("plan:of,all ").tempdir_in("/run").unwrap());
     assert_eq!(said(&world, WORKSTATION, "cat greeting"), "hello\n");
 }
 
 #[test]
-fn a_host_has_a_memory_of_its_own_and_nothing_of_the_kernel() {
-    if !met("the stand-ins", HOSTS) {
-        return;
-    }
+fn as_root_a_host_has_a_memory_of_its_own_and_nothing_of_the_kernel() {
+    require_root("the stand-ins", HOSTS);
     let (_plan, world) = one_host();
     let namespace = |host| said(&world, host, "readlink /proc/self/ns/ipc");
     let here = std::fs::read_link("/proc/self/ns/ipc").unwrap();
@@ -141,10 +125,8 @@ fn a_host_has_a_memory_of_its_own_and_nothing_of_the_kernel() {
 }
 
 #[test]
-fn a_service_is_marked_when_it_is_told_to_read_its_configuration() {
-    if !met("the stand-ins", HOSTS) {
-        return;
-    }
+fn as_root_a_service_is_marked_when_it_is_told_to_read_its_configuration() {
+    require_root("the stand-ins", HOSTS);
     let (_plan, world) = one_host();
     let unit = UNIT.replace("[Install]", "ExecReload=/bin/true\n[Install]");
     let read = "[ /etc/talk.conf -nt /run/stand-in/talk.service.read ] && echo unread || echo read";
@@ -168,10 +150,8 @@ print(api.items.call_count, api.patch.call_args_list)
 "#;
 
 #[test]
-fn a_volume_that_is_made_while_the_controller_looks_stays_bound() {
-    if !met("the stand-ins", HOSTS) {
-        return;
-    }
+fn as_root_a_volume_that_is_made_while_the_controller_looks_stays_bound() {
+    require_root("the stand-ins", HOSTS);
     let (_plan, world) = one_host();
     assert_eq!(said(&world, WORKSTATION, &format!("cd /stand-ins && /usr/bin/python3 -B - <<'EOF'{MADE_MEANWHILE}EOF")), "2 []\n");
 }

@@ -37,7 +37,7 @@ fn manifest(plan: &Compiled, step: &str) -> String {
 }
 
 #[test]
-fn every_program_accepts_a_plan_with_members_as_pods() {
+fn as_root_every_program_accepts_a_plan_with_members_as_pods() {
     let folder = tempfile::tempdir().unwrap();
     let plans: Vec<_> = [spec(), with_certificates()]
         .iter()
@@ -93,12 +93,12 @@ fn a_restart_shows_in_the_ledger_and_is_taken_only_where_it_is_accepted() {
 }
 
 #[test]
-fn a_member_moves_to_the_kubelet_of_another_node_and_no_write_is_lost() {
+fn as_root_a_member_moves_to_the_kubelet_of_another_node_and_no_write_is_lost() {
     spec_plays_as_promised("static_pods.yaml", &QUICK);
 }
 
 #[test]
-#[ignore = "four minutes: its steps are played in each run; before a release: cargo test --locked -- --ignored with_members_as_pods_leaves"]
-fn no_rollback_with_members_as_pods_leaves_anything() {
+#[ignore = "four minutes: ./test release"]
+fn as_root_no_rollback_with_members_as_pods_leaves_anything() {
     spec_plays_as_promised("static_pods.yaml", &SAMPLED);
 }

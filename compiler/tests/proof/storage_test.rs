@@ -7,13 +7,11 @@ use replank::write::{Force, replace};
 
 use super::readers::read_plans;
 use super::rehearsing::{Plan, QUICK, spec_plays_as_promised};
-use super::requirements::{READERS, met};
+use super::requirements::{READERS, require_root};
 
 #[test]
-fn every_program_accepts_plans_that_make_volumes_anew() {
-    if !met("the reading of plans with volumes", READERS) {
-        return;
-    }
+fn as_root_every_program_accepts_plans_that_make_volumes_anew() {
+    require_root("the reading of plans with volumes", READERS);
     let folder = tempfile::tempdir().unwrap();
     let mut directories = Vec::new();
     for (index, spec) in crate::storage::specs().iter().enumerate() {
@@ -27,8 +25,8 @@ fn every_program_accepts_plans_that_make_volumes_anew() {
 }
 
 #[test]
-fn a_volume_is_made_anew_on_the_new_worker_and_the_report_says_what_was_not_checked() {
-    let Some(report) = spec_plays_as_promised("volume_moves.yaml", &QUICK) else { return };
+fn as_root_a_volume_is_made_anew_on_the_new_worker_and_the_report_says_what_was_not_checked() {
+    let report = spec_plays_as_promised("volume_moves.yaml", &QUICK);
     assert!(replank::rehearse::page(&report).unwrap().contains("Not run: the check `healed` of store."));
     crate::page::progress::shows_as_passed(include_str!("volume_moves.yaml"), &serde_json::to_string_pretty(&report).unwrap());
 }

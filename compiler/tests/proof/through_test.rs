@@ -4,13 +4,14 @@ use std::process::Command;
 
 use replank::rehearse::{Extent, Options, Report, Through};
 
-use super::rehearsing::{Plan, QUICK, able};
+use super::rehearsing::{Plan, QUICK, require_rehearsal};
 
 /// The first steps of an example, which stop before the target.
-fn first_steps() -> Option<Plan> {
+fn first_steps() -> Plan {
     let mut plan = Plan::of_example("k3s-replace-one");
     plan.document.steps.truncate(2);
-    able(&plan.document).then_some(plan)
+    require_rehearsal(&plan.document);
+    plan
 }
 
 fn carried_out(plan: &Plan, options: &Options) -> Report {
@@ -22,16 +23,16 @@ fn carried_out(plan: &Plan, options: &Options) -> Report {
 }
 
 #[test]
-fn a_playbook_carries_steps_out_on_the_machines() {
-    let Some(plan) = first_steps() else { return };
+fn as_root_a_playbook_carries_steps_out_on_the_machines() {
+    let plan = first_steps();
     plan.seal();
     let report = carried_out(&plan, &Options { through: Through::Ansible, ..QUICK });
     assert!(report.through.starts_with("Ansible, over "), "{}", report.through);
 }
 
 #[test]
-fn a_plan_that_is_older_than_run_sh_is_given_one_and_stays_as_it_is() {
-    let Some(mut plan) = first_steps() else { return };
+fn as_root_a_plan_that_is_older_than_run_sh_is_given_one_and_stays_as_it_is() {
+    let mut plan = first_steps();
     plan.document.scripts.clear();
     // Their first step kept no more than a log.
     plan.step("10-prepare/workstation").run.clear();

@@ -4,7 +4,7 @@
 
 use replank::rehearse::{Extent, Finding, Kind, Options};
 
-use super::rehearsing::{Plan, QUICK, able};
+use super::rehearsing::{Plan, QUICK, require_rehearsal};
 
 /// The only finding besides what follows from having stopped early.
 fn found(plan: &Plan, options: &Options) -> Finding {
@@ -16,12 +16,10 @@ fn found(plan: &Plan, options: &Options) -> Finding {
 }
 
 #[test]
-#[ignore = "two minutes: eight other wrong plans of k3s are found in each run; before a release: cargo test --locked -- --ignored wrong_plans"]
-fn a_joiner_that_is_not_in_its_own_list_fails_at_its_step() {
+#[ignore = "two minutes: ./test release"]
+fn as_root_a_joiner_that_is_not_in_its_own_list_fails_at_its_step() {
     let mut plan = Plan::of_example("k3s-replace-one");
-    if !able(&plan.document) {
-        return;
-    }
+    require_rehearsal(&plan.document);
     let step = "30-grow-etcd/node-4";
     plan.until(step);
     plan.edit(&format!("steps/{step}/etcd.service"), |unit| {
@@ -35,12 +33,10 @@ fn a_joiner_that_is_not_in_its_own_list_fails_at_its_step() {
 }
 
 #[test]
-#[ignore = "a minute: the judge refuses such a plan, and this one stops at a precondition; before a release: cargo test --locked -- --ignored wrong_plans"]
-fn a_member_that_is_removed_too_early_is_found_at_that_step() {
+#[ignore = "a minute: ./test release"]
+fn as_root_a_member_that_is_removed_too_early_is_found_at_that_step() {
     let mut plan = Plan::of_example("k3s-replace-one");
-    if !able(&plan.document) {
-        return;
-    }
+    require_rehearsal(&plan.document);
     let (removal, addition) = ("80-swap-etcd/node-3", "30-grow-etcd/node-4");
     let at = |plan: &Plan, id: &str| plan.document.steps.iter().position(|step| step.id == id).unwrap();
     let early = plan.document.steps.remove(at(&plan, removal));
@@ -53,12 +49,10 @@ fn a_member_that_is_removed_too_early_is_found_at_that_step() {
 
 /// Neither ends the rehearsal, so that one is enough: a row that promises other members, and a configuration with another's priority.
 #[test]
-#[ignore = "two minutes: rows that differ from what is seen are found in each run, by load balancers and by hosts that are cut off; before a release: cargo test --locked -- --ignored wrong_plans"]
-fn a_row_that_promises_other_members_and_two_candidates_with_one_priority_are_found_at_their_steps() {
+#[ignore = "two minutes: ./test release"]
+fn as_root_a_row_that_promises_other_members_and_two_candidates_with_one_priority_are_found_at_their_steps() {
     let mut plan = Plan::of_example("k3s-replace-one");
-    if !able(&plan.document) {
-        return;
-    }
+    require_rehearsal(&plan.document);
     let priority = |plan: &Plan, machine: &str| {
         let row = &plan.document.steps.last().unwrap().after;
         let candidates = &row.virtual_ip.as_ref().unwrap().candidates;
@@ -85,11 +79,9 @@ fn a_row_that_promises_other_members_and_two_candidates_with_one_priority_are_fo
 const CUTS: Options = Options { cuts: Extent::Sampled, ..QUICK };
 
 #[test]
-fn a_ledger_that_calls_a_harmless_host_fatal_is_found_by_cutting_it_off() {
+fn as_root_a_ledger_that_calls_a_harmless_host_fatal_is_found_by_cutting_it_off() {
     let mut plan = Plan::of_example("k3s-replace-one");
-    if !able(&plan.document) {
-        return;
-    }
+    require_rehearsal(&plan.document);
     plan.document.steps.truncate(1);
     plan.document.before.fatal_hosts = vec!["node-2".into()];
     plan.document.before.survives_any_one_host = false;
@@ -99,11 +91,9 @@ fn a_ledger_that_calls_a_harmless_host_fatal_is_found_by_cutting_it_off() {
 }
 
 #[test]
-fn a_ledger_that_calls_a_fatal_host_harmless_is_found_by_cutting_it_off() {
+fn as_root_a_ledger_that_calls_a_fatal_host_harmless_is_found_by_cutting_it_off() {
     let mut plan = Plan::of(std::path::Path::new(concat!(env!("CARGO_MANIFEST_DIR"), "/compiler/tests/proof/one_becomes_three.yaml")));
-    if !able(&plan.document) {
-        return;
-    }
+    require_rehearsal(&plan.document);
     assert_eq!(plan.document.before.fatal_hosts, ["cp-1"], "a single control plane must not fail");
     plan.document.steps.truncate(1);
     plan.document.before.fatal_hosts.clear();

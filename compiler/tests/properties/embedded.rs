@@ -76,7 +76,7 @@ fn fate() -> impl Strategy<Value = Fate> {
 
 pub fn draw() -> impl Strategy<Value = Draw> {
     let policy = (any::<bool>(), any::<bool>(), 0..=2_u32);
-    let versions = prop::sample::select(vec!["v1.22.5+k3s1", "v1.28.5+k3s1", "v1.31.4+k3s1"]);
+    let versions = prop::sample::select(vec!["v1.22.6+k3s1", "v1.28.5+k3s1", "v1.31.4+k3s1"]);
     let machines = (servers(), [list(&AGENTS, 0, 3), list(&AGENTS, 0, 3)], prop::collection::vec(fate(), SERVERS.len() + AGENTS.len()));
     let address = (0..3_u8, [1..=5_usize, 1..=5_usize], any::<[bool; 2]>());
     (machines, address, policy, any::<[bool; 2]>(), versions).prop_map(

@@ -10,6 +10,18 @@ use replank::render::document::Command as Told;
 
 use super::site::{FIRST, LAST, SECOND, Site, ended, told};
 
+const UNTIL_THE_TEST_ENDS: &str = "while [ -d \"$SITE\" ]; do sleep 0.2; done";
+
+/// The limit only ends a test that hangs.
+#[track_caller]
+fn eventually(what: &str, holds: impl Fn() -> bool) {
+    let deadline = Instant::now() + Duration::from_secs(300);
+    while !holds() {
+        assert!(Instant::now() < deadline, "expected that {what}");
+        std::thread::sleep(Duration::from_millis(50));
+    }
+}
+
 #[test]
 fn a_plan_is_carried_out_step_by_step_and_remembered() {
     let site = Site::new("in-order", |_| {});
@@ -59,16 +71,16 @@ fn steps_are_rolled_back_from_the_last_one_on() {
 fn a_command_is_judged_by_its_output_its_time_and_its_tries() {
     let site = Site::new("judged", |steps| {
         let slow = Told { timeout_seconds: 1, ..told("node-4", "sleep 20") };
-        let third = "echo x >> \"$SITE/tries\"; echo \"try $(wc -l < \"$SITE/tries\")\"; sleep 20 &";
+        let third = "echo x >> \"$SITE/tries\"; echo \"try $(wc -l < \"$SITE/tries\")\"";
+        let third = &format!("{third}; {UNTIL_THE_TEST_ENDS} &");
         let third = Told { expect: Some("^try 3$".into()), retry_every_seconds: Some(1), ..told("node-4", third) };
         let wrong = Told { expect: Some("^ok$".into()), ..told("node-4", "echo not ok") };
         steps[1].run = vec![third, wrong];
         steps[1].rollback = vec![slow];
     });
     site.run(&["next"]).says(0, &[]);
-    let began = Instant::now();
+    // A service that a command leaves behind is not waited for.
     site.run(&["next"]).says(1, &["no line of its output matches: ^ok$"]);
-    assert!(began.elapsed() < Duration::from_secs(15), "a service that a command leaves behind is not waited for");
     assert_eq!(site.read("tries").lines().count(), 3);
     site.run(&["back", SECOND]).says(1, &["it did not end within 1 s"]);
 }
@@ -76,19 +88,17 @@ fn a_command_is_judged_by_its_output_its_time_and_its_tries() {
 #[test]
 fn a_run_that_is_interrupted_ends_its_command_and_leaves_no_lock() {
     let site = Site::new("interrupted", |steps| {
-        steps[1].run = vec![told("node-4", "echo begun > \"$SITE/begun\"; sleep 5; echo ended > \"$SITE/ended\"")];
+        let waits = told("node-4", &format!("echo $$ > \"$SITE/pid\"; mv \"$SITE/pid\" \"$SITE/begun\"; {UNTIL_THE_TEST_ENDS}"));
+        steps[1].run = vec![Told { timeout_seconds: 3600, ..waits }];
     });
     site.run(&["next"]).says(0, &[]);
     let child = site.begin(&["next"]);
-    let deadline = Instant::now() + Duration::from_secs(20);
-    while !site.path("begun").exists() && Instant::now() < deadline {
-        std::thread::sleep(Duration::from_millis(50));
-    }
+    eventually("the command begins", || site.path("begun").exists());
     site.run(&["next"]).says(1, &["another run.sh is at work"]);
     Command::new("kill").args(["-INT", &child.id().to_string()]).status().unwrap();
     ended(child).says(130, &["the command was ended with it"]);
-    std::thread::sleep(Duration::from_secs(5));
-    assert!(!site.path("ended").exists(), "the command went on");
+    let status = format!("/proc/{}/stat", site.read("begun").trim());
+    eventually("the command ends", || !fs::read_to_string(&status).is_ok_and(|status| !status.contains(") Z ")));
     site.run(&[]).says(0, &["was begun and is not done"]);
 }
 

@@ -1,5 +1,6 @@
 //! `run.sh`, `step.sh` and the playbooks do what they promise, with a plan of harmless commands on folders of this machine.
 
+mod arguments;
 mod carried_out;
 mod playbook;
 pub mod site;

@@ -41,7 +41,7 @@ impl Ran {
 
 pub fn told(on: &str, shell: &str) -> Told {
     let note = Text { en: format!("It's `{shell}`"), zh: String::new() };
-    Told { on: on.into(), note: Some(note), shell: shell.into(), expect: None, timeout_seconds: 20, retry_every_seconds: None }
+    Told { on: on.into(), note: Some(note), shell: shell.into(), expect: None, timeout_seconds: 300, retry_every_seconds: None }
 }
 
 impl Site {
@@ -106,8 +106,15 @@ impl Site {
     pub fn command_of(&self, home: &str, program: &str, words: &[&str]) -> Command {
         fs::create_dir_all(self.path(home)).unwrap();
         let path = format!("{}:{}", self.path("bin").display(), std::env::var("PATH").unwrap());
-        let mut command = Command::new(program);
-        command.args(words).current_dir("/").env("HOME", self.path(home)).env("PATH", path).env("SITE", self.0.path());
+        // A shell starts `./test &` with SIGINT ignored, and bash cannot trap a signal that was ignored when it started.
+        let mut command = Command::new("env");
+        command
+            .args(["--default-signal=INT", program])
+            .args(words)
+            .current_dir("/")
+            .env("HOME", self.path(home))
+            .env("PATH", path)
+            .env("SITE", self.0.path());
         command.stdin(Stdio::null()).stdout(Stdio::piped()).stderr(Stdio::piped());
         command
     }

@@ -9,6 +9,7 @@ use serde_json::{Value, json};
 
 use super::commands::{MINIO, commands, document, step};
 use super::{DEAD_SERVER, accepting, edited};
+use crate::confined::Confined;
 
 const KUBECTL: &str = include_str!("kubectl.py");
 const TOOLS: &[&str] = &["awk", "cat", "grep", "mkdir", "mv", "rm", "sed", "seq"];
@@ -54,7 +55,7 @@ impl Cluster {
     fn run(&self, shell: &str) -> Output {
         let mut command = Command::new("/bin/bash");
         command.args(["-c", shell]).env_clear().env("PATH", self.0.path().join("bin")).env("HOME", self.0.path());
-        command.env("CLUSTER", self.0.path().join("cluster.json")).current_dir(self.0.path()).output().unwrap()
+        command.env("CLUSTER", self.0.path().join("cluster.json")).current_dir(self.0.path()).confined_output()
     }
 
     /// The names of nodes that take no pods.

@@ -5,6 +5,7 @@ use std::os::unix::fs::PermissionsExt;
 use std::process::{Command, Output};
 
 use super::example;
+use crate::confined::Confined;
 
 /// What the first step asks of the API server, on a machine where it runs with these flags.
 fn compared(flags: &[&str]) -> Output {
@@ -23,7 +24,7 @@ fn compared(flags: &[&str]) -> Output {
     }
     let shell = shell.replace("/proc/$pid/cmdline", folder.path().join("cmdline").to_str().unwrap());
     let path = format!("{}:{}", folder.path().display(), std::env::var("PATH").unwrap());
-    Command::new("bash").arg("-c").arg(shell).env("PATH", path).output().unwrap()
+    Command::new("bash").arg("-c").arg(shell).env("PATH", path).confined_output()
 }
 
 #[track_caller]

@@ -6,6 +6,7 @@ use std::path::PathBuf;
 use std::process::{Command, Output};
 
 use super::example;
+use crate::confined::Confined;
 
 const STEP: &str = "52-hand-over-control-plane/master-new";
 const KEPT: &str = "var/backups/replank/relocate-master/52-hand-over-control-plane.master-new";
@@ -81,7 +82,7 @@ impl Master {
         });
         let shell = shell.replace("for folder in /etc /run /usr/local/lib /usr/lib /lib", &format!("for folder in {root}/etc {root}/lib"));
         let path = format!("{root}/bin:{}", std::env::var("PATH").unwrap());
-        Command::new("bash").arg("-c").arg(shell).env("PATH", path).output().unwrap()
+        Command::new("bash").arg("-c").arg(shell).env("PATH", path).confined_output()
     }
 
     #[track_caller]

@@ -6,6 +6,7 @@ use std::path::PathBuf;
 use std::process::{Command, Output};
 
 use super::{MEMBERS, SERVER, edited, example};
+use crate::confined::Confined;
 
 const SCRIPT: &str = "steps/65-repoint-clients/l-33-39/repoint-node.sh";
 const OLD_MEMBERS: &str = "http://10.17.33.31:4012,http://10.17.33.32:4012,http://10.17.33.33:4012";
@@ -104,7 +105,7 @@ impl Node {
         let path = format!("{}:{}", self.folder.path().join("bin").display(), std::env::var("PATH").unwrap());
         let mut command = Command::new("bash");
         command.arg(script).arg(verb).env("PATH", path).env("STATE", self.folder.path().join("state"));
-        command.output().unwrap()
+        command.confined_output()
     }
 
     /// Runs it, and expects this last line with this success.

@@ -210,7 +210,7 @@ fn an_error_before_the_old_plan_is_put_back_does_not_delete_it() {
 }
 
 #[test]
-#[ignore = "some minutes: cargo test --locked -- --ignored every_call_meets_every_error"]
+#[ignore = "some minutes: ./test release"]
 fn every_call_meets_every_error_and_a_kill_on_every_way() {
     let mut met = 0;
     for way in WAYS {

@@ -26,6 +26,7 @@ fn bash(scene: &Scene, script: &str) -> Output {
         # state DIRECTORY: everything below it, to be compared.
         state() { (cd "$1" && find . -printf '%p %y %i %s %T@\n' | sort; find . -type f -exec sha256sum {} + | sort); }
     "#;
+    crate::proof::requirements::require_root("mounting file systems", &[("unshare", "util-linux")]);
     Command::new("unshare")
         .args(["-m", "bash", "-c", &format!("{FUNCTIONS}\n{script}")])
         .env("replank", env!("CARGO_BIN_EXE_replank"))
@@ -42,7 +43,7 @@ fn succeeds(script: &str) {
 }
 
 #[test]
-fn a_full_disk_leaves_the_old_plan_and_says_so() {
+fn as_root_a_full_disk_leaves_the_old_plan_and_says_so() {
     succeeds(
         r#"
         mkdir "$scene/disk"
@@ -66,7 +67,7 @@ fn a_full_disk_leaves_the_old_plan_and_says_so() {
 }
 
 #[test]
-fn a_disk_without_inodes_leaves_the_old_plan_and_says_so() {
+fn as_root_a_disk_without_inodes_leaves_the_old_plan_and_says_so() {
     succeeds(
         r#"
         mkdir "$scene/disk"
@@ -84,7 +85,7 @@ fn a_disk_without_inodes_leaves_the_old_plan_and_says_so() {
 }
 
 #[test]
-fn a_read_only_file_system_and_a_mount_in_the_place_of_the_output_are_named() {
+fn as_root_a_read_only_file_system_and_a_mount_in_the_place_of_the_output_are_named() {
     succeeds(
         r#"
         mkdir "$scene/disk"
@@ -106,7 +107,7 @@ fn a_read_only_file_system_and_a_mount_in_the_place_of_the_output_are_named() {
 }
 
 #[test]
-fn a_user_without_rights_is_told_where_they_lack() {
+fn as_root_a_user_without_rights_is_told_where_they_lack() {
     succeeds(
         r#"
         chmod 755 "$scene"
@@ -131,7 +132,7 @@ fn a_user_without_rights_is_told_where_they_lack() {
 }
 
 #[test]
-fn nothing_else_in_the_place_of_the_output_or_inside_is_followed_read_or_waited_for() {
+fn as_root_nothing_else_in_the_place_of_the_output_or_inside_is_followed_read_or_waited_for() {
     succeeds(
         r#"
         cd "$scene"
@@ -172,7 +173,7 @@ fn nothing_else_in_the_place_of_the_output_or_inside_is_followed_read_or_waited_
 }
 
 #[test]
-fn a_workshop_that_somebody_laid_out_leads_nowhere() {
+fn as_root_a_workshop_that_somebody_laid_out_leads_nowhere() {
     succeeds(
         r#"
         cd "$scene"
@@ -199,7 +200,7 @@ fn a_workshop_that_somebody_laid_out_leads_nowhere() {
 }
 
 #[test]
-fn a_result_that_nobody_can_take_is_an_error_and_one_that_nobody_wants_is_none() {
+fn as_root_a_result_that_nobody_can_take_is_an_error_and_one_that_nobody_wants_is_none() {
     succeeds(
         r#"
         cd "$scene"
@@ -220,7 +221,7 @@ fn a_result_that_nobody_can_take_is_an_error_and_one_that_nobody_wants_is_none()
 }
 
 #[test]
-fn what_is_no_spec_is_refused_within_bounds() {
+fn as_root_what_is_no_spec_is_refused_within_bounds() {
     succeeds(
         r#"
         cd "$scene"
@@ -238,7 +239,7 @@ fn what_is_no_spec_is_refused_within_bounds() {
 }
 
 #[test]
-fn a_plan_in_the_folder_of_its_spec_or_of_a_repository_touches_neither() {
+fn as_root_a_plan_in_the_folder_of_its_spec_or_of_a_repository_touches_neither() {
     succeeds(
         r#"
         mkdir "$scene/repository"

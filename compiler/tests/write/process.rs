@@ -151,7 +151,7 @@ fn count_up() {
 #[ignore = "not a test: the process that the others start, watch and kill"]
 #[allow(clippy::disallowed_methods, reason = "the exit code is what it is about")]
 fn replaces_in_a_process_of_its_own() {
-    let Some(output) = std::env::var_os("REPLANK_TEST_OUTPUT") else { return };
+    let output = std::env::var_os("REPLANK_TEST_OUTPUT").expect("other tests start this one, and name the output");
     let tree = plan(&std::env::var("REPLANK_TEST_EDITION").unwrap(), STEPS);
     // A thread of the pool that starts late would make its first calls in the middle of the write phase.
     rayon::broadcast(|_| ());

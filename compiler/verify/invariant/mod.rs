@@ -31,6 +31,7 @@ mod no_data_is_lost_with_a_volume;
 mod no_two_candidates_have_equal_priority;
 mod no_volume_is_left_behind;
 mod one_api_server_writes_at_a_time;
+mod removed_etcd_members_stay_removed;
 mod the_api_survives_any_one_host;
 mod the_cluster_says_who_is_there;
 mod the_end_is_proved;
@@ -111,5 +112,6 @@ pub fn of_the_whole(whole: &Whole<'_>, report: &mut Report) {
     the_installer_lists_who_is_there::check_the_end(whole, report);
     no_volume_is_left_behind::check_the_end(whole, report);
     etcd_ends_with_an_odd_number_of_voters::check(whole, report);
+    removed_etcd_members_stay_removed::check(whole, report);
     the_source_can_give_what_the_policy_asks::check(whole, report);
 }

@@ -23,7 +23,11 @@ pub fn check(scene: &Scene<'_>, report: &mut Report) {
     let finding = scene.finding(Code::V103, text).chinese(chinese).why(why);
     // Several servers that fall together share the one member that is there so far.
     let share_a_member = scene.state.api.serving().count() > 1;
+    let is_endpoint = scene.state.endpoint_machines().any(|machine| fatal.contains(machine));
     let finding = match scene.migration.policy.order.value {
+        Order::RemoveThenAdd | Order::AddThenRemove if is_endpoint => finding
+            .why("The endpoint of the API is the address of that machine, so clients reach no other API server.")
+            .help("Use a virtual IP, a load balancer or a DNS name as the endpoint."),
         Order::RemoveThenAdd if share_a_member => finding.help_copy(
             "Add etcd members before those that they replace are removed, so that API servers can use two",
             "order: addThenRemove",

@@ -1,7 +1,7 @@
 //! What is drained finds room on the nodes that stay.
 //!
 //! Numbers are compared only when every node declares its pods; otherwise the drain's own precondition asks the cluster. That some
-//! node takes pods at all is asked always; and, of nodes that become control planes one after another, that the pods of the first do not
+//! node takes pods at all is asked if one ever did; and, of nodes that become control planes one after another, that the pods of the first do not
 //! move to the next.
 
 use std::collections::BTreeSet;
@@ -18,6 +18,10 @@ pub fn check(scene: &Scene<'_>, report: &mut Report) {
     };
     // One that joins as a control plane drains nobody, unless it was a worker.
     if matches!(scene.step.action, Action::AddControlPlane { .. }) && !scene.migration.source.is_node(machine) {
+        return;
+    }
+    // In a cluster of tainted control planes alone, only pods that tolerate the taint run, and the other control planes take them.
+    if !scene.state.nodes.has_had_room {
         return;
     }
     if scene.state.nodes.schedulable == 0 {

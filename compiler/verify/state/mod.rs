@@ -53,7 +53,9 @@ pub struct State {
     /// Where the operator's own commands reach the API.
     pub workstation: JoinAddress,
     /// The machine whose own address is the endpoint of all nodes: without it, no API server is reached.
-    pub endpoint_machine: Option<MachineName>,
+    endpoint_machine: Option<MachineName>,
+    /// The endpoint of the target, if it is new. Its machine matters only once a client uses it.
+    new_endpoint: Option<JoinAddress>,
     /// The same for those who still use the endpoint of before.
     former_endpoint_machine: Option<MachineName>,
     pub storage: Storage,
@@ -85,6 +87,7 @@ impl State {
             published: Published::of(migration),
             workstation: source.join_address.value.clone(),
             endpoint_machine: at_endpoint.map(|machine| machine.name.clone()),
+            new_endpoint: former.map(|_| migration.target.join_address.value.clone()),
             storage: Storage::of(migration),
             records: Records { membership_changed: migration.unsettled, ..Records::default() },
         }
@@ -110,7 +113,8 @@ impl State {
 
     /// The machines at whose own addresses clients reach the API.
     pub fn endpoint_machines(&self) -> impl Iterator<Item = &MachineName> {
-        self.former_endpoint_machine.iter().filter(|_| self.is_used(&JoinAddress::FormerEndpoint)).chain(&self.endpoint_machine)
+        let former = self.former_endpoint_machine.iter().filter(|_| self.is_used(&JoinAddress::FormerEndpoint));
+        former.chain(self.endpoint_machine.iter().filter(|_| self.new_endpoint.as_ref().is_none_or(|endpoint| self.is_used(endpoint))))
     }
 
     /// Whether the machine plays any role at this moment.

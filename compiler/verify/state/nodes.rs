@@ -33,6 +33,8 @@ pub struct Nodes {
     workers_at: BTreeMap<JoinAddress, usize>,
     cordoned: BTreeSet<MachineName>,
     pub schedulable: usize,
+    /// Whether any node has taken ordinary pods so far.
+    pub has_had_room: bool,
     pub room: Option<Room>,
 }
 
@@ -47,6 +49,7 @@ impl Nodes {
             workers_at: BTreeMap::new(),
             cordoned: BTreeSet::new(),
             schedulable: 0,
+            has_had_room: false,
             room: declared.then_some(Room { movable, capacity: 0 }),
         };
         let servers = source.control_plane.iter().filter(|_| migration.facts().control_planes_are_nodes);
@@ -102,6 +105,7 @@ impl Nodes {
         }
         if takes_pods(machine, role, migration) {
             self.schedulable += 1;
+            self.has_had_room = true;
             self.change_capacity(machine, migration, u64::saturating_add);
         }
         self.registered.insert(machine.clone(), Node { role, join: None });

@@ -4,6 +4,8 @@ migration=replace-node-3
 title='Replace node-3 by node-4'
 # Carries this plan out, one step at a time, and keeps a record of it. Needs bash 4.2 or later, ssh and coreutils.
 set -uo pipefail
+# bash ends every `read` after TMOUT seconds, and hardened systems export it.
+unset TMOUT 2> /dev/null
 
 usage() {
   cat <<'USAGE'
@@ -17,13 +19,15 @@ bash run.sh show STEP    print the commands of a step, and run none
 bash run.sh check        run the checks of the first phase, and change nothing
 bash run.sh log          print the record: what was done, when, by whom, with all output
 
-  --yes    do not ask before a step that destroys something or cannot be rolled back
+  --yes        do not ask before a step that destroys something or cannot be rolled back
+  --dry-run    list the commands that would run; run none, and record nothing
 
 The record, the lock and the saved copies are in ~/replank-backups, or in the folder that REPLANK_RECORD names.
 USAGE
 }
 
 stop() { printf 'stop: %s\n' "$*" >&2; exit 1; }
+wrong_usage() { printf 'stop: %s; nothing was run\nbash run.sh --help shows the commands\n' "$*" >&2; exit 64; }
 # Sets variables, because bash 5.2 loses a Ctrl-C that comes while it reads a command substitution: there is none while a step is carried out.
 read_clock() { printf -v epoch '%(%s)T' -1; TZ=UTC0 printf -v now '%(%Y-%m-%dT%H:%M:%SZ)T' -1; }
 
@@ -32,8 +36,10 @@ read_clock() { printf -v epoch '%(%s)T' -1; TZ=UTC0 printf -v now '%(%Y-%m-%dT%H
 # Reads the steps in order, and what the record says of each: begun, done or undone.
 read_plan() {
   local id file what rest
-  ids=() next='' open='' last=''
-  declare -gA files=() states=() notes=()
+  ids=()
+  # With a value, `declare -g` of bash 4.2 creates a local array.
+  declare -gA files states notes
+  files=() states=() notes=()
   while read -r id file; do
     case $id in '#'*) continue ;; esac
     ids+=("$id")
@@ -42,6 +48,12 @@ read_plan() {
   if is_begun && [ -e "$progress" ]; then
     while read -r what id rest; do states[$id]=$what notes[$id]=$rest; done < "$progress"
   fi
+  find_next
+}
+
+find_next() {
+  local id
+  next='' open='' last=''
   for id in "${ids[@]}"; do
     case ${states[$id]:-} in
       done) last=$id ;;
@@ -143,16 +155,24 @@ read_step() {
   if [ "$1" = "${ids[0]}" ] && [ -n "$former" ]; then question=$former; fi
 }
 
+# Lists the commands of these parts.
 describe() {
   local line id on note number=0
   printf '%s: %s\n' "$step" "$step_title"
   for line in "${commands[@]}"; do
     IFS=$'\t' read -r id on _ _ note <<< "$line"
-    case $id in rollback.*) continue ;; esac
+    case " $* " in *" ${id%.*} "*) ;; *) continue ;; esac
     number=$((number + 1))
     printf '  %2s. %-13s %s\n' "$number" "$on" "$note"
   done
-  if [ -n "$question" ]; then printf '  %s\n' "$question"; fi
+  if [ -n "$question" ] && [ "$1" = preconditions ]; then printf '  %s\n' "$question"; fi
+}
+
+# With --dry-run, lists the commands of these parts and succeeds; the caller then runs none.
+only_described() {
+  [ -n "$dry_run" ] || return 1
+  echo
+  describe "$@"
 }
 
 confirm() {
@@ -261,7 +281,7 @@ overview() {
   if [ -n "$open" ]; then printf '%s was begun and is not done (%s): it begins again from its first check\n' "$open" "${notes[$open]}"; fi
   printf '\nNext is '
   read_step "$next"
-  describe
+  describe preconditions run verify
   printf '\nbash run.sh next carries it out; bash run.sh --help shows what else there is\n'
 }
 
@@ -270,6 +290,7 @@ carry_out() {
   if [ "$1" != "$next" ]; then stop "$next comes before $1, and is not done"; fi
   check_files "${files[$1]}" "steps/$1/*"
   read_step "$1"
+  if only_described preconditions run verify; then states[$1]="done"; find_next; return; fi
   printf '\n%s: %s\n' "$step" "$step_title"
   confirm
   take_lock "$step"
@@ -297,6 +318,7 @@ roll_back() {
   check_files "${files[$1]}" "steps/$1/*"
   read_step "$1"
   case "${commands[*]}" in *rollback.1*) ;; *) stop "$1 cannot be rolled back: ${question:-it has no rollback}" ;; esac
+  if only_described rollback; then return; fi
   printf 'Rolling back %s: %s\n' "$step" "$step_title"
   take_lock "$step"
   if ! perform rollback; then echo; echo "$step is not rolled back. When the cause is gone: bash run.sh back $step"; exit 1; fi
@@ -310,6 +332,7 @@ record_done() {
   if ! is_begun && [ "$1" = "${ids[0]}" ]; then stop "the first step begins the record: carry it out with bash run.sh next"; fi
   check_files "${files[$1]}" "steps/$1/*"
   read_step "$1"
+  if only_described verify; then return; fi
   take_lock "$step"
   if ! perform verify; then echo; echo "$step is not done"; exit 1; fi
   remember "done" "$step"
@@ -323,9 +346,11 @@ check() {
     case $id in "$phase"/*) ;; *) break ;; esac
     check_files "${files[$id]}" "steps/$id/*"
     read_step "$id"
+    if only_described preconditions; then continue; fi
     printf '\n%s: %s\n' "$step" "$step_title"
     perform preconditions || failed=$((failed + 1))
   done
+  if [ -n "$dry_run" ]; then return; fi
   echo
   if [ "$failed" -gt 0 ]; then echo "$failed of the steps that were checked would stop; nothing was changed"; exit 1; fi
   echo 'All checks of the first phase have passed; nothing was changed'
@@ -336,17 +361,39 @@ show() {
   bash "${files[$1]}" show "${1##*/}"
 }
 
-main() {
-  local words=() word
-  yes='' locked='' logged=yes lock_pid=$$ lock_seconds=300 here=$(uname -n)
-  who="$(id -un) on $here${REPLANK_REHEARSAL:+ in a rehearsal}"
+# Sets `action` and its `operand`. A word that is unknown or surplus could be meant to prevent the action, so it stops the script.
+read_arguments() {
+  local word words=() expected=1
+  yes='' dry_run='' action=${1:-} operand=''
+  if [ "$action" = for-a-playbook ]; then return; fi
   for word in "$@"; do
     case $word in
       --yes) yes=yes ;;
+      --dry-run) dry_run=yes ;;
       -h | --help | help) usage; exit ;;
+      -*) wrong_usage "run.sh has no option $word" ;;
       *) words+=("$word") ;;
     esac
   done
+  action=${words[0]:-} operand=${words[1]:-}
+  case $action in until | back | show | done) expected=2 ;; esac
+  if [ "$expected" = 2 ] && [ -z "$operand" ]; then wrong_usage "$action needs a step: bash run.sh $action STEP"; fi
+  if [ "${#words[@]}" -gt "$expected" ]; then wrong_usage "expected nothing after '${words[*]:0:expected}', found '${words[expected]}'"; fi
+}
+
+check_workstation() {
+  local program
+  if [ "$((BASH_VERSINFO[0] * 100 + BASH_VERSINFO[1]))" -lt 402 ]; then stop "this is bash $BASH_VERSION: install bash 4.2 or later"; fi
+  for program in sha256sum timeout; do
+    type -P "$program" > /dev/null || stop "$program is not installed: install GNU coreutils"
+  done
+}
+
+main() {
+  read_arguments "$@"
+  check_workstation
+  locked='' logged=yes lock_pid=$$ lock_seconds=300 here=$(uname -n)
+  who="$(id -un) on $here${REPLANK_REHEARSAL:+ in a rehearsal}"
   cd "$(dirname "${BASH_SOURCE[0]}")" || exit 1
   umask 077
   export REPLANK_RECORD=${REPLANK_RECORD:-$HOME/replank-backups}
@@ -365,33 +412,26 @@ main() {
   # The ticks outlast a signal: one that comes just before a `read` is acted on only after it.
   { trap '' INT TERM HUP; while sleep 1 && [ -d "$work" ] && kill -0 "$$"; do echo >&6; done; } < /dev/null > /dev/null 2>&1 &
   read_plan
-  case ${words[0]:-} in
+  case $action in
     '') overview ;;
-    next)
-      if [ -z "$next" ]; then echo 'The plan is carried out.'; exit; fi
-      carry_out "$next"
-      finished
-      ;;
-    check | log) "${words[0]}" ;;
-    for-a-playbook) for_a_playbook "${words[@]:1}" ;;
-    until | back | show | done)
-      if [ -z "${words[1]:-}" ]; then usage >&2; exit 64; fi
-      case ${words[0]} in
-        until) carry_out_until "${words[1]}"; finished ;;
-        back) roll_back "${words[1]}" ;;
-        show) show "${words[1]}" ;;
-        done) record_done "${words[1]}" ;;
-      esac
-      ;;
-    *) find_step "${words[0]}"; carry_out "${words[0]}"; finished ;;
+    next) if [ -n "$next" ]; then carry_out "$next"; finished; else echo 'The plan is carried out.'; fi ;;
+    until) carry_out_until "$operand"; finished ;;
+    back) roll_back "$operand" ;;
+    show) show "$operand"; return ;;
+    done) record_done "$operand" ;;
+    check) check ;;
+    log) log; return ;;
+    for-a-playbook) for_a_playbook "${@:2}"; return ;;
+    *) find_step "$action"; carry_out "$action"; finished ;;
   esac
+  if [ -n "$dry_run" ]; then printf '\nThis was a dry run: nothing was run or recorded. bash run.sh show STEP prints the commands of a step\n'; fi
 }
 
 # What a playbook asks: ansible/plan.yml carries the commands out itself, and keeps the same record.
 for_a_playbook() {
   local id line seconds=0
   lock_pid=0
-  case $1 in
+  case ${1:-} in
     left)
       if [ -n "${2:-}" ]; then find_step "$2"; fi
       for id in "${ids[@]}"; do
@@ -424,12 +464,14 @@ for_a_playbook() {
       ;;
     end) remember "done" "$2" ;;
     drop) rm -f "$lock" ;;
+    *) wrong_usage "for-a-playbook has no request '${1:-}'" ;;
   esac
 }
 
 log() { if [ -e "$record/log" ]; then cat "$record/log"; else echo "nothing is recorded in $record"; fi; }
 
 finished() {
+  if [ -n "$dry_run" ]; then return; fi
   echo
   if [ -z "$next" ]; then echo 'The plan is carried out.'; else printf 'Next is %s: bash run.sh next\n' "$next"; fi
 }

@@ -54,6 +54,7 @@ preconditions:
       set -euo pipefail
       theirs=$({{ etcd.witness.ssh }} '{{ etcd.witness.sudo }}sha256sum {{ etcd.bin }}/etcd' </dev/null | cut -d ' ' -f 1)
       there=$(cat <<'THERE'
+      {{ shell.full_path() }}
       program={{ etcd.bin }}/etcd
       if [ ! -e "$program" ] || [ "$(sha256sum "$program" | cut -d ' ' -f 1)" = "$theirs" ]; then exit 0; fi
       own=$(systemctl show -p MainPID etcd | cut -d = -f 2-)

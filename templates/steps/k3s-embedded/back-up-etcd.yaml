@@ -19,7 +19,7 @@ preconditions:
     shell: |
       set -euo pipefail
       etcdctl() { {{ etcd.ctl }} --endpoints='{{ etcd.voters.endpoints }}' "$@"; }
-      {{ store.sound() }}
+      {{ store.sound(revives_members) }}
       {{ store.alike(etcd.voters.count) }}
     expect: "{{ etcd.voters.count }} members, 1 hash"
     timeoutSeconds: 120

@@ -28,9 +28,8 @@ preconditions:
     shell: |
       set -euo pipefail
       one() {
-        name=$1 address=${!#}
-        address=${address##*@}
-        shift
+        name=$1 address=$2
+        shift 2
         sudo='sudo -n '
         case "$*" in *' root@'*) sudo= ;; esac
         said=$("$@" "${sudo}bash -s -- k3s-agent $name $address{{ ' joins' if not are_repointed }}" < 'steps/{{ step }}/compare-settings.sh' 2>&1) || { printf '%s: %s\n' "$name" "$said" >&2; return 1; }

@@ -92,7 +92,7 @@ run:
       set -euo pipefail
       policy=/usr/share/selinux/packages/k3s.pp
       theirs=$({{ like.ssh }} "ls $policy 2>/dev/null || true" </dev/null)
-      ours=$({{ here.ssh }} "ls $policy 2>/dev/null || if [ \"\$(getenforce 2>/dev/null || echo Disabled)\" = Disabled ]; then echo 'SELinux is off'; fi" </dev/null)
+      ours=$({{ here.ssh }} "ls $policy 2>/dev/null || if [ \"\$(PATH=\$PATH:/usr/sbin:/sbin getenforce 2>/dev/null || echo Disabled)\" = Disabled ]; then echo 'SELinux is off'; fi" </dev/null)
       if [ -n "$theirs" ] && [ -z "$ours" ]; then
         echo 'missing: the package k3s-selinux, which {{ like.name }} has{% if remove_leftovers %}, and which goes with an older k3s{% endif %}; install it on {{ here.name }}, and run this step again' >&2
         exit 1

@@ -7,7 +7,7 @@ preconditions:
       manifest=$({{ api.machine.ssh }} '{{ api.machine.sudo }}cat {{ kubeadm.kube_vip.manifest }}' </dev/null)
       {{ kube_vip.setting() }}
       interface=$(setting vip_interface)
-      route=$({{ here.ssh }} "ip -o route get '{{ kubeadm.kube_vip.address }}'" </dev/null)
+      route=$({{ here.ssh }} "{{ shell.remote_ip() }} -o route get '{{ kubeadm.kube_vip.address }}'" </dev/null)
       case $route in
         *' via '*) ;;
         *" dev ${interface:+$interface }"*) echo 'it can hold the address'; exit 0 ;;

@@ -66,6 +66,7 @@ run:
       {{ master.discovery(api.machine, here, kubeadm, migration) }}
       if {{ here.ssh }} '{{ here.sudo }}bash -s' <<'JOIN'; then echo 'it has joined'; exit 0; fi
       set -euo pipefail
+      {{ shell.full_path() }}
       exec 9< /etc/kubernetes/replank
       flock 9
       {{ master.tell_runtime(kubeadm, '/etc/kubernetes/replank/join.yaml') }}
@@ -82,6 +83,7 @@ run:
       JOIN
       {{ etcd.witness.ssh }} '{{ etcd.witness.sudo }}bash -s' <<'REMOVE'
       set -euo pipefail
+      {{ shell.full_path() }}
       etcdctl() { {{ etcd.ctl }} --endpoints='{{ etcd.others.endpoints }}' "$@"; }
       id=$(etcdctl member list | awk -F', ' -v url='{{ member.peer_url }}' '$4 == url && ($2 != "started" || $6 == "true") { print $1 }')
       if [ -n "$id" ]; then etcdctl member remove "$id"; fi

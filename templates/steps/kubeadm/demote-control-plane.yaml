@@ -32,6 +32,7 @@ run:
       if [ ! -e "$kept" ]; then
         {{ here.ssh }} '{{ here.sudo }}bash -s' <<'KEEP' > "$kept.part"
       set -euo pipefail
+      {{ shell.full_path() }}
       cd /
       test -s etc/kubernetes/manifests/kube-apiserver.yaml
       found=$(ls {{ master.own_files(kubeadm.certificates) }} 2>/dev/null || true)

@@ -9,7 +9,7 @@ preconditions:
       set -euo pipefail
       {{ shell.here(here) }}
       [ "$(kubeadm version -o short)" = {{ kubeadm.version }} ] || { echo "kubeadm is $(kubeadm version -o short), the cluster runs {{ kubeadm.version }}" >&2; exit 1; }
-      command -v kubectl crictl curl openssl > /dev/null || { echo 'kubectl, crictl, curl and openssl are needed here' >&2; exit 1; }
+      {{ shell.require_programs(['kubectl', 'crictl', 'curl', 'openssl', 'tar']) }}
       for port in {{ api.port }} 10257 10259; do
         taken=$(ss -ltnp "sport = :$port" | sed 1d)
         [ -z "$taken" ] || { echo "port $port is taken: $taken" >&2; exit 1; }

@@ -26,7 +26,7 @@ preconditions:
       }
       one() {
         machine=$1 sudo='sudo -n '
-        shift
+        shift 2
         case "$*" in *' root@'*) sudo= ;; esac
         servers=$("$@" "${sudo}grep -hs server: /etc/kubernetes/kubelet.conf /etc/kubernetes/admin.conf /etc/kubernetes/controller-manager.conf /etc/kubernetes/scheduler.conf || true") && uses "$machine" "$servers"
       }

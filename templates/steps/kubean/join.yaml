@@ -83,6 +83,7 @@ run:
       {% endif %}
       {{ here.ssh }} '{{ here.sudo }}bash -s' <<'HALF_JOINED'
       set -euo pipefail
+      {{ shell.full_path() }}
       {{ shell.here(here) }}
       {{ installer.join_undone(api) }}
       {% if is_member and not kubean.etcd_is_host %}
@@ -111,6 +112,7 @@ run:
       # What it has on disk belongs to that member, whose number never comes back.
       {{ here.ssh }} '{{ here.sudo }}bash -s' <<'NEVER_STARTED'
       set -euo pipefail
+      {{ shell.full_path() }}
       {{ shell.here(here) }}
       systemctl stop etcd 2>/dev/null || true
       rm -rf '{{ etcd.data_dir }}/member'

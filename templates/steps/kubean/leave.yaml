@@ -54,7 +54,7 @@ preconditions:
     on: workstation
     shell: |
       set -euo pipefail
-      one() { name=$1; shift; "$@" true || { echo "no answer from $name" >&2; return 1; }; }
+      one() { name=$1; shift 2; "$@" true || { echo "no answer from $name" >&2; return 1; }; }
       export -f one
       list='steps/{{ step }}/machines'
       grep -v '^#' "$list" | xargs -P {{ at_once }} -L 1 bash -c 'one "$@"' one

@@ -91,6 +91,7 @@ preconditions:
       variables=$(planned 'steps/{{ step }}/vars-conf.yaml' 'group_vars\.yml')
       there=$(cat <<'THERE'
       set -euo pipefail
+      {{ shell.full_path() }}
       {{ installer.named_to_containerd() }}
       THERE
       )
@@ -135,6 +136,7 @@ run:
       set -euo pipefail
       there=$(cat <<'THERE'
       set -euo pipefail
+      {{ shell.full_path() }}
       umask 077
       archive='/var/backups/replank/{{ migration }}/containerd.tar.gz'
       if [ -e /etc/containerd ] && [ ! -e "$archive" ]; then

@@ -20,6 +20,7 @@ run:
       mkdir -p "${REPLANK_RECORD:-$HOME/replank-backups}/{{ migration }}"
       {{ here.ssh }} "{{ here.sudo }}bash -s" > "${REPLANK_RECORD:-$HOME/replank-backups}/{{ migration }}/{{ here.name }}.tar.gz.part" <<'THERE'
       set -euo pipefail
+      {{ shell.full_path() }}
       {
         for unit in{% for c in systemd.components %} {{ c.unit }}{% endfor %}; do
           # An optional file that is not there is none of this unit's.

@@ -146,6 +146,7 @@ rollback:
       while read -r name reach; do
         $reach bash -s <<'THERE' || { echo "$name did not let go, or does not answer" >&2; exit 1; }
       set -euo pipefail
+      {{ shell.full_path() }}
       if ip -o addr show to '{{ virtual_ip.address }}' | grep -q .; then
       {% if virtual_ip.has_balancer %}
         {{ vrrp.connections_end_and_address_goes(virtual_ip, service) | indent(2) }}
@@ -182,6 +183,7 @@ rollback:
         if [ "$name" != "$before" ]; then continue; fi
         $reach bash -s <<'THERE' || { echo "$name is no candidate, or does not answer" >&2; exit 1; }
       set -euo pipefail
+      {{ shell.full_path() }}
       {{ daemon.started(virtual_ip.daemon) }}
       # Three advertisements and the skew.
       for _ in $(seq 50); do
@@ -212,6 +214,7 @@ rollback:
       while read -r name reach; do
         $reach bash -s <<'THERE' || { echo "$name is no candidate, or does not answer" >&2; exit 1; }
       set -euo pipefail
+      {{ shell.full_path() }}
       {% if virtual_ip.has_balancer %}
       {{ daemon.started(service) }}
       {% endif %}

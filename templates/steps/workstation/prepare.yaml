@@ -34,10 +34,9 @@ preconditions:
     shell: |
       set -euo pipefail
       one() {
-        name=$1 address=${!#}
-        address=${address##*@}
-        shift
-        if "$@" "ip -o addr show to '$address' | grep -q ."; then echo "$name answers"; else echo "$name does not answer as $address" >&2; return 1; fi
+        name=$1 address=$2
+        shift 2
+        if "$@" "{{ shell.remote_ip() }} -o addr show to '$address' | grep -q ."; then echo "$name answers"; else echo "$name does not answer as $address" >&2; return 1; fi
         case "$*" in *' root@'*) ;; *) "$@" 'sudo -n true' || { echo "$name: sudo asks for a password" >&2; return 1; } ;; esac
       }
       export -f one
@@ -95,6 +94,7 @@ run:
       run=$(cat "$record/run")
       there=$(cat <<'THERE'
       set -euo pipefail
+      {{ shell.full_path() }}
       kept='/var/backups/replank/{{ migration }}'
       found=$(cat "$kept/run" 2>/dev/null || true)
       if [ "$found" != "$run" ]; then
@@ -118,7 +118,7 @@ run:
       there=$(printf 'run=%q\nplan=%q\npast=%q\nrecord=%q\n%s\n' "$run" "$(sed -n 2p <<< "$run")" "$past" "$record" "$there")
       one() {
         name=$1
-        shift
+        shift 2
         sudo='sudo -n '
         case "$*" in *' root@'*) sudo= ;; esac
         if "$@" "${sudo}bash -s" <<< "$there"; then echo "$name keeps its copies under this run"; else echo "$name: see above" >&2; return 1; fi

@@ -70,9 +70,7 @@ const SEED: &str = "- name: Clean kube-apiserver\n  hosts: \"{{ node | default('
 
 #[test]
 fn ansible_refuses_the_seed_s_playbook() {
-    if !super::super::requirements::met("ansible", super::super::requirements::ANSIBLE) {
-        return;
-    }
+    super::super::requirements::require_programs("ansible", super::super::requirements::ANSIBLE);
     let hosts = "all:\n  hosts:\n    a: {ip: 10.0.0.1}\n";
     assert_eq!(complaints_about_playbook("clean.yml", SEED, hosts).len(), 1);
     let mended = SEED.replace("    shell: ps", "      shell: ps");

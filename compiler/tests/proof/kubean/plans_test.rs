@@ -8,7 +8,7 @@ use replank::pipeline::Compiled;
 use replank::render::document::{PlanDocument, StepDocument};
 use serde_json::Value;
 
-use super::super::requirements::{ANSIBLE, met};
+use super::super::requirements::{ANSIBLE, require_programs};
 use super::{ansible, crds, entrypoint, generate};
 
 /// A plan as its files, wherever they come from.
@@ -93,9 +93,7 @@ fn every_object_is_one_that_a_strict_api_server_takes() {
 
 #[test]
 fn ansible_reads_every_inventory_in_its_order_and_every_playbook() {
-    if !met("reading inventories", ANSIBLE) {
-        return;
-    }
+    require_programs("reading inventories", ANSIBLE);
     let mut inventories: BTreeMap<String, String> = BTreeMap::new();
     let mut playbooks: BTreeMap<String, String> = BTreeMap::new();
     for files in everything() {

@@ -18,7 +18,7 @@ use std::path::{Path, PathBuf};
 use indexmap::IndexMap;
 
 use super::document;
-use super::requirements::{READERS, met};
+use super::requirements::{READERS, require_root};
 
 pub use environment::read_install_environment;
 
@@ -44,11 +44,9 @@ fn program(name: &str) -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).join("compiler/tests/proof/readers").join(name)
 }
 
-/// Reads plan directories with the real programs. Empty where that was switched off, which is then printed.
+/// Reads plan directories with the real programs.
 pub fn read_plans(plan_directories: &[PathBuf]) -> Vec<String> {
-    if !met("reading the artifacts", READERS) {
-        return Vec::new();
-    }
+    require_root("reading the artifacts", READERS);
     let mut complaints = Vec::new();
     let mut collected = Collected::default();
     for directory in plan_directories {
@@ -65,6 +63,13 @@ pub fn read_plans(plan_directories: &[PathBuf]) -> Vec<String> {
     complaints.extend(static_pods::read(&collected.static_pods));
     complaints.extend(environment::read(&collected.environments));
     complaints
+}
+
+/// The part of `read_plans` that needs no root: bash and shellcheck read every command and script.
+pub fn read_shell(plan_directories: &[PathBuf]) -> Vec<String> {
+    let (mut complaints, mut collected) = (Vec::new(), Collected::default());
+    plan_directories.iter().for_each(|directory| collect(directory, &mut collected, &mut complaints));
+    [complaints, shells::read_commands(&collected.commands), shells::read_scripts(&collected.scripts)].concat()
 }
 
 fn collect(directory: &Path, collected: &mut Collected, complaints: &mut Vec<String>) {

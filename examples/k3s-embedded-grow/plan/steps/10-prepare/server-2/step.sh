@@ -12,6 +12,7 @@ migration=one-becomes-three
 commands() {
 title 'Prepare server-2'
 reach server-2 root@10.30.0.12 22
+reach server-1 root@10.30.0.11 22
 
 precondition on=workstation expect='clock skew: [012] s' within=30 \
   note='Its clock agrees with the workstation'\''s' <<'COMMAND'
@@ -95,6 +96,22 @@ fi
 echo 'nothing is in the way'
 COMMAND
 
+precondition on=server-1 expect='is not a member' within=60 every=5 \
+  note='server-2 is not an etcd member' <<'COMMAND'
+set -euo pipefail
+if [ -x /usr/local/bin/etcdctl ]; then
+  members=$(env -i ETCDCTL_API=3 /usr/local/bin/etcdctl --command-timeout=10s --cacert=/var/lib/rancher/k3s/server/tls/etcd/server-ca.crt --cert=/var/lib/rancher/k3s/server/tls/etcd/client.crt --key=/var/lib/rancher/k3s/server/tls/etcd/client.key --endpoints='https://10.30.0.11:2379' member list)
+else
+  # Before the first step has copied etcdctl. etcd lists its members on the peer port too (server/etcdserver/api/etcdhttp/peer.go).
+  tls=/var/lib/rancher/k3s/server/tls/etcd
+  members=$(curl --globoff --silent --show-error --fail --noproxy '*' --max-time 10 --cacert $tls/peer-ca.crt --cert $tls/peer-server-client.crt --key $tls/peer-server-client.key https://10.30.0.11:2380/members)
+fi
+case $members in
+  *'//10.30.0.12:2380'*) echo 'server-2 is a member of the etcd of this cluster, and may count for its quorum' >&2; exit 1 ;;
+esac
+echo 'server-2 is not a member'
+COMMAND
+
 precondition on=server-2 expect='ready to be a member of etcd' within=60 \
   note='etcdctl is installed (k3s does not include it)' <<'COMMAND'
 set -euo pipefail
@@ -167,7 +184,7 @@ run on=workstation expect='SELinux is prepared' within=60 \
 set -euo pipefail
 policy=/usr/share/selinux/packages/k3s.pp
 theirs=$(ssh -o BatchMode=yes -o ConnectTimeout=10 -o ServerAliveInterval=15 -p 22 root@10.30.0.11 "ls $policy 2>/dev/null || true" </dev/null)
-ours=$(ssh -o BatchMode=yes -o ConnectTimeout=10 -o ServerAliveInterval=15 -p 22 root@10.30.0.12 "ls $policy 2>/dev/null || if [ \"\$(getenforce 2>/dev/null || echo Disabled)\" = Disabled ]; then echo 'SELinux is off'; fi" </dev/null)
+ours=$(ssh -o BatchMode=yes -o ConnectTimeout=10 -o ServerAliveInterval=15 -p 22 root@10.30.0.12 "ls $policy 2>/dev/null || if [ \"\$(PATH=\$PATH:/usr/sbin:/sbin getenforce 2>/dev/null || echo Disabled)\" = Disabled ]; then echo 'SELinux is off'; fi" </dev/null)
 if [ -n "$theirs" ] && [ -z "$ours" ]; then
   echo 'missing: the package k3s-selinux, which server-1 has; install it on server-2, and run this step again' >&2
   exit 1
@@ -232,6 +249,7 @@ COMMAND
 trouble 'A precondition reports something that is missing or in conflict' 'Fix it on server-2 and check again. This machine is not in the cluster yet, so there is no hurry.'
 trouble 'The step was interrupted' 'Run it again from its preconditions.'
 trouble '`an older installation is here`' 'Make sure that nothing on server-2 is still needed. Then declare `leftovers: remove` for it and compile the plan again: the new plan removes the older installation of k3s, and nothing else.'
+trouble '`is a member of the etcd of this cluster`' 'An earlier attempt to join has left a member. Do not stop or uninstall k3s on server-2 yet: etcd could lose its quorum. Find the ID of the member with `etcdctl member list` on server-1, remove it with `etcdctl member remove ID`, stop k3s on server-2 at once, and run this step again.'
 }
 
 # From here on all step.sh are alike. Without arguments, this file prints its commands for people to copy. `step.sh run.2` runs the second command
@@ -302,7 +320,7 @@ here() {
   fi
   # The end of the input means that nobody waits for this command any more.
   if [ -n "$attached" ]; then
-    { while read -r; do :; done <&5; kill "$$"; } > /dev/null 2>&1 9>&- &
+    { while read -r || [ "$?" -gt 128 ]; do :; done <&5; kill "$$"; } > /dev/null 2>&1 9>&- &
     guard=$!
   fi
   # A login by ssh or sudo may lack what the shell of root has.
@@ -345,10 +363,14 @@ here() {
 
 main() {
   set -uo pipefail
+  # bash ends every `read` after TMOUT seconds, and hardened systems export it.
+  unset TMOUT 2> /dev/null
   local -A count=() login=()
   local name='' address='' ssh='' filled='' attached='' what machine
   if [ "${1:-}" = attached ]; then attached=yes; shift; exec 5<&0; fi
   what=${1:-show} machine=${2:-}
+  # An unknown word, such as --dry-run, could be meant to prevent the command.
+  if [ "$#" -gt 2 ] || [[ $machine == -* ]]; then echo "stop: expected a command and at most the name of a machine, found: $*" >&2; exit 64; fi
   commands
   case $what in
     list | show) ;;

@@ -5,6 +5,7 @@
 # only its join address. The command line of the process is of no use, because k3s hides its arguments. Settings come from variables, then files,
 # then arguments: the last one counts, and lists in the last two are added up (k3s, pkg/configfilearg/parser.go and pkg/cli/cmds).
 set -euo pipefail
+export PATH="$PATH:/usr/local/sbin:/usr/local/bin:/usr/sbin:/sbin"
 export LC_ALL=C
 unit=$1 name=$2 address=$3 leaves=${4:-}
 

@@ -76,6 +76,7 @@ precondition on=workstation expect='no other service runs it' within=120 \
 set -euo pipefail
 theirs=$(ssh -o BatchMode=yes -o ConnectTimeout=10 -o ServerAliveInterval=15 -p 22 root@10.200.20.11 'sha256sum /usr/local/bin/etcd' </dev/null | cut -d ' ' -f 1)
 there=$(cat <<'THERE'
+export PATH="$PATH:/usr/local/sbin:/usr/local/bin:/usr/sbin:/sbin"
 program=/usr/local/bin/etcd
 if [ ! -e "$program" ] || [ "$(sha256sum "$program" | cut -d ' ' -f 1)" = "$theirs" ]; then exit 0; fi
 own=$(systemctl show -p MainPID etcd | cut -d = -f 2-)
@@ -131,7 +132,7 @@ if ! { grep -qs '^# Made by replank .* for step .*\.$' /etc/nginx/nginx.conf && 
         for (i = 1; i <= length($0); i++) {
           c = substr($0, i, 1)
           if (quote != "") { if (c == quote) quote = ""; else text = text c; continue }
-          if (ends == ";" ? c == "#" && text ~ /(^| )$/ : c ~ /[#!]/) break
+          if (ends == ";" ? c == "#" && text ~ /(^|[ \t])$/ : c ~ /[#!]/) break
           if (c == "\"" || c == "\047" && ends == ";") quote = c
           else if (c == "{" && text ~ /[$]$/ || c == "}" && text ~ /[$][{][^ ]*$/) text = text c
           else if (c == "{") { take(); above[++depth] = path; path = path pending "\t"; pending = ""; print path }
@@ -188,7 +189,11 @@ precondition on=master-3 expect='it can be a control plane' within=60 \
 set -euo pipefail
 ip -o addr show to '10.200.20.103' | grep -q . || { echo 'stop: this machine is not master-3 (10.200.20.103)' >&2; exit 1; }
 [ "$(kubeadm version -o short)" = v1.27.16 ] || { echo "kubeadm is $(kubeadm version -o short), the cluster runs v1.27.16" >&2; exit 1; }
-command -v kubectl crictl curl openssl > /dev/null || { echo 'kubectl, crictl, curl and openssl are needed here' >&2; exit 1; }
+missing=
+for program in kubectl crictl curl openssl tar; do
+  command -v "$program" > /dev/null || missing="$missing $program"
+done
+[ -z "$missing" ] || { echo "not installed:$missing (crictl is in the package cri-tools)" >&2; exit 1; }
 for port in 6443 10257 10259; do
   taken=$(ss -ltnp "sport = :$port" | sed 1d)
   [ -z "$taken" ] || { echo "port $port is taken: $taken" >&2; exit 1; }
@@ -441,7 +446,7 @@ here() {
   fi
   # The end of the input means that nobody waits for this command any more.
   if [ -n "$attached" ]; then
-    { while read -r; do :; done <&5; kill "$$"; } > /dev/null 2>&1 9>&- &
+    { while read -r || [ "$?" -gt 128 ]; do :; done <&5; kill "$$"; } > /dev/null 2>&1 9>&- &
     guard=$!
   fi
   # A login by ssh or sudo may lack what the shell of root has.
@@ -484,10 +489,14 @@ here() {
 
 main() {
   set -uo pipefail
+  # bash ends every `read` after TMOUT seconds, and hardened systems export it.
+  unset TMOUT 2> /dev/null
   local -A count=() login=()
   local name='' address='' ssh='' filled='' attached='' what machine
   if [ "${1:-}" = attached ]; then attached=yes; shift; exec 5<&0; fi
   what=${1:-show} machine=${2:-}
+  # An unknown word, such as --dry-run, could be meant to prevent the command.
+  if [ "$#" -gt 2 ] || [[ $machine == -* ]]; then echo "stop: expected a command and at most the name of a machine, found: $*" >&2; exit 64; fi
   commands
   case $what in
     list | show) ;;

@@ -47,10 +47,14 @@ precondition on=workstation expect='pods move, and find room' within=60 \
   note='The other nodes have room for its pods' <<'COMMAND'
 set -euo pipefail
 moving=$(kubectl --server=https://10.200.20.101:6443 --request-timeout=20s get pods -A --field-selector=spec.nodeName=master-2,status.phase=Running --no-headers -o custom-columns=KIND:.metadata.ownerReferences[0].kind | awk 'NF && $1 != "DaemonSet" && $1 != "Node" { n++ } END { print n + 0 }')
-nodes=$(kubectl --server=https://10.200.20.101:6443 --request-timeout=20s get nodes -o jsonpath='{range .items[*]}{.metadata.name} {.status.allocatable.pods} {.spec.unschedulable} {.spec.taints[*].effect}{"\n"}{end}')
+nodes=$(kubectl --server=https://10.200.20.101:6443 --request-timeout=20s get nodes -o jsonpath='{range .items[*]}{.metadata.name} {.status.allocatable.pods} {.spec.unschedulable}{range .spec.taints[*]} {.key}:{.effect}{end}{"\n"}{end}')
 pods=$(kubectl --server=https://10.200.20.101:6443 --request-timeout=20s get pods -A --field-selector=status.phase=Running --no-headers -o custom-columns=NODE:.spec.nodeName)
-# A node that is closed, or tainted against pods, has no room for any.
-room=$({ awk '$1 != "master-2" && $1 != "master-3" && !/ (true|NoSchedule|NoExecute)( |$)/ { print "node", $1, $2 }' <<< "$nodes"; awk '{ print "pod", $1 }' <<< "$pods"; } |
+# A node has no room if it is cordoned, or has a taint that this node lacks. The pods here tolerate the taints of this node.
+own=$(awk '$1 == "master-2"' <<< "$nodes")
+room=$({ awk -v own="$own " '$1 != "master-2" && $1 != "master-3" && $3 != "true" {
+    for (i = 3; i <= NF; i++) if ($i ~ /:(NoSchedule|NoExecute)$/ && !index(own, " " $i " ")) next
+    print "node", $1, $2
+  }' <<< "$nodes"; awk '{ print "pod", $1 }' <<< "$pods"; } |
   awk '$1 == "node" { room[$2] = $3 } $1 == "pod" && ($2 in room) { room[$2]-- } END { for (name in room) if (room[name] > 0) sum += room[name]; print sum + 0 }')
 [ "$moving" -le "$room" ] || { echo "$moving pods would move, and there is room for $room" >&2; exit 1; }
 echo "$moving pods move, and find room: $room"
@@ -363,7 +367,7 @@ here() {
   fi
   # The end of the input means that nobody waits for this command any more.
   if [ -n "$attached" ]; then
-    { while read -r; do :; done <&5; kill "$$"; } > /dev/null 2>&1 9>&- &
+    { while read -r || [ "$?" -gt 128 ]; do :; done <&5; kill "$$"; } > /dev/null 2>&1 9>&- &
     guard=$!
   fi
   # A login by ssh or sudo may lack what the shell of root has.
@@ -406,10 +410,14 @@ here() {
 
 main() {
   set -uo pipefail
+  # bash ends every `read` after TMOUT seconds, and hardened systems export it.
+  unset TMOUT 2> /dev/null
   local -A count=() login=()
   local name='' address='' ssh='' filled='' attached='' what machine
   if [ "${1:-}" = attached ]; then attached=yes; shift; exec 5<&0; fi
   what=${1:-show} machine=${2:-}
+  # An unknown word, such as --dry-run, could be meant to prevent the command.
+  if [ "$#" -gt 2 ] || [[ $machine == -* ]]; then echo "stop: expected a command and at most the name of a machine, found: $*" >&2; exit 64; fi
   commands
   case $what in
     list | show) ;;

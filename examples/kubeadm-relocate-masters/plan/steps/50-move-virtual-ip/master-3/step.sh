@@ -69,7 +69,7 @@ verify on=workstation expect='^held by: (oldmaster-1|oldmaster-2|oldmaster-3|mas
 set -euo pipefail
 holders=
 while read -r name reach; do
-  found=$($reach "ip -o addr show to '10.200.20.241'") || { echo "$name does not answer" >&2; exit 1; }
+  found=$($reach "PATH=\$PATH:/usr/sbin:/sbin ip -o addr show to '10.200.20.241'") || { echo "$name does not answer" >&2; exit 1; }
   if [ -n "$found" ]; then holders="$holders $name"; fi
 done <<'CANDIDATES'
 oldmaster-1 ssh -n -o BatchMode=yes -o ConnectTimeout=10 -o ServerAliveInterval=15 -p 22 root@10.200.20.11
@@ -171,7 +171,7 @@ here() {
   fi
   # The end of the input means that nobody waits for this command any more.
   if [ -n "$attached" ]; then
-    { while read -r; do :; done <&5; kill "$$"; } > /dev/null 2>&1 9>&- &
+    { while read -r || [ "$?" -gt 128 ]; do :; done <&5; kill "$$"; } > /dev/null 2>&1 9>&- &
     guard=$!
   fi
   # A login by ssh or sudo may lack what the shell of root has.
@@ -214,10 +214,14 @@ here() {
 
 main() {
   set -uo pipefail
+  # bash ends every `read` after TMOUT seconds, and hardened systems export it.
+  unset TMOUT 2> /dev/null
   local -A count=() login=()
   local name='' address='' ssh='' filled='' attached='' what machine
   if [ "${1:-}" = attached ]; then attached=yes; shift; exec 5<&0; fi
   what=${1:-show} machine=${2:-}
+  # An unknown word, such as --dry-run, could be meant to prevent the command.
+  if [ "$#" -gt 2 ] || [[ $machine == -* ]]; then echo "stop: expected a command and at most the name of a machine, found: $*" >&2; exit 64; fi
   commands
   case $what in
     list | show) ;;

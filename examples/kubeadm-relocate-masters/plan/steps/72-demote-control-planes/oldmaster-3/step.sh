@@ -47,6 +47,7 @@ kept="${REPLANK_RECORD:-$HOME/replank-backups}/relocate-masters/72-demote-contro
 if [ ! -e "$kept" ]; then
   ssh -o BatchMode=yes -o ConnectTimeout=10 -o ServerAliveInterval=15 -p 22 root@10.200.20.13 'bash -s' <<'KEEP' > "$kept.part"
 set -euo pipefail
+export PATH="$PATH:/usr/local/sbin:/usr/local/bin:/usr/sbin:/sbin"
 cd /
 test -s etc/kubernetes/manifests/kube-apiserver.yaml
 found=$(ls etc/kubernetes/manifests/kube-apiserver.yaml etc/kubernetes/manifests/kube-controller-manager.yaml etc/kubernetes/manifests/kube-scheduler.yaml etc/kubernetes/kubelet.conf etc/kubernetes/bootstrap-kubelet.conf etc/kubernetes/admin.conf etc/kubernetes/super-admin.conf etc/kubernetes/controller-manager.conf etc/kubernetes/scheduler.conf etc/kubernetes/pki/ca.crt etc/kubernetes/pki/ca.key etc/kubernetes/pki/sa.key etc/kubernetes/pki/sa.pub etc/kubernetes/pki/front-proxy-ca.crt etc/kubernetes/pki/front-proxy-ca.key etc/kubernetes/pki/apiserver.crt etc/kubernetes/pki/apiserver.key etc/kubernetes/pki/apiserver-kubelet-client.crt etc/kubernetes/pki/apiserver-kubelet-client.key etc/kubernetes/pki/front-proxy-client.crt etc/kubernetes/pki/front-proxy-client.key 2>/dev/null || true)
@@ -273,7 +274,7 @@ here() {
   fi
   # The end of the input means that nobody waits for this command any more.
   if [ -n "$attached" ]; then
-    { while read -r; do :; done <&5; kill "$$"; } > /dev/null 2>&1 9>&- &
+    { while read -r || [ "$?" -gt 128 ]; do :; done <&5; kill "$$"; } > /dev/null 2>&1 9>&- &
     guard=$!
   fi
   # A login by ssh or sudo may lack what the shell of root has.
@@ -316,10 +317,14 @@ here() {
 
 main() {
   set -uo pipefail
+  # bash ends every `read` after TMOUT seconds, and hardened systems export it.
+  unset TMOUT 2> /dev/null
   local -A count=() login=()
   local name='' address='' ssh='' filled='' attached='' what machine
   if [ "${1:-}" = attached ]; then attached=yes; shift; exec 5<&0; fi
   what=${1:-show} machine=${2:-}
+  # An unknown word, such as --dry-run, could be meant to prevent the command.
+  if [ "$#" -gt 2 ] || [[ $machine == -* ]]; then echo "stop: expected a command and at most the name of a machine, found: $*" >&2; exit 64; fi
   commands
   case $what in
     list | show) ;;

@@ -152,7 +152,11 @@ precondition on=control-4 expect='it can be a control plane' within=60 \
 set -euo pipefail
 ip -o addr show to '10.40.0.14' | grep -q . || { echo 'stop: this machine is not control-4 (10.40.0.14)' >&2; exit 1; }
 [ "$(kubeadm version -o short)" = v1.34.4 ] || { echo "kubeadm is $(kubeadm version -o short), the cluster runs v1.34.4" >&2; exit 1; }
-command -v kubectl crictl curl openssl > /dev/null || { echo 'kubectl, crictl, curl and openssl are needed here' >&2; exit 1; }
+missing=
+for program in kubectl crictl curl openssl tar; do
+  command -v "$program" > /dev/null || missing="$missing $program"
+done
+[ -z "$missing" ] || { echo "not installed:$missing (crictl is in the package cri-tools)" >&2; exit 1; }
 for port in 6443 10257 10259; do
   taken=$(ss -ltnp "sport = :$port" | sed 1d)
   [ -z "$taken" ] || { echo "port $port is taken: $taken" >&2; exit 1; }
@@ -407,7 +411,7 @@ here() {
   fi
   # The end of the input means that nobody waits for this command any more.
   if [ -n "$attached" ]; then
-    { while read -r; do :; done <&5; kill "$$"; } > /dev/null 2>&1 9>&- &
+    { while read -r || [ "$?" -gt 128 ]; do :; done <&5; kill "$$"; } > /dev/null 2>&1 9>&- &
     guard=$!
   fi
   # A login by ssh or sudo may lack what the shell of root has.
@@ -450,10 +454,14 @@ here() {
 
 main() {
   set -uo pipefail
+  # bash ends every `read` after TMOUT seconds, and hardened systems export it.
+  unset TMOUT 2> /dev/null
   local -A count=() login=()
   local name='' address='' ssh='' filled='' attached='' what machine
   if [ "${1:-}" = attached ]; then attached=yes; shift; exec 5<&0; fi
   what=${1:-show} machine=${2:-}
+  # An unknown word, such as --dry-run, could be meant to prevent the command.
+  if [ "$#" -gt 2 ] || [[ $machine == -* ]]; then echo "stop: expected a command and at most the name of a machine, found: $*" >&2; exit 64; fi
   commands
   case $what in
     list | show) ;;

@@ -45,6 +45,7 @@ set -euo pipefail
 if ssh -o BatchMode=yes -o ConnectTimeout=10 -o ServerAliveInterval=15 -p 22 root@10.40.0.14 'test -e /etc/kubernetes/replank/joined' </dev/null; then echo 'it has joined before'; exit 0; fi
 attempt=$(ssh -o BatchMode=yes -o ConnectTimeout=10 -o ServerAliveInterval=15 -p 22 root@10.40.0.14 'bash -s' <<'ASK'
 set -euo pipefail
+export PATH="$PATH:/usr/local/sbin:/usr/local/bin:/usr/sbin:/sbin"
 if ! { grep -qs '^# Made by replank .* for step 40-add-control-plane/control-4\.$' /etc/kubernetes/replank/join.yaml && [ ! /var/backups/replank/replace-control-1/run -nt /etc/kubernetes/replank/join.yaml ]; }; then echo none; exit 0; fi
 flock /etc/kubernetes/replank true
 if [ -e /etc/kubernetes/replank/joined ]; then echo joined; else echo failed; fi
@@ -57,6 +58,7 @@ if [ "$ready" = True ]; then
 fi
 ssh -o BatchMode=yes -o ConnectTimeout=10 -o ServerAliveInterval=15 -p 22 root@10.40.0.14 'bash -s' <<'STOP'
 set -euo pipefail
+export PATH="$PATH:/usr/local/sbin:/usr/local/bin:/usr/sbin:/sbin"
 ip -o addr show to '10.40.0.14' | grep -q . || { echo 'stop: this machine is not control-4 (10.40.0.14)' >&2; exit 1; }
 rm -f /etc/kubernetes/replank/joined
 rm -f /etc/kubernetes/manifests/kube-apiserver.yaml /etc/kubernetes/manifests/kube-controller-manager.yaml /etc/kubernetes/manifests/kube-scheduler.yaml
@@ -67,6 +69,7 @@ done
 STOP
 ssh -o BatchMode=yes -o ConnectTimeout=10 -o ServerAliveInterval=15 -p 22 root@10.40.0.12 'bash -s' <<'REMOVE'
 set -euo pipefail
+export PATH="$PATH:/usr/local/sbin:/usr/local/bin:/usr/sbin:/sbin"
 etcdctl() { env -i ETCDCTL_API=3 /opt/replank/bin/etcdctl --command-timeout=10s --cacert=/etc/kubernetes/pki/etcd/ca.crt --cert=/etc/kubernetes/pki/etcd/healthcheck-client.crt --key=/etc/kubernetes/pki/etcd/healthcheck-client.key --endpoints='https://10.40.0.11:2379,https://10.40.0.12:2379,https://10.40.0.13:2379' "$@"; }
 (
   for _ in $(seq 6); do
@@ -96,6 +99,7 @@ members=$(ssh -o BatchMode=yes -o ConnectTimeout=10 -o ServerAliveInterval=15 -p
 case $members in '' | *', https://10.40.0.14:2380,'*) echo 'control-4 is still a member: nothing is deleted' >&2; exit 1 ;; esac
 ssh -o BatchMode=yes -o ConnectTimeout=10 -o ServerAliveInterval=15 -p 22 root@10.40.0.14 'bash -s' <<'RESET'
 set -euo pipefail
+export PATH="$PATH:/usr/local/sbin:/usr/local/bin:/usr/sbin:/sbin"
 ip -o addr show to '10.40.0.14' | grep -q . || { echo 'stop: this machine is not control-4 (10.40.0.14)' >&2; exit 1; }
 noted=/var/backups/replank/replace-control-1/cri-socket
 mkdir -p /var/backups/replank/replace-control-1
@@ -152,7 +156,8 @@ set -euo pipefail
 if ssh -o BatchMode=yes -o ConnectTimeout=10 -o ServerAliveInterval=15 -p 22 root@10.40.0.14 'test -e /etc/kubernetes/replank/joined' </dev/null; then echo 'it has joined before'; exit 0; fi
 ssh -o BatchMode=yes -o ConnectTimeout=10 -o ServerAliveInterval=15 -p 22 root@10.40.0.12 'bash -s' <<'MAKE' | ssh -o BatchMode=yes -o ConnectTimeout=10 -o ServerAliveInterval=15 -p 22 root@10.40.0.14 'install -D -m 0600 /dev/stdin /etc/kubernetes/replank/discovery.conf'
 set -euo pipefail
-token=$(kubeadm token create --ttl 1h --description 'replank replace-control-1')
+export PATH="$PATH:/usr/local/sbin:/usr/local/bin:/usr/sbin:/sbin"
+token=$(kubeadm token create --kubeconfig /etc/kubernetes/admin.conf --ttl 1h --description 'replank replace-control-1 control-4')
 file=$(mktemp)
 trap 'rm -f "$file"' EXIT
 kubectl --kubeconfig="$file" config set-cluster 'kubernetes' --server=https://api.shop.example:8443 --certificate-authority=/etc/kubernetes/pki/ca.crt --embed-certs > /dev/null
@@ -163,6 +168,7 @@ cat "$file"
 MAKE
 if ssh -o BatchMode=yes -o ConnectTimeout=10 -o ServerAliveInterval=15 -p 22 root@10.40.0.14 'bash -s' <<'JOIN'; then echo 'it has joined'; exit 0; fi
 set -euo pipefail
+export PATH="$PATH:/usr/local/sbin:/usr/local/bin:/usr/sbin:/sbin"
 exec 9< /etc/kubernetes/replank
 flock 9
 runtimes=0
@@ -184,6 +190,7 @@ rm -f /etc/kubernetes/replank/discovery.conf
 JOIN
 ssh -o BatchMode=yes -o ConnectTimeout=10 -o ServerAliveInterval=15 -p 22 root@10.40.0.12 'bash -s' <<'REMOVE'
 set -euo pipefail
+export PATH="$PATH:/usr/local/sbin:/usr/local/bin:/usr/sbin:/sbin"
 etcdctl() { env -i ETCDCTL_API=3 /opt/replank/bin/etcdctl --command-timeout=10s --cacert=/etc/kubernetes/pki/etcd/ca.crt --cert=/etc/kubernetes/pki/etcd/healthcheck-client.crt --key=/etc/kubernetes/pki/etcd/healthcheck-client.key --endpoints='https://10.40.0.11:2379,https://10.40.0.12:2379,https://10.40.0.13:2379' "$@"; }
 id=$(etcdctl member list | awk -F', ' -v url='https://10.40.0.14:2380' '$4 == url && ($2 != "started" || $6 == "true") { print $1 }')
 if [ -n "$id" ]; then etcdctl member remove "$id"; fi
@@ -236,6 +243,7 @@ rollback on=workstation within=1800 \
 set -euo pipefail
 attempt=$(ssh -o BatchMode=yes -o ConnectTimeout=10 -o ServerAliveInterval=15 -p 22 root@10.40.0.14 'bash -s' <<'ASK'
 set -euo pipefail
+export PATH="$PATH:/usr/local/sbin:/usr/local/bin:/usr/sbin:/sbin"
 if ! { grep -qs '^# Made by replank .* for step 40-add-control-plane/control-4\.$' /etc/kubernetes/replank/join.yaml && [ ! /var/backups/replank/replace-control-1/run -nt /etc/kubernetes/replank/join.yaml ]; }; then echo none; exit 0; fi
 flock /etc/kubernetes/replank true
 if [ -e /etc/kubernetes/replank/joined ]; then echo joined; else echo failed; fi
@@ -248,6 +256,7 @@ if [ "$ready" = True ]; then
 fi
 ssh -o BatchMode=yes -o ConnectTimeout=10 -o ServerAliveInterval=15 -p 22 root@10.40.0.14 'bash -s' <<'STOP'
 set -euo pipefail
+export PATH="$PATH:/usr/local/sbin:/usr/local/bin:/usr/sbin:/sbin"
 ip -o addr show to '10.40.0.14' | grep -q . || { echo 'stop: this machine is not control-4 (10.40.0.14)' >&2; exit 1; }
 rm -f /etc/kubernetes/replank/joined
 rm -f /etc/kubernetes/manifests/kube-apiserver.yaml /etc/kubernetes/manifests/kube-controller-manager.yaml /etc/kubernetes/manifests/kube-scheduler.yaml
@@ -258,6 +267,7 @@ done
 STOP
 ssh -o BatchMode=yes -o ConnectTimeout=10 -o ServerAliveInterval=15 -p 22 root@10.40.0.12 'bash -s' <<'REMOVE'
 set -euo pipefail
+export PATH="$PATH:/usr/local/sbin:/usr/local/bin:/usr/sbin:/sbin"
 etcdctl() { env -i ETCDCTL_API=3 /opt/replank/bin/etcdctl --command-timeout=10s --cacert=/etc/kubernetes/pki/etcd/ca.crt --cert=/etc/kubernetes/pki/etcd/healthcheck-client.crt --key=/etc/kubernetes/pki/etcd/healthcheck-client.key --endpoints='https://10.40.0.11:2379,https://10.40.0.12:2379,https://10.40.0.13:2379' "$@"; }
 (
   for _ in $(seq 6); do
@@ -287,6 +297,7 @@ members=$(ssh -o BatchMode=yes -o ConnectTimeout=10 -o ServerAliveInterval=15 -p
 case $members in '' | *', https://10.40.0.14:2380,'*) echo 'control-4 is still a member: nothing is deleted' >&2; exit 1 ;; esac
 ssh -o BatchMode=yes -o ConnectTimeout=10 -o ServerAliveInterval=15 -p 22 root@10.40.0.14 'bash -s' <<'RESET'
 set -euo pipefail
+export PATH="$PATH:/usr/local/sbin:/usr/local/bin:/usr/sbin:/sbin"
 ip -o addr show to '10.40.0.14' | grep -q . || { echo 'stop: this machine is not control-4 (10.40.0.14)' >&2; exit 1; }
 noted=/var/backups/replank/replace-control-1/cri-socket
 mkdir -p /var/backups/replank/replace-control-1
@@ -387,7 +398,7 @@ here() {
   fi
   # The end of the input means that nobody waits for this command any more.
   if [ -n "$attached" ]; then
-    { while read -r; do :; done <&5; kill "$$"; } > /dev/null 2>&1 9>&- &
+    { while read -r || [ "$?" -gt 128 ]; do :; done <&5; kill "$$"; } > /dev/null 2>&1 9>&- &
     guard=$!
   fi
   # A login by ssh or sudo may lack what the shell of root has.
@@ -430,10 +441,14 @@ here() {
 
 main() {
   set -uo pipefail
+  # bash ends every `read` after TMOUT seconds, and hardened systems export it.
+  unset TMOUT 2> /dev/null
   local -A count=() login=()
   local name='' address='' ssh='' filled='' attached='' what machine
   if [ "${1:-}" = attached ]; then attached=yes; shift; exec 5<&0; fi
   what=${1:-show} machine=${2:-}
+  # An unknown word, such as --dry-run, could be meant to prevent the command.
+  if [ "$#" -gt 2 ] || [[ $machine == -* ]]; then echo "stop: expected a command and at most the name of a machine, found: $*" >&2; exit 64; fi
   commands
   case $what in
     list | show) ;;

@@ -39,10 +39,9 @@ precondition on=workstation expect='all 6 machines answer' within=1800 \
   note='Every machine responds at its address (8 at a time)' <<'COMMAND'
 set -euo pipefail
 one() {
-  name=$1 address=${!#}
-  address=${address##*@}
-  shift
-  if "$@" "ip -o addr show to '$address' | grep -q ."; then echo "$name answers"; else echo "$name does not answer as $address" >&2; return 1; fi
+  name=$1 address=$2
+  shift 2
+  if "$@" "PATH=\$PATH:/usr/sbin:/sbin ip -o addr show to '$address' | grep -q ."; then echo "$name answers"; else echo "$name does not answer as $address" >&2; return 1; fi
   case "$*" in *' root@'*) ;; *) "$@" 'sudo -n true' || { echo "$name: sudo asks for a password" >&2; return 1; } ;; esac
 }
 export -f one
@@ -123,6 +122,7 @@ record="${REPLANK_RECORD:-$HOME/replank-backups}/new-worker"
 run=$(cat "$record/run")
 there=$(cat <<'THERE'
 set -euo pipefail
+export PATH="$PATH:/usr/local/sbin:/usr/local/bin:/usr/sbin:/sbin"
 kept='/var/backups/replank/new-worker'
 found=$(cat "$kept/run" 2>/dev/null || true)
 if [ "$found" != "$run" ]; then
@@ -146,7 +146,7 @@ past=$(cat "$record".before-*/run 2>/dev/null || true)
 there=$(printf 'run=%q\nplan=%q\npast=%q\nrecord=%q\n%s\n' "$run" "$(sed -n 2p <<< "$run")" "$past" "$record" "$there")
 one() {
   name=$1
-  shift
+  shift 2
   sudo='sudo -n '
   case "$*" in *' root@'*) sudo= ;; esac
   if "$@" "${sudo}bash -s" <<< "$there"; then echo "$name keeps its copies under this run"; else echo "$name: see above" >&2; return 1; fi
@@ -247,7 +247,7 @@ here() {
   fi
   # The end of the input means that nobody waits for this command any more.
   if [ -n "$attached" ]; then
-    { while read -r; do :; done <&5; kill "$$"; } > /dev/null 2>&1 9>&- &
+    { while read -r || [ "$?" -gt 128 ]; do :; done <&5; kill "$$"; } > /dev/null 2>&1 9>&- &
     guard=$!
   fi
   # A login by ssh or sudo may lack what the shell of root has.
@@ -290,10 +290,14 @@ here() {
 
 main() {
   set -uo pipefail
+  # bash ends every `read` after TMOUT seconds, and hardened systems export it.
+  unset TMOUT 2> /dev/null
   local -A count=() login=()
   local name='' address='' ssh='' filled='' attached='' what machine
   if [ "${1:-}" = attached ]; then attached=yes; shift; exec 5<&0; fi
   what=${1:-show} machine=${2:-}
+  # An unknown word, such as --dry-run, could be meant to prevent the command.
+  if [ "$#" -gt 2 ] || [[ $machine == -* ]]; then echo "stop: expected a command and at most the name of a machine, found: $*" >&2; exit 64; fi
   commands
   case $what in
     list | show) ;;

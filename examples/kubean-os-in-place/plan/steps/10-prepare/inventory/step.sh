@@ -216,6 +216,7 @@ planned() { kubectl --kubeconfig=/root/.kube/management.yaml --request-timeout=2
 variables=$(planned 'steps/10-prepare/inventory/vars-conf.yaml' 'group_vars\.yml')
 there=$(cat <<'THERE'
 set -euo pipefail
+export PATH="$PATH:/usr/local/sbin:/usr/local/bin:/usr/sbin:/sbin"
 for file in /etc/containerd/config.toml /etc/containerd/certs.d/docker.io/hosts.toml; do
   if [ -e "$file" ]; then cat "$file"; fi
 done | sed '/^ *#/d' | awk '
@@ -226,7 +227,7 @@ THERE
 )
 one() {
   local name=$1 sudo='sudo -n ' lines line
-  shift
+  shift 2
   case "$*" in *' root@'*) sudo= ;; esac
   lines=$("$@" "${sudo}bash -s" <<< "$there") || { echo "$name: see above" >&2; return 1; }
   while read -r line; do [ -z "$line" ] || printf '%s %s\n' "$line" "$name"; done <<< "$lines"
@@ -269,6 +270,7 @@ run on=workstation expect='the configuration of containerd is kept' within=1800 
 set -euo pipefail
 there=$(cat <<'THERE'
 set -euo pipefail
+export PATH="$PATH:/usr/local/sbin:/usr/local/bin:/usr/sbin:/sbin"
 umask 077
 archive='/var/backups/replank/centos-to-ubuntu/containerd.tar.gz'
 if [ -e /etc/containerd ] && [ ! -e "$archive" ]; then
@@ -279,7 +281,7 @@ THERE
 )
 one() {
   local name=$1 sudo='sudo -n ' lines line
-  shift
+  shift 2
   case "$*" in *' root@'*) sudo= ;; esac
   lines=$("$@" "${sudo}bash -s" <<< "$there") || { echo "$name: see above" >&2; return 1; }
   while read -r line; do [ -z "$line" ] || printf '%s %s\n' "$line" "$name"; done <<< "$lines"
@@ -451,7 +453,7 @@ here() {
   fi
   # The end of the input means that nobody waits for this command any more.
   if [ -n "$attached" ]; then
-    { while read -r; do :; done <&5; kill "$$"; } > /dev/null 2>&1 9>&- &
+    { while read -r || [ "$?" -gt 128 ]; do :; done <&5; kill "$$"; } > /dev/null 2>&1 9>&- &
     guard=$!
   fi
   # A login by ssh or sudo may lack what the shell of root has.
@@ -494,10 +496,14 @@ here() {
 
 main() {
   set -uo pipefail
+  # bash ends every `read` after TMOUT seconds, and hardened systems export it.
+  unset TMOUT 2> /dev/null
   local -A count=() login=()
   local name='' address='' ssh='' filled='' attached='' what machine
   if [ "${1:-}" = attached ]; then attached=yes; shift; exec 5<&0; fi
   what=${1:-show} machine=${2:-}
+  # An unknown word, such as --dry-run, could be meant to prevent the command.
+  if [ "$#" -gt 2 ] || [[ $machine == -* ]]; then echo "stop: expected a command and at most the name of a machine, found: $*" >&2; exit 64; fi
   commands
   case $what in
     list | show) ;;

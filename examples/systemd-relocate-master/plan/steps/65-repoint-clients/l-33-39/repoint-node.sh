@@ -3,6 +3,7 @@
 # Caused by line 76, column 20 of the spec: /spec/target/controlPlane/0. Change the spec, not this file.
 # Runs on a node, as root, with `apply` or `undo`. Both may be repeated. The last line of the output is the result.
 set -euo pipefail
+export PATH="$PATH:/usr/local/sbin:/usr/local/bin:/usr/sbin:/sbin"
 # If the ssh connection breaks, the script still runs to its end: the node is changed, or restored.
 trap '' PIPE HUP
 # A kubeconfig holds a key.

@@ -59,7 +59,7 @@ set -euo pipefail
 mkdir -p "${REPLANK_RECORD:-$HOME/replank-backups}/replace-control-1"
 holders=
 while read -r name reach; do
-  found=$($reach "ip -o addr show to '10.40.0.100'") || { echo "$name does not answer" >&2; exit 1; }
+  found=$($reach "PATH=\$PATH:/usr/sbin:/sbin ip -o addr show to '10.40.0.100'") || { echo "$name does not answer" >&2; exit 1; }
   if [ -n "$found" ]; then holders="$holders $name"; fi
 done <<'CANDIDATES'
 control-1 ssh -n -o BatchMode=yes -o ConnectTimeout=10 -o ServerAliveInterval=15 -p 22 root@10.40.0.11
@@ -111,7 +111,7 @@ verify on=workstation expect='^held by: (control-2|control-3|control-4)$' within
 set -euo pipefail
 holders=
 while read -r name reach; do
-  found=$($reach "ip -o addr show to '10.40.0.100'") || { echo "$name does not answer" >&2; exit 1; }
+  found=$($reach "PATH=\$PATH:/usr/sbin:/sbin ip -o addr show to '10.40.0.100'") || { echo "$name does not answer" >&2; exit 1; }
   if [ -n "$found" ]; then holders="$holders $name"; fi
 done <<'CANDIDATES'
 control-1 ssh -n -o BatchMode=yes -o ConnectTimeout=10 -o ServerAliveInterval=15 -p 22 root@10.40.0.11
@@ -168,6 +168,7 @@ CANDIDATES
 while read -r name reach; do
   $reach bash -s <<'THERE' || { echo "$name did not let go, or does not answer" >&2; exit 1; }
 set -euo pipefail
+export PATH="$PATH:/usr/local/sbin:/usr/local/bin:/usr/sbin:/sbin"
 if ip -o addr show to '10.40.0.100' | grep -q .; then
   holder=$(systemctl show -p MainPID keepalived)
   server=$(systemctl show -p MainPID haproxy)
@@ -200,6 +201,7 @@ while read -r name reach; do
   if [ "$name" != "$before" ]; then continue; fi
   $reach bash -s <<'THERE' || { echo "$name is no candidate, or does not answer" >&2; exit 1; }
 set -euo pipefail
+export PATH="$PATH:/usr/local/sbin:/usr/local/bin:/usr/sbin:/sbin"
 systemctl start keepalived
 # Three advertisements and the skew.
 for _ in $(seq 50); do
@@ -236,6 +238,7 @@ set -euo pipefail
 while read -r name reach; do
   $reach bash -s <<'THERE' || { echo "$name is no candidate, or does not answer" >&2; exit 1; }
 set -euo pipefail
+export PATH="$PATH:/usr/local/sbin:/usr/local/bin:/usr/sbin:/sbin"
 systemctl start haproxy
 systemctl start keepalived
 THERE
@@ -323,7 +326,7 @@ here() {
   fi
   # The end of the input means that nobody waits for this command any more.
   if [ -n "$attached" ]; then
-    { while read -r; do :; done <&5; kill "$$"; } > /dev/null 2>&1 9>&- &
+    { while read -r || [ "$?" -gt 128 ]; do :; done <&5; kill "$$"; } > /dev/null 2>&1 9>&- &
     guard=$!
   fi
   # A login by ssh or sudo may lack what the shell of root has.
@@ -366,10 +369,14 @@ here() {
 
 main() {
   set -uo pipefail
+  # bash ends every `read` after TMOUT seconds, and hardened systems export it.
+  unset TMOUT 2> /dev/null
   local -A count=() login=()
   local name='' address='' ssh='' filled='' attached='' what machine
   if [ "${1:-}" = attached ]; then attached=yes; shift; exec 5<&0; fi
   what=${1:-show} machine=${2:-}
+  # An unknown word, such as --dry-run, could be meant to prevent the command.
+  if [ "$#" -gt 2 ] || [[ $machine == -* ]]; then echo "stop: expected a command and at most the name of a machine, found: $*" >&2; exit 64; fi
   commands
   case $what in
     list | show) ;;

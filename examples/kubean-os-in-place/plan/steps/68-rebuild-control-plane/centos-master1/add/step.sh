@@ -127,6 +127,7 @@ read -r id _ <<< "$(awk -F', ' -v own='https://10.6.1.11:2380' '$4 == own { prin
 if [ -n "$id" ]; then ssh -o BatchMode=yes -o ConnectTimeout=10 -o ServerAliveInterval=15 -p 22 root@10.6.1.12 "env -i ETCDCTL_API=3 /usr/local/bin/etcdctl --command-timeout=10s --cacert=/etc/kubernetes/ssl/etcd/ca.crt --cert=/etc/kubernetes/ssl/etcd/server.crt --key=/etc/kubernetes/ssl/etcd/server.key --endpoints='https://10.6.1.12:2379,https://10.6.1.13:2379' member remove $id" </dev/null; fi
 ssh -o BatchMode=yes -o ConnectTimeout=10 -o ServerAliveInterval=15 -p 22 root@10.6.1.11 'bash -s' <<'HALF_JOINED'
 set -euo pipefail
+export PATH="$PATH:/usr/local/sbin:/usr/local/bin:/usr/sbin:/sbin"
 ip -o addr show to '10.6.1.11' | grep -q . || { echo 'stop: this machine is not centos-master1 (10.6.1.11)' >&2; exit 1; }
 rm -f /etc/kubernetes/manifests/*
 # The kubelet ends pods whose manifests are gone. When it has stopped, nobody does.
@@ -175,6 +176,7 @@ fi
 # What it has on disk belongs to that member, whose number never comes back.
 ssh -o BatchMode=yes -o ConnectTimeout=10 -o ServerAliveInterval=15 -p 22 root@10.6.1.11 'bash -s' <<'NEVER_STARTED'
 set -euo pipefail
+export PATH="$PATH:/usr/local/sbin:/usr/local/bin:/usr/sbin:/sbin"
 ip -o addr show to '10.6.1.11' | grep -q . || { echo 'stop: this machine is not centos-master1 (10.6.1.11)' >&2; exit 1; }
 systemctl stop etcd 2>/dev/null || true
 rm -rf '/var/lib/etcd/member'
@@ -409,7 +411,7 @@ here() {
   fi
   # The end of the input means that nobody waits for this command any more.
   if [ -n "$attached" ]; then
-    { while read -r; do :; done <&5; kill "$$"; } > /dev/null 2>&1 9>&- &
+    { while read -r || [ "$?" -gt 128 ]; do :; done <&5; kill "$$"; } > /dev/null 2>&1 9>&- &
     guard=$!
   fi
   # A login by ssh or sudo may lack what the shell of root has.
@@ -452,10 +454,14 @@ here() {
 
 main() {
   set -uo pipefail
+  # bash ends every `read` after TMOUT seconds, and hardened systems export it.
+  unset TMOUT 2> /dev/null
   local -A count=() login=()
   local name='' address='' ssh='' filled='' attached='' what machine
   if [ "${1:-}" = attached ]; then attached=yes; shift; exec 5<&0; fi
   what=${1:-show} machine=${2:-}
+  # An unknown word, such as --dry-run, could be meant to prevent the command.
+  if [ "$#" -gt 2 ] || [[ $machine == -* ]]; then echo "stop: expected a command and at most the name of a machine, found: $*" >&2; exit 64; fi
   commands
   case $what in
     list | show) ;;

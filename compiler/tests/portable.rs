@@ -1,0 +1,74 @@
+//! Commands work with the logins that ordinary machines have: a short PATH, a stale kubeconfig, a name or a forwarded port for ssh.
+
+use replank::pipeline::compile;
+use replank::source::SourceFile;
+
+use crate::compiled::document;
+use crate::house::files;
+use crate::kubeadm::machine::Machine;
+
+const WORKERS: &str = include_str!("../../examples/kubeadm-workers/migration.yaml");
+
+/// Every line of every step template, with the two lines after it.
+fn template_lines() -> Vec<(String, Vec<String>)> {
+    let of_file = |(path, text): (String, String)| {
+        let lines: Vec<String> = text.lines().map(|line| line.trim().to_owned()).collect();
+        let is_prose = |line: &str| line.starts_with('#') || line.contains("en: ") || line.contains("zh: ");
+        let windows = (0..lines.len()).map(|at| (format!("{path}:{}", at + 1), lines[at..lines.len().min(at + 3)].to_vec()));
+        windows.filter(|(_, lines)| !is_prose(&lines[0])).collect::<Vec<_>>()
+    };
+    files("templates/steps").into_iter().flat_map(of_file).collect()
+}
+
+#[test]
+fn every_script_that_is_sent_to_a_machine_sets_its_path() {
+    let is_sent = |line: &str| line.contains("bash -s") && line.contains("<<'") || line.contains("there=$(cat <<'");
+    let sent: Vec<_> = template_lines().into_iter().filter(|(_, lines)| is_sent(&lines[0])).collect();
+    assert!(sent.len() > 15, "{sent:?}");
+    for (place, lines) in sent {
+        assert!(lines.contains(&"{{ shell.full_path() }}".to_owned()), "{place}");
+    }
+}
+
+#[test]
+fn no_command_depends_on_the_path_or_the_kubeconfig_of_a_login() {
+    for (place, lines) in template_lines() {
+        let line = &lines[0];
+        assert!(!line.contains("\"ip -") && !line.contains("'ip -"), "{place}: use shell.remote_ip()");
+        assert!(!line.contains("kubeadm token create") || line.contains("--kubeconfig"), "{place}");
+        let names =
+            line.split("command -v ").nth(1).map_or(0, |rest| rest.split(['>', '|', ')', ';']).next().unwrap().split_whitespace().count());
+        assert!(names <= 1 || line.contains("command -v {{"), "{place}: `command -v` succeeds if any one of its names is found");
+    }
+}
+
+#[test]
+fn a_machine_is_recognized_by_its_address_wherever_ssh_reaches_it() {
+    let spec = WORKERS.replace("{address: 10.40.0.23}", "{address: 10.40.0.23, ssh: {address: jump.example, port: 2223}}");
+    let compiled = compile(&SourceFile::new("migration.yaml", &spec), &[]).unwrap();
+    let first = &document(&compiled).steps[0];
+    let check = first.preconditions.iter().find(|command| command.shell.contains("does not answer as")).unwrap();
+    let workstation = Machine::new();
+    workstation.write("/steps/10-prepare/workstation/machines", &compiled.tree.files["steps/10-prepare/workstation/machines"]);
+    workstation.program("xargs", "exec /usr/bin/xargs \"$@\"");
+    workstation.program("ssh", "echo \"$*\" >> \"$root/asked\"");
+    workstation.done(&check.shell);
+    let asked = workstation.read("/asked");
+    assert!(asked.lines().any(|line| line.contains("-p 2223 root@jump.example") && line.contains("show to '10.40.0.23'")), "{asked}");
+}
+
+#[test]
+fn each_missing_program_is_named() {
+    let plan = document(
+        &compile(&SourceFile::new("migration.yaml", include_str!("../../examples/kubeadm-stacked-replace/migration.yaml")), &[]).unwrap(),
+    );
+    let step = plan.steps.iter().find(|step| step.id == "10-prepare/control-4").unwrap();
+    let check = step.preconditions.iter().find(|command| command.shell.contains("it can be a control plane")).unwrap();
+    let machine = Machine::new();
+    for program in ["kubeadm", "kubectl", "curl"] {
+        machine.program(program, "echo v1.34.4");
+    }
+    let ran = machine.run(&check.shell);
+    assert_eq!(String::from_utf8_lossy(&ran.stderr), "not installed: crictl openssl (crictl is in the package cri-tools)\n");
+    assert!(!ran.status.success());
+}
