@@ -1,0 +1,93 @@
+"""k3s clusters, installed by install.sh with the flags in the unit, as the quick start of docs.k3s.io does it.
+
+The install script is not left on any machine, and no machine has etcdctl.
+"""
+
+from __future__ import annotations
+
+import re
+import secrets
+from collections.abc import Sequence
+from dataclasses import dataclass
+from pathlib import Path
+
+from ..lab import containers, programs
+from ..lab.machines import Lab, Machine, eventually, execute
+from .cluster import Cluster, deploy_workload, key_lines
+from .etcd import Etcd
+
+# The images of these components cannot be made from packages.
+DISABLED = ["coredns", "local-storage", "metrics-server", "servicelb", "traefik"]
+TLS = "/var/lib/rancher/k3s/server/tls"
+EMBEDDED_ETCDCTL = f"--cacert {TLS}/etcd/server-ca.crt --cert {TLS}/etcd/client.crt --key {TLS}/etcd/client.key"
+REGISTRIES = "mirrors:\n" + "".join(f"  {name}: {{endpoint: ['http://registry.test:5000']}}\n" for name in ("docker.io", "lab.test"))
+
+
+@dataclass
+class Release:
+    binary: Path
+    install_script: Path
+    version: str
+    image: Path
+    registry: Path
+    # The pause image and that of the workload, for `docker load`.
+    archive: bytes
+
+
+def release() -> Release:
+    binary, script = programs.given("REPLANK_E2E_K3S"), programs.given("REPLANK_E2E_K3S_INSTALL")
+    version, base = execute(binary, "--version").split()[2], programs.debian()
+    pause = re.findall(r'--pause-image.*default: "([^"]+)"', execute(binary, "agent", "--help"))[0]
+    images = [containers.pause(base, f"docker.io/{pause.removeprefix('docker.io/')}"), containers.tools(base)]
+
+    def push(registry: Path) -> None:
+        for image in images:
+            image.push(registry)
+
+    registry = programs.cached(f"registries/k3s-{version}", push)
+    return Release(binary, script, version, base, registry, containers.saved(images))
+
+
+def add_workstation(lab: Lab, version: Release, address: str) -> None:
+    lab.add_workstation(address, version.image, version.registry)
+    lab.workstation.write("/usr/local/bin/kubectl", version.binary.read_bytes(), "0755")
+
+
+def install(machine: Machine, version: Release, variables: str, arguments: str) -> None:
+    machine.write("/etc/rancher/k3s/registries.yaml", REGISTRIES)
+    machine.write("/usr/local/bin/k3s", version.binary.read_bytes(), "0755")
+    machine.run(f"INSTALL_K3S_SKIP_DOWNLOAD=true {variables} sh -s - {arguments}", stdin=version.install_script.read_bytes())
+
+
+def _wait_until_ready(server: Machine, node: Machine) -> None:
+    eventually(lambda: server.run(f"k3s kubectl wait --for=condition=Ready node/{node.name} --timeout=10s"))
+
+
+def _finish(first: Machine, url: str, token: str, etcdctl_options: str) -> Cluster:
+    lab = first.lab
+    lab.workstation.write("/root/.kube/config", re.sub(r"https://127\.0\.0\.1:\d+", url, first.run("cat /etc/rancher/k3s/k3s.yaml")), "0600")
+    deploy_workload(lab)
+    return Cluster(lab, etcdctl_options, [token, *key_lines(first.run(f"cat {TLS}/server-ca.key"))], ["k3s kubectl"])
+
+
+def embedded(version: Release, servers: Sequence[Machine], agents: Sequence[Machine], client_of: Machine) -> Cluster:
+    """All nodes join through the first server. The workstation uses the server `client_of`."""
+    first, token = servers[0], secrets.token_hex(16)
+    flags, url = " ".join(f"--disable {name}" for name in DISABLED), f"https://{first.address}:6443"
+    for server in servers:
+        install(server, version, f"K3S_TOKEN={token}", f"server {'--cluster-init' if server is first else f'--server {url}'} {flags}")
+        _wait_until_ready(first, server)
+    for agent in agents:
+        install(agent, version, f"K3S_URL={url} K3S_TOKEN={token}", "")
+        _wait_until_ready(first, agent)
+    return _finish(first, f"https://{client_of.address}:6443", token, EMBEDDED_ETCDCTL)
+
+
+def external(version: Release, datastore: Etcd, flags: str, url: str) -> Cluster:
+    """A server beside each etcd member. The workstation uses `url`."""
+    servers, token = list(datastore.members.values()), secrets.token_hex(16)
+    for server in servers:
+        disabled = " ".join(f"--disable {name}" for name in DISABLED)
+        install(server, version, f"K3S_TOKEN={token} K3S_DATASTORE_ENDPOINT={','.join(datastore.client_urls)}", f"server {disabled} {flags}")
+        _wait_until_ready(servers[0], server)
+    return _finish(servers[0], url, token, datastore.etcdctl_options)

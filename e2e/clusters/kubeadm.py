@@ -1,0 +1,99 @@
+"""kubeadm clusters, as in "Creating a cluster with kubeadm" and "Creating Highly Available Clusters with kubeadm" on kubernetes.io."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from typing import Any
+
+import yaml
+
+from ..lab.machines import Lab, Machine, eventually, in_parallel
+from . import endpoint, etcd
+from .cluster import Cluster, deploy_workload, key_lines
+from .kubeadm_image import Release
+
+STACKED_ETCDCTL = "--cacert /etc/kubernetes/pki/etcd/ca.crt --cert /etc/kubernetes/pki/etcd/peer.crt --key /etc/kubernetes/pki/etcd/peer.key"
+VIRTUAL_IP = "10.40.0.100"
+API_NAME = "api.shop.example"
+
+
+def boot(lab: Lab, release: Release, *names: str) -> list[Machine]:
+    """Machines with containerd, kubeadm and the kubelet. control-N has the address 10.40.0.1N, and worker-N 10.40.0.2N."""
+    if not lab.machines:
+        lab.names.append(f"{VIRTUAL_IP} {API_NAME}")
+        lab.add_workstation("10.40.0.2", release.image, release.registry)
+        lab.workstation.run("systemctl disable -q --now kubelet containerd")
+    return lab.add(release.image, {name: f"10.40.0.{1 if name.startswith('control') else 2}{name[-1]}" for name in names})
+
+
+def single(lab: Lab, release: Release, workers: Sequence[str], configuration: dict[str, Any]) -> Cluster:
+    """One control plane with its etcd."""
+    server, *nodes = boot(lab, release, "control-1", *workers)
+    return _install(release, [server], nodes, {"etcd": {"local": {"imageTag": release.etcd_tag}}, **configuration}, STACKED_ETCDCTL)
+
+
+def stacked(lab: Lab, release: Release) -> Cluster:
+    """Three control planes with stacked etcd behind HAProxy and keepalived, and one worker."""
+    *servers, worker = boot(lab, release, "control-1", "control-2", "control-3", "worker-1")
+    endpoint.haproxy(servers, 8443)
+    endpoint.keepalived(servers, VIRTUAL_IP, 8443)
+    configuration = {"controlPlaneEndpoint": f"{API_NAME}:8443", "etcd": {"local": {"imageTag": release.etcd_tag}}}
+    return _install(release, servers, [worker], configuration, STACKED_ETCDCTL)
+
+
+def external(lab: Lab, release: Release, spare: Sequence[Machine]) -> Cluster:
+    """Three control planes behind nginx and keepalived, each with an etcd under systemd with TLS, and one worker. `spare` get certificates too."""
+    *servers, worker = boot(lab, release, "control-1", "control-2", "control-3", "worker-1")
+    etcd.issue_certificates(lab.workstation, [*servers, *spare])
+    datastore = etcd.Etcd({server.name: server for server in servers}, has_tls=True)
+    datastore.start()
+    endpoint.nginx(servers, 8443)
+    endpoint.keepalived(servers, VIRTUAL_IP, 8443)
+    files = {"caFile": f"{etcd.PKI}/ca.crt", "certFile": f"{etcd.PKI}/member.crt", "keyFile": f"{etcd.PKI}/member.key"}
+    configuration = {"controlPlaneEndpoint": f"{VIRTUAL_IP}:8443", "etcd": {"external": {"endpoints": datastore.client_urls, **files}}}
+    return _install(release, servers, [worker], configuration, datastore.etcdctl_options)
+
+
+def _documents(release: Release, configuration: dict[str, Any]) -> str:
+    api = "v1beta4" if release.minor >= 31 else "v1beta3" if release.minor >= 22 else "v1beta2"
+    cluster = {"apiVersion": f"kubeadm.k8s.io/{api}", "kind": "ClusterConfiguration", "kubernetesVersion": f"v{release.version}"}
+    # The size of the connection table is a setting of the whole kernel.
+    proxy = {"apiVersion": "kubeproxy.config.k8s.io/v1alpha1", "kind": "KubeProxyConfiguration", "conntrack": {"maxPerCore": 0}}
+    # The disk is shared, and may be nearly full.
+    kubelet = {"apiVersion": "kubelet.config.k8s.io/v1beta1", "kind": "KubeletConfiguration", "cgroupDriver": "systemd"}
+    disk = {"imageGCHighThresholdPercent": 100, "evictionHard": {"nodefs.available": "0%", "imagefs.available": "0%"}}
+    return yaml.safe_dump_all([{**cluster, "networking": {"podSubnet": "10.244.0.0/16"}, **configuration}, proxy, {**kubelet, **disk}])
+
+
+def _copy_authorities(first: Machine, server: Machine) -> None:
+    """The guide's manual certificate distribution. `--upload-certs` would replace the certificate of an external etcd member."""
+    for path in first.run("find /etc/kubernetes/pki -name '*ca.crt' -o -name '*ca.key' -o -name 'sa.*'").split():
+        server.write(path, first.run(f"cat {path}"), "0600")
+
+
+def _wait_until_ready(server: Machine) -> None:
+    """nginx sends the next join to this API server, which denies requests while it starts."""
+    eventually(lambda: server.run(f"curl -ksSf --max-time 5 https://{server.address}:6443/readyz"))
+
+
+def _install(release: Release, servers: Sequence[Machine], workers: Sequence[Machine], configuration: dict[str, Any], etcdctl_options: str) -> Cluster:
+    first, lab = servers[0], servers[0].lab
+    first.write("/root/kubeadm.yaml", _documents(release, configuration))
+    first.run("kubeadm init --config /root/kubeadm.yaml")
+    first.run("install -D -m 0600 /etc/kubernetes/admin.conf /root/.kube/config")
+    lab.workstation.write("/root/.kube/config", first.run("cat /etc/kubernetes/admin.conf"), "0600")
+    join = first.run("kubeadm token create --print-join-command").strip()
+    lab.kubectl("apply -f /opt/lab/network.yaml")
+    # CoreDNS 1.8 does not know `disable`, and there is no name server to forward to.
+    lab.kubectl("-n kube-system get configmap coredns -o yaml | sed '/disable /d; /forward /,/}/d' | kubectl replace -f -")
+    for server in servers[1:]:
+        _copy_authorities(first, server)
+        server.run(f"{join} --control-plane")
+        _wait_until_ready(server)
+    in_parallel(lambda worker: worker.run(join), workers)
+    deploy_workload(lab)
+    # As the guide advises, to spread the pods.
+    lab.kubectl("-n kube-system rollout restart deployment coredns")
+    eventually(lambda: lab.kubectl("-n kube-system rollout status deployment coredns --timeout=60s"))
+    keys = key_lines(first.run("cat /etc/kubernetes/pki/ca.key"), first.run("cat /etc/kubernetes/pki/sa.key"))
+    return Cluster(lab, etcdctl_options, keys, ["kubectl --kubeconfig /etc/kubernetes/admin.conf"])

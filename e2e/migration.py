@@ -1,0 +1,141 @@
+"""What an operator does on the workstation: compiles specs, and carries their plans out."""
+
+from __future__ import annotations
+
+import json
+import os
+import time
+from dataclasses import dataclass, field
+from pathlib import Path
+from typing import Any
+
+import yaml
+
+from . import checks, writes
+from .clusters.cluster import Cluster
+from .lab.machines import Failure, eventually, execute, in_parallel, require
+from .lab.programs import REPOSITORY
+
+REPLANK = Path(os.environ.get("REPLANK_E2E_BINARY", REPOSITORY / "target/debug/replank"))
+Spec = dict[str, Any]
+
+
+def load(path: Path) -> Spec:
+    return dict(yaml.safe_load(path.read_text()))
+
+
+def own_spec(name: str) -> Spec:
+    return load(Path(__file__).parent / "specs" / f"{name}.yaml")
+
+
+def example_spec(name: str) -> Spec:
+    return load(REPOSITORY / "examples" / name / "migration.yaml")
+
+
+@dataclass
+class Figures:
+    steps: int
+    minutes: float
+    longest_gap: float
+    acknowledged: int
+    failed: int
+
+
+@dataclass
+class Migration:
+    """The plans of one scenario, on a cluster to which a client writes from now on."""
+
+    cluster: Cluster
+    # When plans were being carried out. A power cut that a scenario causes is outside of these periods.
+    periods: list[tuple[float, float]] = field(default_factory=list)
+
+    def __post_init__(self) -> None:
+        writes.start(self.cluster.lab)
+
+    def compile(self, spec: Spec) -> Plan:
+        directory = self.cluster.lab.results / spec["metadata"]["name"]
+        directory.with_suffix(".yaml").write_text(yaml.safe_dump(spec, sort_keys=False, allow_unicode=True))
+        execute(REPLANK, "compile", directory.with_suffix(".yaml"), "-o", directory)
+        return Plan(self, spec, directory)
+
+    def lose_power(self, name: str) -> None:
+        lab = self.cluster.lab
+        lab[name].power_off()
+        eventually(lambda: require("NotReady" in lab.kubectl(f"get node {name} --request-timeout=5s"), f"{name} is still Ready"))
+
+    def check_end(self, spec: Spec, removed: list[str]) -> Figures:
+        """The target and nothing else, every workload Ready, no acknowledged write lost; and all of that again after a power cut."""
+        lab, target = self.cluster.lab, checks.Topology.of(spec, "target")
+        writes.stop(lab)
+        self._check(target, removed, 0)
+        running = [machine for machine in lab.machines.values() if machine.is_on and machine is not lab.workstation]
+        print("  power cut of all machines", flush=True)
+        in_parallel(lambda machine: machine.power_off(), running)
+        powered_on = checks.now()
+        in_parallel(lambda machine: machine.power_on(), running)
+        self._check(target, removed, powered_on)
+        attempts = writes.read(lab.results)
+        writes.check_none_was_denied(attempts, self.periods)
+        acknowledged = sum(attempt.is_acknowledged for attempt in attempts)
+        steps = int(lab.workstation.run("cat replank-backups/*/steps-* | grep '^done ' | wc -l"))
+        minutes = sum(end - begin for begin, end in self.periods) / 60
+        return Figures(steps, minutes, writes.longest_gap(attempts, self.periods), acknowledged, len(attempts) - acknowledged)
+
+    def _check(self, target: checks.Topology, removed: list[str], started_after: float) -> None:
+        checks.check_cluster(self.cluster, target, started_after)
+        for name in removed:
+            checks.check_removed(self.cluster, self.cluster.lab[name])
+        writes.check_none_is_lost(self.cluster.lab)
+
+
+@dataclass
+class Plan:
+    migration: Migration
+    spec: Spec
+    directory: Path
+
+    @property
+    def steps(self) -> list[str]:
+        return [step["id"] for step in json.loads((self.directory / "plan.json").read_text())["steps"]]
+
+    def _on_workstation(self, command: str) -> str:
+        print(f"  {self.directory.name}: {command}", flush=True)
+        began = time.time()
+        try:
+            script = f"cd /plans/{self.directory.name}; {command} 2>&1 | tee -a /plans/output.log"
+            return self.migration.cluster.lab.workstation.run(f"bash -l -o pipefail -c '{script}'", seconds=3 * 3600)
+        finally:
+            self.migration.periods.append((began, time.time()))
+
+    def run_sh(self, arguments: str) -> str:
+        return self._on_workstation(f"bash run.sh {arguments}")
+
+    def expect_stop(self, arguments: str, message: str) -> None:
+        """`run.sh` must fail, and print this."""
+        try:
+            self.run_sh(arguments)
+        except Failure:
+            output = (self.directory.parent / "output.log").read_text()
+            require(message in output[-20000:], f"`run.sh {arguments}` stopped without `{message}`:\n{output[-3000:]}")
+        else:
+            raise Failure(f"`run.sh {arguments}` passed; expected a stop with `{message}`")
+
+    def confirm_power_off(self, name: str) -> None:
+        """Runs the command for the confirmation as soon as a step prints it, as an operator would in another terminal."""
+        script = f'until line=$(grep -so "echo {name} > /.*" /plans/output.log); do sleep 1; done; eval "$line"'
+        self.migration.cluster.lab.workstation.write("/root/confirm", script)
+        self.migration.cluster.lab.workstation.run("systemd-run -q --collect bash /root/confirm")
+
+    def run_until(self, step: str) -> None:
+        self.run_sh(f"until {step} --yes")
+
+    def carry_out(self) -> None:
+        self.run_sh("check")
+        self.run_until(self.steps[-1])
+
+    def carry_out_with_ansible(self) -> None:
+        self._on_workstation("ansible-playbook -i ansible/inventory.yml ansible/plan.yml -e approve=all")
+
+    def continued(self, after: str) -> Spec:
+        """The spec that `replank continue` prints."""
+        return dict(yaml.safe_load(execute(REPLANK, "continue", self.directory.with_suffix(".yaml"), "--plan", self.directory, "--after", after)))

@@ -1,0 +1,24 @@
+"""Every scenario by its name, which begins with its distribution."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+
+from ..lab.machines import Lab
+from ..migration import Figures
+from . import k3s, kubeadm
+
+Scenario = Callable[[Lab], Figures]
+
+SCENARIOS: dict[str, Scenario] = {
+    "kubeadm-stacked-replace": kubeadm.stacked_replace,
+    "kubeadm-workers": kubeadm.workers,
+    "kubeadm-dead-control-plane": kubeadm.dead_control_plane,
+    "kubeadm-one-to-three": kubeadm.one_to_three,
+    "kubeadm-external-etcd": kubeadm.external_etcd,
+    "kubeadm-rollback-and-continue": kubeadm.rollback_and_continue,
+    "kubeadm-old-release": kubeadm.old_release,
+    "k3s-embedded-replace": k3s.embedded_replace,
+    "k3s-dead-server": k3s.dead_server,
+    "k3s-external-etcd": k3s.external_etcd,
+}

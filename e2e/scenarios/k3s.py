@@ -1,0 +1,103 @@
+"""Plans for k3s clusters."""
+
+from __future__ import annotations
+
+import re
+
+import yaml
+
+from .. import checks
+from ..clusters import endpoint, etcd, k3s
+from ..lab.machines import Lab, Machine
+from ..lab.programs import REPOSITORY
+from ..migration import Figures, Migration, Spec, example_spec
+
+SERVERS = {f"server-{number}": f"10.0.0.1{number}" for number in (1, 2, 3, 4)}
+
+
+def described(spec: Spec, version: k3s.Release) -> Spec:
+    settings = spec["spec"]["cluster"]["distribution"]["k3s"]
+    settings["version"] = version.version
+    settings["serverConfig"] = {"disable": k3s.DISABLED}
+    if settings["datastore"] == "embedded" and re.match(r"v1\.(22\.[0-5]|23\.[01])\+", version.version):
+        spec["spec"]["accept"] = [{"risk": "etcd-revives-members", "at": "20-back-up/etcd", "reason": "A test cluster with this release."}]
+    return spec
+
+
+def provide_media(machine: Machine, version: k3s.Release) -> None:
+    """What docs/getting-started.md has a user put on a machine that joins."""
+    machine.write("/opt/k3s/vendor/k3s", version.binary.read_bytes(), "0755")
+    machine.write("/opt/k3s/vendor/install-k3s.sh", version.install_script.read_bytes())
+
+
+def _getting_started(lab: Lab, client_of: str) -> tuple[Migration, Spec]:
+    version = k3s.release()
+    k3s.add_workstation(lab, version, "10.0.0.2")
+    *servers, new, agent = lab.add(version.image, {**SERVERS, "agent-1": "10.0.0.21"})
+    cluster = k3s.embedded(version, servers, [agent], lab[client_of])
+    provide_media(new, version)
+    new.run("install /opt/etcd/etcdctl /opt/etcd/etcdutl /usr/local/bin/")
+    page = (REPOSITORY / "docs/getting-started.md").read_text()
+    return Migration(cluster), described(yaml.safe_load(page.split("```yaml\n")[1].split("```")[0]), version)
+
+
+def embedded_replace(lab: Lab) -> Figures:
+    """The spec of docs/getting-started.md. The new server joins, is rolled back, and joins again."""
+    migration, spec = _getting_started(lab, client_of="server-1")
+    plan = migration.compile(spec)
+    plan.run_sh("check")
+    plan.run_until("40-add-control-plane/server-4")
+    plan.run_sh("back 40-add-control-plane/server-4")
+    checks.check_cluster(migration.cluster, checks.Topology.of(spec, "source"))
+    plan.run_until(plan.steps[-1])
+    return migration.check_end(spec, removed=["server-3"])
+
+
+def dead_server(lab: Lab) -> Figures:
+    """The server through which all others have joined loses power, and is replaced."""
+    migration, spec = _getting_started(lab, client_of="server-2")
+    spec["spec"]["machines"]["server-1"]["state"] = "failed"
+    spec["spec"]["target"]["controlPlane"] = ["server-2", "server-3", "server-4"]
+    migration.lose_power("server-1")
+    plan = migration.compile(spec)
+    plan.confirm_power_off("server-1")
+    plan.carry_out()
+    return migration.check_end(spec, removed=[])
+
+
+def _older_installation(machine: Machine, version: k3s.Release, spec: Spec) -> None:
+    """The physical machines of the example: ssh on another port, the media, and a k3s that is not needed any more."""
+    machine.write("/etc/ssh/sshd_config.d/port.conf", "Port 2222\n")
+    machine.run("systemctl restart ssh")
+    provide_media(machine, version)
+    for path in spec["spec"]["cluster"]["distribution"]["k3s"]["media"]["images"]:
+        machine.write(path, version.archive)
+    k3s.install(machine, version, "INSTALL_K3S_SKIP_START=true K3S_URL=https://10.20.0.21:10443 K3S_TOKEN=old", "")
+
+
+def _deploy_backup_tool(lab: Lab) -> None:
+    """What the hook of the example calls."""
+    lab.kubectl("create namespace uap")
+    script = "printf '#!/bin/sh\\necho tidb-backup-1.tar.gz\\n' > /tidb-ctl.sh; chmod +x /tidb-ctl.sh; trap exit TERM; sleep 1000000 & wait"
+    lab.workstation.run('kubectl -n uap create deployment backup-ctl --image lab.test/tools:1 -- sh -c "$(cat)"', stdin=script.encode())
+    lab.kubectl("-n uap rollout status deployment backup-ctl --timeout=600s")
+
+
+def external_etcd(lab: Lab) -> Figures:
+    """examples/k3s-external-etcd, the example of the README, with containerd in place of Docker."""
+    version = k3s.release()
+    spec = described(example_spec("k3s-external-etcd"), version)
+    del spec["spec"]["cluster"]["distribution"]["k3s"]["runtime"]
+    k3s.add_workstation(lab, version, "10.20.0.2")
+    machines = lab.add(version.image, {name: machine["address"] for name, machine in spec["spec"]["machines"].items()}, interface="LAN1")
+    old, new = machines[:3], machines[3:]
+    for machine in new:
+        _older_installation(machine, version, spec)
+    etcd.Etcd({"etcd-node-1": new[0]}, "/mnt/disks/etcd", "an-older-cluster").start()
+    datastore = etcd.Etcd({f"etcd-node-{number}": machine for number, machine in enumerate(old, 1)}, "/mnt/disks/etcd", "etcd-cluster-token-e3b0c44298fc")
+    datastore.start()
+    endpoint.keepalived_without_check(old, "10.20.0.100", "LAN1", 224)
+    migration = Migration(k3s.external(version, datastore, "--https-listen-port 10443", "https://10.20.0.100:10443"))
+    _deploy_backup_tool(lab)
+    migration.compile(spec).carry_out()
+    return migration.check_end(spec, removed=[machine.name for machine in old])
