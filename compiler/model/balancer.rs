@@ -43,6 +43,8 @@ pub struct BalancerProgram {
     pub included_file: &'static str,
     /// The signal that reloads it in a static pod. None: it is not supported there.
     pub signal_in_a_pod: Option<&'static str>,
+    /// Whether it asks each API server for `/readyz`, and sends nothing to one that is not ready.
+    pub checks_health: bool,
 }
 
 impl BalancerProgram {
@@ -55,6 +57,7 @@ impl BalancerProgram {
         whole_file: "/etc/nginx/nginx.conf",
         included_file: "/etc/nginx/stream.d/kube-apiserver.conf",
         signal_in_a_pod: None,
+        checks_health: false,
     };
 
     pub const HAPROXY: Self = Self {
@@ -66,5 +69,6 @@ impl BalancerProgram {
         included_file: "/etc/haproxy/conf.d/kube-apiserver.cfg",
         // Its image starts it with `-W` (docker-library/haproxy, docker-entrypoint.sh).
         signal_in_a_pod: Some("USR2"),
+        checks_health: true,
     };
 }

@@ -133,6 +133,11 @@ impl Kubeadm {
         }
     }
 
+    /// From v1.31 on kubeadm calls the container runtime itself (kubernetes/kubernetes#124685).
+    pub fn calls_crictl(&self) -> bool {
+        self.version.value.minor < 31
+    }
+
     /// Whether kubeadm sets the kubelet up for docker where it finds one: up to v1.23 (kubernetes/enhancements, KEP 2221).
     pub fn knows_docker(&self) -> bool {
         self.version.value.minor < 24

@@ -61,6 +61,7 @@ for path in /usr/local/bin/k3s /var/lib/rancher/k3s /etc/rancher/k3s /etc/system
 done
 # `kubeadm reset` empties it.
 if [ -n "$(ls -A /var/lib/kubelet 2>/dev/null)" ]; then echo "/var/lib/kubelet is not empty: $(ls -A /var/lib/kubelet | xargs)"; fi
+find /var/backups/replank -name '*.db' -printf 'the snapshot %p is left\n' 2>/dev/null || true
 if grep -q replank /etc/hosts; then echo 'a block in /etc/hosts is left'; fi
 "#;
 

@@ -31,6 +31,7 @@ const MACROS: &[(&str, &str)] = &[
     ("unmanaged", "steps/load-balancer/_unmanaged.j2"),
     ("binary", "steps/systemd/_binary.j2"),
     ("server", "steps/k3s-embedded/_server.j2"),
+    ("k3s_files", "steps/k3s/_files.j2"),
     ("failed", "steps/machine/_failed.j2"),
     ("cloud", "steps/ocboot/_cloud.j2"),
 ];

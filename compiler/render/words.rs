@@ -58,6 +58,8 @@ struct WrittenCommand {
     each: Option<String>,
     /// The name of a file that this step has: the command copies it to its host. Excludes `on` and `shell`.
     ship: Option<String>,
+    /// The name of another template: its `run` commands are in this place, and its `trouble` is added to the step's. Excludes all but `when`.
+    include: Option<String>,
     note: Option<Text>,
     on: Option<String>,
     shell: Option<String>,
@@ -104,6 +106,7 @@ struct PreparedCommand {
     when: Option<String>,
     each: Option<String>,
     ship: Option<Piece>,
+    include: Option<String>,
     note: Option<PreparedText>,
     on: Piece,
     shell: Piece,
@@ -182,6 +185,7 @@ fn prepare_command(engine: &mut Engine, name: &str, command: WrittenCommand) -> 
         when: command.when,
         each: command.each,
         ship,
+        include: command.include,
         note,
         on: engine.piece(format!("{name}.on"), command.on.as_deref().unwrap_or("workstation"))?,
         shell: engine.piece(format!("{name}.shell"), command.shell.as_deref().unwrap_or(""))?,
@@ -216,7 +220,7 @@ pub fn evaluate(engine: &Engine, sheet: &Sheet, surroundings: &Context, step: &s
     // A path that comes out empty does not apply to this step.
     rollback_leaves.remove("");
     let mut trouble = Vec::new();
-    for (when, symptom, action) in parts.iter().flat_map(|part| &part.trouble) {
+    for (when, symptom, action) in parts.iter().chain(&evaluation.included(&parts)?).flat_map(|part| &part.trouble) {
         if evaluation.applies(when.as_ref())? {
             trouble.push(Trouble { symptom: evaluation.text(symptom)?, action: evaluation.text(action)? });
         }
@@ -246,7 +250,20 @@ struct Evaluation<'a> {
     context: Context,
 }
 
-impl Evaluation<'_> {
+impl<'a> Evaluation<'a> {
+    /// The templates that these include in this step, each once.
+    fn included(&self, parts: &[&Prepared]) -> Result<Vec<&'a Prepared>, RenderError> {
+        let mut names = BTreeSet::new();
+        for command in parts.iter().flat_map(|part| [&part.preconditions, &part.run, &part.verify, &part.rollback]).flatten() {
+            if let Some(name) = &command.include
+                && self.applies(command.when.as_ref())?
+            {
+                names.insert(name);
+            }
+        }
+        names.into_iter().map(|name| self.engine.steps.get(name)).collect()
+    }
+
     fn text(&self, text: &PreparedText) -> Result<Text, RenderError> {
         Ok(Text { en: self.engine.render_piece(&text.en, &self.context)?, zh: self.engine.render_piece(&text.zh, &self.context)? })
     }
@@ -264,6 +281,9 @@ impl Evaluation<'_> {
         }
         if let Some(name) = &prepared.ship {
             return self.ship(&self.engine.render_piece(name, &self.context)?, commands);
+        }
+        if let Some(name) = &prepared.include {
+            return self.engine.steps.get(name)?.run.iter().try_for_each(|included| self.commands(included, commands));
         }
         match &prepared.each {
             None => commands.push(self.command(prepared, &self.context)?),

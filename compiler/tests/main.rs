@@ -33,6 +33,7 @@ mod kubeadm;
 mod kubean;
 mod login;
 mod needed;
+mod nodes;
 mod ocboot;
 mod page;
 mod portable;

@@ -44,7 +44,9 @@ impl Site {
         fs::write(folder.join("SHA256SUMS"), plan).unwrap();
         let commands: Vec<String> = step.run.iter().map(|command| format!("(\n{}\n)\n[ $? = 0 ] || exit 1", command.shell)).collect();
         let machine = self.path("machine");
+        fs::write(self.path("install-k3s.sh"), "exit 0\n").unwrap();
         let commands = commands.join("\n").replace("/var/backups/replank", machine.to_str().unwrap());
+        let commands = commands.replace("/opt/k3s/vendor", self.0.path().to_str().unwrap());
         let path = format!("{}:{}", self.path("bin").display(), std::env::var("PATH").unwrap());
         Command::new("bash").arg("-c").arg(commands).current_dir(folder).env("HOME", self.path(home)).env("PATH", path).confined_output()
     }

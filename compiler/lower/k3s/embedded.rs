@@ -113,6 +113,7 @@ fn restart_server(moment: &Moment<'_>, k3s: &K3s, machine: &MachineName) -> Shee
     context.insert("datastore".into(), Value::Null);
     context.insert("datastore_members".into(), json!([]));
     Sheet::new("k3s/repoint-control-plane", context)
+        .join(shared::load_balancer::around_a_restart(moment))
         .and_words_first("k3s/token")
         .with(config(machine, settings))
         .with(install_env(machine, Role::Server))

@@ -8,6 +8,7 @@ mod embedded;
 mod holdings;
 mod node;
 mod ocboot;
+mod provided;
 mod scripts;
 
 use balancer::Agents;
@@ -56,7 +57,9 @@ fn external(moment: &Moment<'_>, k3s: &K3s) -> Option<Sheet> {
         Action::AwaitLoadBalancer { upstreams } => {
             shared::unmanaged_balancer::awaited(moment, upstreams, |machine| node::published_at(k3s, machine))
         }
-        Action::PrepareWorkstation => shared::workstation::prepare(moment).join(shared::load_balancer::prove(moment)),
+        Action::PrepareWorkstation => {
+            shared::workstation::prepare(moment).join(shared::load_balancer::prove(moment)).join(provided::sheet(moment, k3s))
+        }
         Action::RepointWorkstation { join } => shared::workstation::repoint(moment, join),
         Action::RunHook { hook } => shared::hook::run(moment, hook),
         Action::RecoverVolume { application, claim, from, to } => shared::storage::recover(moment, application, claim, [from, to]),
@@ -68,7 +71,9 @@ fn external(moment: &Moment<'_>, k3s: &K3s) -> Option<Sheet> {
             let sheet = server("k3s/add-control-plane", moment, k3s, machine, datastore);
             sheet.and_words_first("k3s/switched-off").and_words_first("k3s/free-name")
         }
-        Action::RepointControlPlane { machine, datastore } => server("k3s/repoint-control-plane", moment, k3s, machine, datastore),
+        Action::RepointControlPlane { machine, datastore } => {
+            server("k3s/repoint-control-plane", moment, k3s, machine, datastore).join(shared::load_balancer::around_a_restart(moment))
+        }
         Action::AddWorker { machine, join } => add_worker(moment, k3s, machine, join),
         Action::RepointWorker { machine, join } => agent("k3s/repoint-worker", moment, k3s, machine, join),
         Action::FenceMachine { machine } => shared::failed::fence(moment, machine),
@@ -151,6 +156,7 @@ fn comparison(moment: &Moment<'_>, k3s: &K3s, machine: &MachineName) -> Artifact
     let [for_servers, for_agents] = known;
     let context = json!({
         "servers": servers, "agents": agents, "machines": machines, "known_to_servers": for_servers, "known_to_agents": for_agents,
+        "is_external": k3s.datastore == Datastore::External,
     });
     Artifact {
         name: "compare-settings.sh",

@@ -135,7 +135,8 @@ fn add_control_plane(
 fn repoint_control_plane(moment: &Moment<'_>, kubeadm: &Kubeadm, machine: &MachineName, datastore: &[MachineName]) -> Sheet {
     let mut context = context(moment);
     server(&mut context, moment, machine, datastore);
-    Sheet::new("kubeadm/repoint-control-plane", context).with(given(moment, kubeadm, machine, datastore))
+    let sheet = Sheet::new("kubeadm/repoint-control-plane", context).with(given(moment, kubeadm, machine, datastore));
+    sheet.join(shared::load_balancer::around_a_restart(moment))
 }
 
 fn demote_control_plane(moment: &Moment<'_>, machine: &MachineName) -> Sheet {
@@ -262,6 +263,7 @@ fn context(moment: &Moment<'_>) -> Map<String, Value> {
 pub fn surroundings(moment: &Moment<'_>, kubeadm: &Kubeadm) -> Map<String, Value> {
     let etcd = &moment.migration.cluster.etcd;
     let (name, address) = endpoint::name_and_address(moment, kubeadm);
+    let setting = |pointer| kubeadm.configuration.pointer(pointer).and_then(Value::as_str).filter(|text| is_part_of_an_image_name(text));
     let value = json!({
         "version": kubeadm.version.value.to_string(),
         "configuration": CONFIGURATION, "discovery": DISCOVERY,
@@ -274,6 +276,8 @@ pub fn surroundings(moment: &Moment<'_>, kubeadm: &Kubeadm) -> Map<String, Value
         },
         "labels": kubeadm.labels(), "taints": kubeadm.taints(),
         "knows_docker": kubeadm.knows_docker(),
+        "calls_crictl": kubeadm.calls_crictl(),
+        "etcd_image": kubeadm.is_stacked.then(|| json!({ "repository": setting("/etcd/local/imageRepository"), "tag": setting("/etcd/local/imageTag") })),
         "endpoint_name": name, "endpoint_address": address,
         "kube_vip": endpoint::kube_vip(kubeadm),
         "cri_socket": kubeadm.cri_socket,
@@ -282,4 +286,9 @@ pub fn surroundings(moment: &Moment<'_>, kubeadm: &Kubeadm) -> Map<String, Value
         "cluster_name": kubeadm.configuration.get("clusterName").and_then(Value::as_str).unwrap_or("kubernetes"),
     });
     [("kubeadm".to_owned(), value)].into_iter().collect()
+}
+
+/// Other text is not put into a command; kubeadm refuses it at the join.
+fn is_part_of_an_image_name(text: &str) -> bool {
+    !text.is_empty() && text.chars().all(|letter| letter.is_ascii_alphanumeric() || "._:/-".contains(letter))
 }

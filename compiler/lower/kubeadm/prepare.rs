@@ -29,6 +29,11 @@ pub fn workstation(moment: &Moment<'_>, kubeadm: &Kubeadm) -> Sheet {
     };
     context.insert("writes_manifests".into(), json!(moment.later.iter().any(writes)));
     context.insert("servers".into(), moment.machines(&moment.step.standing.api));
+    let is_reconfigured = |name: &&MachineName| {
+        let restarts = |step: &Step| matches!(step.action, Action::RepointControlPlane { .. } | Action::RepointWorker { .. });
+        moment.later.iter().any(|step| restarts(step) && step.action.machine() == Some(*name))
+    };
+    context.insert("reconfigured_servers".into(), moment.machines(moment.step.standing.api.iter().filter(is_reconfigured)));
     context.insert("flags".into(), flags::value(kubeadm));
     let publishes = moment.later.iter().any(|step| matches!(step.action, Action::PublishControlPlane { .. }));
     context.insert("monitoring".into(), if publishes { objects::monitoring(moment, kubeadm, &[]) } else { json!([]) });

@@ -16,13 +16,17 @@ mod packages;
 mod playbook;
 mod rewritten;
 
+use std::collections::BTreeSet;
+
 use serde_json::{Map, Value, json};
 
 use crate::ir::{Action, Inventory, MachineRole, Step};
 use crate::lower::moment::Moment;
 use crate::lower::shared;
 use crate::lower::sheet::Sheet;
-use crate::model::{EtcdDeployment, EtcdJoin, ImportTool, Kubean, Machine, MachineName, MachineState, OperatingSystem};
+use crate::model::{
+    Around, EtcdDeployment, EtcdJoin, ImportTool, Kubean, Machine, MachineName, MachineState, OperatingSystem, PlaybookMoment,
+};
 
 pub use examine::examine;
 pub use holdings::Machines;
@@ -201,7 +205,20 @@ fn join(moment: &Moment<'_>, kubean: &Kubean, machine: &MachineName, roles: &[Ma
     let before = if roles.contains(&MachineRole::ControlPlane) { moment.before } else { &[] };
     let bootstrap = before.iter().rev().find(|step| matches!(step.action, Action::RepointBootstrap { .. }));
     context.insert("bootstrap_step".into(), json!(bootstrap.map(|step| step.id.as_str())));
+    let joining = roles.contains(&MachineRole::ControlPlane).then_some(machine);
+    context.insert("self_reliant".into(), self_reliant(moment, joining.into_iter()));
     with_operation(Sheet::new("kubean/join", context), moment, kubean)
+}
+
+/// Control planes whose kubeconfigs must not name another machine, each with the URLs that are replaced by its own.
+fn self_reliant<'a>(moment: &Moment<'_>, control_planes: impl Iterator<Item = &'a MachineName>) -> Value {
+    let migration = moment.migration;
+    let all: BTreeSet<_> = migration.source.control_plane.iter().chain(&migration.target.control_plane).map(|role| &role.value).collect();
+    let entry = |name: &MachineName| {
+        let other_urls: Vec<_> = all.iter().filter(|other| **other != name).map(|other| moment.api_url(other)).collect();
+        json!({ "machine": moment.machine(name), "url": moment.api_url(name), "other_urls": other_urls })
+    };
+    control_planes.map(entry).collect()
 }
 
 /// The members of etcd after a machine has joined.
@@ -247,7 +264,13 @@ fn leave(moment: &Moment<'_>, kubean: &Kubean, machine: &MachineName, leader_to:
     context.insert("os".into(), if is_looked_at { target_system(moment, machine) } else { Value::Null });
     // What is declared and lies on a machine that answers has moved before.
     context.insert("recovered_later".into(), json!(shared::storage::recovered_later(moment, machine)));
-    context.insert("drains".into(), json!(is_node(&roles) && !has_failed));
+    let staying = source.api.iter().filter(|name| *name != machine && (has_failed || roles.contains(&MachineRole::ControlPlane)));
+    context.insert("self_reliant".into(), self_reliant(moment, staying));
+    let drains = is_node(&roles) && !has_failed;
+    context.insert("drains".into(), json!(drains));
+    // A playbook that the spec runs before a removal is part of the operation, and expects the pods still on the node.
+    let has_playbook_before = kubean.hooks.iter().any(|hook| hook.around == Around::Remove && hook.moment == PlaybookMoment::Before);
+    context.insert("drains_before_operation".into(), json!(drains && !has_playbook_before));
     context.insert("at_once".into(), json!(shared::workstation::ASKED_AT_ONCE));
     let sheet = Sheet::new("kubean/leave", context).with(shared::workstation::machines(listed(moment)));
     with_operation(sheet, moment, kubean)

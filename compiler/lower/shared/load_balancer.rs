@@ -122,3 +122,13 @@ fn configuration(moment: &Moment<'_>, balancer: &Balancer, machine: &MachineName
         body: Body::Template { template: balancer.program.artifact, context: object(context) },
     }
 }
+
+/// Values for a step that restarts an API server: the machines whose load balancer would send requests to it before it is ready.
+pub fn around_a_restart(moment: &Moment<'_>) -> Sheet {
+    let migration = moment.migration;
+    let lacks_check = migration.cluster.balancer.as_ref().is_some_and(|balancer| !balancer.program.checks_health);
+    let is_needed = lacks_check && moment.step.standing.api.len() > 1;
+    let machines = moment.step.standing.virtual_ip.iter().filter(|_| is_needed);
+    let context = [("balancer", value(moment)), ("without_health_check", moment.machines(machines))];
+    Sheet { context: context.into_iter().map(|(name, value)| (name.to_owned(), value)).collect(), ..Sheet::default() }
+}

@@ -69,6 +69,8 @@ pub fn clean_up(moment: &Moment<'_>) -> Sheet {
     let moves = !moment.migration.facts().virtual_ip_comes_with_servers();
     let address = moment.migration.cluster.virtual_ip.as_ref().filter(|_| moves).map(|vip| vip.address.value.address.to_string());
     context.insert("virtual_ip_address".into(), json!(address));
+    let password = moment.migration.cluster.virtual_ip.as_ref().and_then(|virtual_ip| virtual_ip.password.as_ref());
+    context.insert("password_file".into(), json!(password.map(virtual_ip::password_file)));
     // A proxy of the worker's own may have the port of the API.
     let cluster = &moment.migration.cluster;
     let facts = cluster.distribution.facts();

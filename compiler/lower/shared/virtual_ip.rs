@@ -115,10 +115,10 @@ fn value(moment: &Moment<'_>) -> Value {
     // Until the plan has started a first one, a new address has no candidate that knows the password.
     let source = moment.step.standing.virtual_ip.first().map_or(Value::Null, |name| moment.machine(name));
     let facts = moment.migration.facts();
-    let (file, variable) = match &vip.password {
-        Some(SecretReference::File(path)) => (path.as_str(), None),
-        Some(SecretReference::Environment(name)) => ("/etc/keepalived/vrrp-password", Some(name.as_str())),
-        None => ("", None),
+    let file = vip.password.as_ref().map_or("", password_file);
+    let variable = match &vip.password {
+        Some(SecretReference::Environment(name)) => Some(name.as_str()),
+        Some(SecretReference::File(_)) | None => None,
     };
     json!({
         "address": vip.address.value.address.to_string(),
@@ -182,4 +182,12 @@ fn artifact(
 fn assigned(vip: &VirtualIp) -> String {
     let address = vip.address.value.address;
     if address.is_ipv6() { format!("{address}/128") } else { vip.address.value.to_string() }
+}
+
+/// Where each candidate keeps the VRRP password.
+pub fn password_file(password: &SecretReference) -> &str {
+    match password {
+        SecretReference::File(path) => path.as_str(),
+        SecretReference::Environment(_) => "/etc/keepalived/vrrp-password",
+    }
 }

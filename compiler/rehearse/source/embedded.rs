@@ -10,10 +10,11 @@ use crate::render::document::K3sDocument;
 
 use super::{certificates, k3s};
 
-/// etcd's own client, which k3s does not bring along, on whoever is a server at either end, and the authority on the server that founds the cluster.
+/// Installs etcdctl, which k3s does not contain, where a user would: on the servers that join, or else on one that runs. Puts the CA on the server
+/// that creates the cluster.
 pub fn bring(stage: &Stage<'_>, first: &str) -> Result<()> {
     let topology = &stage.plan.topology;
-    for machine in topology.source.control_plane.iter().chain(&topology.target.control_plane) {
+    for machine in k3s::given_files(stage, &topology.target.control_plane) {
         bring_client(stage, machine)?;
     }
     certificates::make_authority(stage)?;

@@ -41,7 +41,28 @@ pub fn build(stage: &Stage<'_>, given: &K3sDocument) -> Result<()> {
     trust(stage, &stage.shell(first, "cat /var/lib/rancher/k3s/server/tls/server-ca.crt")?)?;
     let token = stage.shell(first, "cat /var/lib/rancher/k3s/server/token")?;
     start_agents(stage, token.trim().rsplit(':').next().unwrap_or_default())?;
+    remove_install_scripts(stage, given)?;
     seed(stage)
+}
+
+/// The machines on which a user puts the files that a plan needs: those of `joining` that are no nodes yet, or else one server that runs.
+/// ocboot's plans copy nothing, and need them everywhere.
+pub fn given_files<'a>(stage: &'a Stage<'_>, joining: &'a [String]) -> Vec<&'a String> {
+    let source = &stage.plan.topology.source;
+    if k3s(stage).is_ok_and(|k3s| k3s.ocboot.is_some()) {
+        return source.control_plane.iter().chain(&source.workers).chain(joining).collect();
+    }
+    let new: Vec<_> = joining.iter().filter(|name| !source.control_plane.contains(name) && !source.workers.contains(name)).collect();
+    if new.is_empty() { source.control_plane.iter().filter(|name| !stage.has_failed(name)).take(1).collect() } else { new }
+}
+
+/// `curl … | sh` leaves no install script on a machine.
+fn remove_install_scripts(stage: &Stage<'_>, k3s: &K3sDocument) -> Result<()> {
+    let topology = &stage.plan.topology;
+    let nodes = [topology.target.control_plane.as_slice(), &topology.target.workers].concat();
+    let keeping = given_files(stage, &nodes);
+    let mut others = stage.nodes(&topology.source).filter(|name| !keeping.iter().any(|kept| kept == name));
+    others.try_for_each(|machine| stage.shell(machine, &format!("rm -f {}", k3s.install_script)).map(|_| ()))
 }
 
 /// The release is on every machine, and installed on those that run it already.

@@ -45,6 +45,7 @@ pub fn render(
         "safe_from": safe_from(head, steps),
         "final": steps.iter().filter(|step| step.no_way_back.is_some()).count(),
         "standstills": standstills(steps),
+        "reloads": steps.iter().filter(|step| step.action.starts_with("load-balancer.reconfigure(")).count(),
         "systems": systems(head),
         "points": points(steps),
         "rows": rows(steps, scripts),

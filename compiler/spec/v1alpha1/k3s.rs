@@ -30,7 +30,7 @@ pub struct K3s {
     /// server into this file on each machine that joins.
     pub token: Secret,
     /// The files from which k3s is installed. They must be on every machine that joins before the plan starts, whether you write this key
-    /// or not.
+    /// or not. The plan copies the install script to the machines that stay and need it.
     #[serde(default)]
     pub media: Media,
     /// Further keys of `/etc/rancher/k3s/config.yaml` on every server, such as `disable` or `tls-san`. Write all options that the running

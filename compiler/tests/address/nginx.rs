@@ -5,6 +5,10 @@ use super::{SWAP, command, step};
 
 const HEAD: &str = "user root;\npid /run/nginx.pid;\ninclude /etc/nginx/modules-enabled/*.conf;\nevents {}\n";
 
+/// In place of the paths that are compiled into nginx, which are not below the machine's directory.
+const OWN_FILES: &str = "access_log off; client_body_temp_path /run/body; proxy_temp_path /run/proxy; fastcgi_temp_path /run/fastcgi; \
+                         uwsgi_temp_path /run/uwsgi; scgi_temp_path /run/scgi;";
+
 /// As people write it into the file of their distribution.
 const API: &str = "    upstream apiserver {   # three of them
         least_conn;
@@ -34,7 +38,10 @@ fn with(stream: &str, http: &str) -> Machine {
     machine.write("var/www/html/index.nginx-debian.html", "Welcome to nginx!");
     machine.write("usr/share/nginx/html/index.html", "Welcome to nginx!");
     machine.write("etc/nginx/sites-enabled/default", http);
-    machine.write("etc/nginx/nginx.conf", &format!("{HEAD}http {{ access_log off; include /etc/nginx/sites-enabled/*; }}\nstream {{\n{API}{stream}}}\n"));
+    machine.write(
+        "etc/nginx/nginx.conf",
+        &format!("{HEAD}http {{ {OWN_FILES} include /etc/nginx/sites-enabled/*; }}\nstream {{\n{API}{stream}}}\n"),
+    );
     machine.write("units/nginx", "active\nenabled\n");
     machine
 }
@@ -107,7 +114,7 @@ fn as_root_a_newcomer_may_serve_the_page_of_its_distribution_and_nothing_else() 
     let prepare = command(&step(SWAP, "10-prepare/d").preconditions, "d", "nginx -V");
     let machine = with("", PAGES[0]);
     assert!(machine.fails(prepare).contains("server at 443"), "another cluster's API");
-    machine.write("etc/nginx/nginx.conf", &format!("{HEAD}http {{ access_log off; include /etc/nginx/sites-enabled/*; }}\n"));
+    machine.write("etc/nginx/nginx.conf", &format!("{HEAD}http {{ {OWN_FILES} include /etc/nginx/sites-enabled/*; }}\n"));
     machine.succeeds(prepare);
     machine.write("listens", "State\nLISTEN 0 511 0.0.0.0:443 users:((\"nginx\",pid=9))\n");
     assert!(machine.fails(prepare).contains("port 443 is taken"), "by an nginx in a container");

@@ -31,6 +31,7 @@ fn with_disk() -> Node {
     node.program("mountpoint", "[ -e ROOT/mounted ]");
     node.program("mount", "[ \"$1\" = /var/lib/rancher/k3s ] && touch ROOT/mounted");
     node.program("mkdir", "");
+    node.program("ps", "");
     let script = node.here("do_unmount_and_remove() { rm -f ROOT/mounted; }\ndo_unmount_and_remove '/var/lib/rancher/k3s'\nexit 1");
     node.executable("/usr/local/bin/k3s-killall.sh", &script);
     node

@@ -29,7 +29,7 @@ fn compare(node: &Node, role: &[&str]) -> Result<String, String> {
     let arguments = [role[0], "node-1", "192.168.40.11"].into_iter().chain(role[1..].iter().copied()).collect::<Vec<_>>();
     let certificates = [("CAFILE", "ca.crt"), ("CERTFILE", "client.crt"), ("KEYFILE", "client.key")];
     let lines = certificates.map(|(name, file)| format!("K3S_DATASTORE_{name}=/etc/etcd/pki/{file}\n"));
-    node.write("/etc/default/k3s", &node.here(&lines.concat()));
+    node.write("/etc/default/k3s", &node.here(&format!("K3S_DATASTORE_ENDPOINT=https://192.168.40.11:2379\n{}", lines.concat())));
     outcome(&node.run(PLAN.file(SCRIPT), &arguments, Path::new("/")))
 }
 
@@ -205,4 +205,11 @@ fn everybody_whose_settings_are_written_is_compared_first() {
     ));
     assert!(moves.file("steps/20-back-up/control-plane/machines").lines().any(|line| line.starts_with("agent-1 ")));
     assert!(moves.part("20-back-up/control-plane", "preconditions").contains("bash -s -- k3s-agent $name $address"));
+}
+
+#[test]
+fn a_server_with_another_kind_of_datastore_stops_the_plan_and_its_password_is_not_shown() {
+    let node = Node::new();
+    node.unit("k3s", &[&EACH[..], &["--datastore-endpoint=mysql://k3s:s3cret@tcp(db:3306)/k3s"]].concat());
+    assert_eq!(compare(&node, &["k3s"]), Err("node-1 uses a datastore of the kind mysql; plans support only etcd\n".to_owned()));
 }

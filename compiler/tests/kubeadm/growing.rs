@@ -119,6 +119,9 @@ fn a_certificate_is_made_anew_also_where_an_earlier_attempt_was_broken_off() {
     machine.write("/etc/kubernetes/pki/apiserver.crt", "of before");
     let run = plan.step("45-repoint-control-plane/m1")["run"].as_array().unwrap().iter().filter_map(|command| command["shell"].as_str());
     let renewal = run.filter(|shell| shell.contains("phase certs apiserver")).collect::<String>();
+    let members = renewal.split('\'').find(|word| word.starts_with("--etcd-servers=")).unwrap();
+    machine.program("pgrep", "echo 7");
+    machine.write("/proc/7/cmdline", &format!("kube-apiserver\0{members}\0"));
     for attempt in 1..=2 {
         assert!(machine.done(&renewal).contains("the API server is ready"));
         let asked = machine.read("/asked");

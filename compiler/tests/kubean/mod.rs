@@ -6,6 +6,8 @@ mod beside;
 mod comes_back;
 mod grows;
 mod join_again;
+mod operation;
+mod own_api_server;
 mod rewritten;
 mod site;
 

@@ -45,12 +45,14 @@ const HARMLESS: &[&str] = &[
     "[",
     "[[",
     "awk",
+    "base64",
     "basename",
     "break",
     "cat",
     "cd",
     "chmod",
     "chown",
+    "cksum",
     "cmp",
     "comm",
     "command",
@@ -88,6 +90,7 @@ const HARMLESS: &[&str] = &[
     "hostnamectl",
     "id",
     "ip",
+    "ip6tables-save",
     "iptables-save",
     "join",
     "journalctl",
@@ -171,7 +174,9 @@ pub fn of(call: &Call, settings: &Settings<'_>) -> Vec<Act> {
             if let Some((to, from)) = plain.split_last() {
                 acts.extend(from.iter().map(|path| Act::Copies((*path).into(), (*to).into())));
                 acts.extend(from.iter().map(|path| removes(path)));
-                acts.push(Act::Replaces((*to).into(), from.join(" ")));
+                if !rest.iter().any(|word| word == "-n") {
+                    acts.push(Act::Replaces((*to).into(), from.join(" ")));
+                }
             }
         }
         // k3s asks whether such a file is there, and never what it holds (k3s-io/k3s, pkg/deploy/controller.go).
@@ -220,6 +225,9 @@ pub fn of(call: &Call, settings: &Settings<'_>) -> Vec<Act> {
         "ip" if kube_vip.is_some_and(|pod| plain == ["addr", "flush", "to", &pod.address]) => {
             acts.extend(kube_vip.map(|pod| removes(&pod.manifest)))
         }
+        // The interfaces and the rules of the pod network.
+        "ip" if plain.starts_with(&["link", "delete"]) => acts.push(Act::EndsPods),
+        "iptables-restore" | "ip6tables-restore" => acts.push(Act::EndsPods),
         "ip" if plain.iter().any(|word| ["del", "delete", "flush"].contains(word)) => acts.push(Act::Unclear),
         _ if HARMLESS.contains(&program) => {}
         _ => acts.extend(outside::of(program, rest, &call.on, settings).unwrap_or(vec![Act::Unclear])),

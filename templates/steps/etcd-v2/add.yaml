@@ -112,6 +112,7 @@ verify:
       exit 1
     timeoutSeconds: 240
     expect: has the last write
+    retryEverySeconds: 5
 rollback:
   - note: {en: "Remove the new member from the cluster", zh: "从集群中移除新成员"}
     on: "{{ etcd.witness.name }}"

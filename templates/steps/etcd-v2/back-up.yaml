@@ -17,6 +17,7 @@ preconditions:
       {% endif %}
     expect: "{{ etcd.voters.count }} members, all voting and started"
     timeoutSeconds: 120
+    retryEverySeconds: 5
   - note: {en: "The members are registered with the names and addresses from the spec", zh: "成员注册的名称与地址与 spec 文件一致"}
     on: "{{ etcd.witness.name }}"
     shell: |
@@ -25,6 +26,7 @@ preconditions:
       registered=$(etcdctl member list | sed -n 's/.* name=\([^ ]*\) peerURLs=\([^ ]*\).*/\1=\2/p')
       {{ runner.registered(etcd) }}
     expect: as the spec says
+    retryEverySeconds: 5
   - each: compared
     note: {en: "{{ item.machine.name }} runs with the flags that new members will get", zh: "{{ item.machine.name }} 的运行参数与新成员将使用的参数一致"}
     on: "{{ item.machine.name }}"

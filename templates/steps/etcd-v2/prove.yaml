@@ -12,6 +12,7 @@ preconditions:
       {{ members.settled(etcd.voters) }}
     expect: "{{ etcd.voters.count }} members, all voting and started"
     timeoutSeconds: 60
+    retryEverySeconds: 5
 run:
   - note: {en: "Delete the key that this plan wrote", zh: "删除本计划写入的键"}
     on: "{{ etcd.witness.name }}"

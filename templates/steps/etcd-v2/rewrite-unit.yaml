@@ -14,6 +14,7 @@ preconditions:
         index(line, " peerURLs={{ member.peer_url }} ") { found = index(line, " name={{ member.name }} ") && index(line, " clientURLs={{ member.client_url }} "); print }
         END { print (found ? "as described" : "the member is registered otherwise"); exit !found }'
     expect: as described
+    retryEverySeconds: 5
   - note: {en: "Its data is in the directory that the new unit uses", zh: "数据目录与新的 unit 一致"}
     on: "{{ here.name }}"
     shell: |

@@ -143,6 +143,7 @@ verify:
       alarms=$(etcdctl alarm list)
       [ -z "$alarms" ] || { echo "$alarms" >&2; exit 1; }
     expect: ^OK$
+    retryEverySeconds: 5
 rollback:
   - note: {en: "Remove the new member from the cluster", zh: "从集群中移除新成员"}
     on: "{{ etcd.witness.name }}"

@@ -16,6 +16,7 @@ preconditions:
       {% endif %}
       etcdctl endpoint health
     expect: "{{ etcd.voters.count }} members, all voting and started"
+    retryEverySeconds: 5
   - note: {en: "The etcd version can change members safely, and all members hold the same data", zh: "当前 etcd 版本可以安全地变更成员，且所有成员数据一致"}
     on: "{{ etcd.witness.name }}"
     shell: |
@@ -34,6 +35,7 @@ preconditions:
       registered=$(etcdctl member list | awk -F', ' '{ print $3 "=" $4 }')
       {{ runner.registered(etcd) }}
     expect: as the spec says
+    retryEverySeconds: 5
   - each: compared
     note: {en: "{{ item.machine.name }} runs with the flags that new members will get", zh: "{{ item.machine.name }} 的运行参数与新成员将使用的参数一致"}
     on: "{{ item.machine.name }}"

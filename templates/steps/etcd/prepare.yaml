@@ -13,6 +13,7 @@ preconditions:
       esac
       echo 'no member'
     expect: no member
+    retryEverySeconds: 5
   - when: "!remove_leftovers"
     note: {en: "No etcd runs here, and the data directory is empty", zh: "本机没有运行 etcd，数据目录为空"}
     on: "{{ here.name }}"
@@ -197,7 +198,7 @@ verify:
       [ "$(printf '%s\n' {{ etcd.oldest }} "$version" | sort -V | sed -n 1p)" = {{ etcd.oldest }} ] || { echo "etcd $version is too old: {{ etcd.oldest }} is needed" >&2; exit 1; }
       echo "both {% if etcd.pod %}have etcdctl{% else %}run etcd{% endif %} $version"
     expect: both {% if etcd.pod %}have etcdctl{% else %}run etcd{% endif %}
-
+    retryEverySeconds: 5
 rollback:
   - note: {en: "Restore the programs that were replaced", zh: "恢复被替换的程序"}
     on: "{{ here.name }}"

@@ -11,6 +11,7 @@ preconditions:
       etcdctl() { {{ etcd.ctl }} --endpoints='{{ etcd.voters.endpoints }}' "$@"; }
       {{ shell.settled(etcd.voters) }}
     expect: "{{ etcd.voters.count }} members, all voting and started"
+    retryEverySeconds: 5
 run:
   - note: {en: "Delete the key that this plan wrote", zh: "删除本计划写入的键"}
     on: "{{ etcd.witness.name }}"

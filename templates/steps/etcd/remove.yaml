@@ -97,6 +97,7 @@ verify:
       etcdctl() { {{ etcd.ctl }} --endpoints='{{ etcd.others.endpoints }}' "$@"; }
       etcdctl put 'replank/{{ migration }}' '{{ step }}'
     expect: ^OK$
+    retryEverySeconds: 5
 noWayBack:
   en: "A removed member cannot come back with its old ID and data. {% if has_failed %}If {{ here.name }} is repaired, it joins as a new machine, with an empty disk.{% else %}To get {{ here.name }} back, add it as a new member: swap source and target in the spec, and compile a new plan.{% endif %}"
   zh: "被移除的成员无法再以原来的 ID 与数据加入。{% if has_failed %}若 {{ here.name }} 修复，须清空磁盘后作为新机器加入。{% else %}若要恢复 {{ here.name }}，须将它作为新成员加入：在 spec 文件中对调 source 与 target，重新生成计划。{% endif %}"

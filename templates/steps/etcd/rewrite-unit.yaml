@@ -19,6 +19,7 @@ preconditions:
         $4 == peer { found = ($3 == "{{ member.name }}"); print }
         END { print (found ? "as described" : "the member is registered otherwise"); exit !found }'
     expect: as described
+    retryEverySeconds: 5
   - when: etcd.pod
     note: {en: "All members are voters and healthy, so that one of them may restart", zh: "所有成员都是投票成员且状态健康，允许其中一个重启"}
     on: "{{ etcd.witness.name }}"

@@ -92,16 +92,18 @@ verify:
       [ -z "$alarms" ] || { echo "$alarms" >&2; exit 1; }
     expect: ^OK$
     timeoutSeconds: 60
-  - note: {en: "The node is Ready and labelled as an etcd member", zh: "节点已就绪（Ready），且带有 etcd 成员标签"}
+    retryEverySeconds: 5
+  - include: node/joined
+  - note: {en: "Its API server is ready, and its node is labelled as an etcd member", zh: "其 API server 已就绪，节点带有 etcd 成员标签"}
     on: workstation
     shell: |
       set -euo pipefail
-      {{ api.kubectl | replace('--request-timeout=20s', '--request-timeout=0') }} wait --for=condition=Ready 'node/{{ here.name }}' --timeout=180s
       kubectl --server={{ own_url }} --request-timeout=20s get --raw=/readyz
       members=$({{ api.kubectl }} get nodes -l node-role.kubernetes.io/etcd=true --no-headers -o custom-columns=NAME:.metadata.name)
       grep -qx '{{ here.name }}' <<< "$members" || { echo 'its node is not marked as a member of etcd: deleting it would not remove the member' >&2; exit 1; }
     timeoutSeconds: 240
-    expect: condition met
+    expect: ^ok
+    retryEverySeconds: 5
   - when: certificate_address
     note: {en: "Its certificate includes the virtual IP", zh: "其证书包含虚拟 IP"}
     on: "{{ here.name }}"

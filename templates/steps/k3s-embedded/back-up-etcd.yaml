@@ -8,12 +8,13 @@ preconditions:
     on: "{{ etcd.witness.name }}"
     shell: |
       set -euo pipefail
-      test -x {{ etcd.bin }}/etcdctl || { echo 'missing: {{ etcd.bin }}/etcdctl; k3s brings none along' >&2; exit 1; }
+      test -x {{ etcd.bin }}/etcdctl || { echo '{{ etcd.bin }}/etcdctl is not installed, and k3s does not contain it' >&2; exit 1; }
       etcdctl() { {{ etcd.ctl }} --endpoints='{{ etcd.voters.endpoints }}' "$@"; }
       {{ shell.voting(etcd.voters, '', etcd.failed) }}
       etcdctl endpoint health
     expect: "^{{ etcd.voters.count }} members, all voting and started"
     timeoutSeconds: 60
+    retryEverySeconds: 5
   - note: {en: "This release of etcd can change members safely, and all members have the same data", zh: "该版本的 etcd 可安全变更成员，且所有成员数据一致"}
     on: "{{ etcd.witness.name }}"
     shell: |

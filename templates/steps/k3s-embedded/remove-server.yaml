@@ -29,6 +29,7 @@ preconditions:
       {{ node.room(api.kubectl, here, leaving) }}
     expect: pods move, and find room
     timeoutSeconds: 60
+    retryEverySeconds: 5
   - note: {en: "No volume is bound to this node", zh: "没有绑定到该节点的卷"}
     on: workstation
     shell: |
@@ -36,6 +37,7 @@ preconditions:
       {{ node.no_volume(api.kubectl, here) }}
     expect: no volume is bound to it
     timeoutSeconds: 60
+    retryEverySeconds: 5
   - note: {en: "Stopping the containers of k3s affects no other service on the machine", zh: "停止 k3s 的容器不会影响该机器上的其他服务"}
     on: "{{ here.name }}"
     shell: |
@@ -52,13 +54,8 @@ run:
       {{ node.close(api.kubectl, migration, step, leaving) }}
     timeoutSeconds: 300
     expect: are cordoned
-  - note: {en: "Drain the node", zh: "排空该节点"}
-    on: workstation
-    shell: |
-      set -euo pipefail
-      {{ node.drain(api.kubectl, here) }}
-    timeoutSeconds: 960
-    expect: drained
+    retryEverySeconds: 5
+  - include: node/drain
   - note: {en: "Take a snapshot of etcd", zh: "创建 etcd 快照"}
     on: "{{ etcd.witness.name }}"
     shell: |
@@ -136,6 +133,7 @@ verify:
       [ "$found" = 0 ]
     expect: "nodes called {{ here.name }}: 0"
     timeoutSeconds: 60
+    retryEverySeconds: 5
   - note: {en: "The other members are healthy, and etcd accepts a write", zh: "其余成员运行正常，且 etcd 可以写入"}
     on: "{{ etcd.witness.name }}"
     shell: |

@@ -43,14 +43,15 @@ run:
     timeoutSeconds: 420
     expect: the API server is ready
 verify:
-  - note: {en: "The node is Ready", zh: "节点已就绪（Ready）"}
+  - include: node/joined
+  - note: {en: "Its own API server is ready", zh: "其自身的 API server 已就绪"}
     on: workstation
     shell: |
       set -euo pipefail
-      {{ api.kubectl | replace('--request-timeout=20s', '--request-timeout=0') }} wait --for=condition=Ready 'node/{{ here.name }}' --timeout=180s
       kubectl --server={{ own_url }} --request-timeout=20s get --raw=/readyz
-    timeoutSeconds: 240
-    expect: condition met
+    expect: ^ok
+    timeoutSeconds: 120
+    retryEverySeconds: 5
   - when: certificate_address
     note: {en: "Its certificate includes the virtual IP", zh: "其证书包含虚拟 IP"}
     on: "{{ here.name }}"
@@ -75,6 +76,7 @@ rollback:
       set -euo pipefail
       {{ api.kubectl }} delete node '{{ here.name }}' --ignore-not-found
     timeoutSeconds: 120
+    retryEverySeconds: 5
 leaves:
   - "/var/lib/rancher/k3s/agent"
   - "/var/lib/rancher/k3s/data"

@@ -35,13 +35,7 @@ run:
     timeoutSeconds: 300
     expect: the agent is active
 verify:
-  - note: {en: "The node is Ready", zh: "节点已就绪（Ready）"}
-    on: workstation
-    shell: |
-      set -euo pipefail
-      {{ api.kubectl | replace('--request-timeout=20s', '--request-timeout=0') }} wait --for=condition=Ready 'node/{{ here.name }}' --timeout=180s
-    timeoutSeconds: 240
-    expect: condition met
+  - include: node/joined
 rollback:
   - note: {en: "Stop and uninstall the agent", zh: "停止并卸载 agent"}
     on: "{{ here.name }}"
@@ -56,6 +50,7 @@ rollback:
       set -euo pipefail
       {{ api.kubectl }} delete node '{{ here.name }}' --ignore-not-found
     timeoutSeconds: 120
+    retryEverySeconds: 5
 leaves:
   - "/var/lib/rancher/k3s"
   - "/var/lib/kubelet"

@@ -48,6 +48,7 @@ preconditions:
       {{ balancer_ready }}
     expect: ^ok
     timeoutSeconds: 60
+    retryEverySeconds: 5
   - note: {en: "The server token is where k3s keeps it", zh: "server token 位于 k3s 的默认位置"}
     on: "{{ here.name }}"
     shell: |

@@ -13,6 +13,7 @@ preconditions:
       [ "$found" = 0 ]
     expect: "nodes called {{ here.name }}: 0"
     timeoutSeconds: 60
+    retryEverySeconds: 5
   - note: {en: "Uninstalling k3s affects no other service on the machine", zh: "卸载 k3s 不会影响该机器上的其他服务"}
     on: "{{ here.name }}"
     shell: |
@@ -28,7 +29,9 @@ run:
       set -euo pipefail
       {{ shell.here(here) }}
       {{ shell.removed_with_data() }}
+      rm -f -- '{{ k3s.token_file }}'
       {% if k3s.docker %}
       docker ps -aq --filter name=^k8s_ | xargs -r docker rm -f
       {% endif %}
     timeoutSeconds: 900
+  - include: node/remove-kubeconfigs

@@ -14,6 +14,7 @@ preconditions:
       [ "$found" = 0 ]
     expect: "nodes called {{ here.name }}: 0"
     timeoutSeconds: 60
+    retryEverySeconds: 5
   - note: {en: "The files to install are present", zh: "安装所需文件齐备"}
     on: "{{ here.name }}"
     shell: |
@@ -148,6 +149,7 @@ verify:
       {{ api.kubectl }} get nodes --no-headers -o custom-columns=VERSION:.status.nodeInfo.kubeletVersion | sort -u
     expect: ^{{ k3s.version | replace('.', '\\.') | replace('+', '\\+') }}$
     timeoutSeconds: 60
+    retryEverySeconds: 5
 leaves:
   - "/usr/local/bin/k3s"
   - "/etc/rancher/k3s"

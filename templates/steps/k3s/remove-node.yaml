@@ -19,6 +19,7 @@ preconditions:
       {{ node.room(api.kubectl, here, leaving) }}
     expect: pods move, and find room
     timeoutSeconds: 60
+    retryEverySeconds: 5
   - note: {en: "No volume is bound to this node", zh: "没有绑定到该节点的卷"}
     on: workstation
     shell: |
@@ -26,6 +27,7 @@ preconditions:
       {{ node.no_volume(api.kubectl, here) }}
     expect: no volume is bound to it
     timeoutSeconds: 60
+    retryEverySeconds: 5
   - note: {en: "Stopping the containers of k3s affects no other service on the machine", zh: "停止 k3s 的容器不会影响该机器上的其他服务"}
     on: "{{ here.name }}"
     shell: |
@@ -42,13 +44,8 @@ run:
       {{ node.close(api.kubectl, migration, step, leaving) }}
     timeoutSeconds: 300
     expect: are cordoned
-  - note: {en: "Drain the node", zh: "排空该节点"}
-    on: workstation
-    shell: |
-      set -euo pipefail
-      {{ node.drain(api.kubectl, here) }}
-    timeoutSeconds: 960
-    expect: drained
+    retryEverySeconds: 5
+  - include: node/drain
   - note: {en: "Stop and disable k3s there", zh: "停止并禁用该机器上的 k3s"}
     on: "{{ here.name }}"
     shell: |
@@ -70,6 +67,7 @@ run:
       set -euo pipefail
       {{ api.kubectl }} delete node '{{ here.name }}' --ignore-not-found
     timeoutSeconds: 120
+    retryEverySeconds: 5
 verify:
   - note: {en: "The Node object is gone, and the node has not registered again", zh: "节点已删除，且没有重新注册"}
     on: workstation
@@ -81,6 +79,7 @@ verify:
       [ "$found" = 0 ]
     expect: "nodes called {{ here.name }}: 0"
     timeoutSeconds: 60
+    retryEverySeconds: 5
   - when: is_server
     note: {en: "The endpoints of the `kubernetes` Service are exactly the running API servers", zh: "`kubernetes` Service 的 Endpoints 只包含仍在提供服务的 API server"}
     on: workstation

@@ -53,6 +53,7 @@ run:
       mkdir -p /etc/rancher/k3s
   - ship: config.yaml
   - ship: install.env
+  - include: load-balancer/take-out
   - note: {en: "Install the configuration and restart", zh: "应用配置并重启"}
     on: "{{ here.name }}"
     shell: |
@@ -69,6 +70,7 @@ run:
       {{ shell.wait_ready(service, 300) }}
     timeoutSeconds: 600
     expect: the API server is ready
+  - include: load-balancer/put-back
   - when: certificate_address
     note: {en: "Start keepalived again, if this step stopped it", zh: "若本步骤停止过 keepalived，则重新启动它"}
     on: "{{ here.name }}"
@@ -79,14 +81,15 @@ run:
     expect: keepalived is as before
     timeoutSeconds: 60
 verify:
-  - note: {en: "The node is Ready", zh: "节点已就绪（Ready）"}
+  - note: {en: "Its own API server is ready", zh: "其自身的 API server 已就绪"}
     on: workstation
     shell: |
       set -euo pipefail
       kubectl --server={{ own_url }} --request-timeout=20s get --raw=/readyz
-      {{ api.kubectl | replace('--request-timeout=20s', '--request-timeout=0') }} wait --for=condition=Ready 'node/{{ here.name }}' --timeout=180s
-    timeoutSeconds: 240
-    expect: condition met
+    expect: ^ok
+    timeoutSeconds: 120
+    retryEverySeconds: 5
+  - include: node/restarted
   - when: "!datastore"
     note: {en: "Its etcd member is back, and all members are voters", zh: "其 etcd 成员已恢复，所有成员均为投票成员"}
     on: "{{ etcd.witness.name }}"
@@ -108,6 +111,7 @@ verify:
     timeoutSeconds: 60
     retryEverySeconds: 5
 rollback:
+  - include: load-balancer/take-out
   - note: {en: "Restore the previous configuration and restart", zh: "恢复原有配置并重启"}
     on: "{{ here.name }}"
     shell: |
@@ -127,6 +131,7 @@ rollback:
       {{ shell.brought_back('"$archive"') }}
     timeoutSeconds: 600
     expect: the API server is ready|nothing to bring back here
+  - include: load-balancer/put-back
   - when: certificate_address
     note: {en: "Start keepalived again, if this step stopped it", zh: "若本步骤停止过 keepalived，则重新启动它"}
     on: "{{ here.name }}"

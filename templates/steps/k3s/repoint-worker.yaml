@@ -10,7 +10,6 @@ preconditions:
       set -euo pipefail
       {{ shell.here(here) }}
       timeout 5 bash -c ': </dev/tcp/{{ join_address }}/{{ join_port }}'
-      test -s '{{ k3s.install_script }}' || { echo 'missing: {{ k3s.install_script }}' >&2; exit 1; }
       echo 'in reach'
     expect: in reach
     timeoutSeconds: 60
@@ -36,6 +35,12 @@ run:
         tar -C / -czf "$archive.part" etc/systemd/system/{{ service }}.service etc/systemd/system/{{ service }}.service.env etc/rancher
         mv "$archive.part" "$archive"
       fi
+  - note: {en: "Copy the install script from {{ api.machine.name }}, unless it is there", zh: "若本机没有安装脚本，则从 {{ api.machine.name }} 复制"}
+    on: workstation
+    shell: |
+      set -euo pipefail
+      if {{ here.ssh }} '{{ here.sudo }}test -s {{ k3s.install_script }}' </dev/null; then exit 0; fi
+      {{ k3s_files.copy(k3s.install_script, api.machine.ssh ~ (' sudo -n' if api.machine.sudo else ''), here.ssh ~ (' sudo -n' if here.sudo else '')) }}
   - ship: config.yaml
   - ship: install.env
   - note: {en: "Install the configuration and restart the agent", zh: "应用配置并重启 agent"}
@@ -57,13 +62,7 @@ run:
     timeoutSeconds: 300
     expect: the agent is active
 verify:
-  - note: {en: "The node is Ready", zh: "节点已就绪（Ready）"}
-    on: workstation
-    shell: |
-      set -euo pipefail
-      {{ api.kubectl | replace('--request-timeout=20s', '--request-timeout=0') }} wait --for=condition=Ready 'node/{{ here.name }}' --timeout=180s
-    timeoutSeconds: 240
-    expect: condition met
+  - include: node/restarted
 rollback:
   - note: {en: "Restore the previous configuration and restart the agent", zh: "恢复原有配置并重启 agent"}
     on: "{{ here.name }}"
@@ -76,7 +75,9 @@ rollback:
       systemctl daemon-reload
       systemctl restart --no-block {{ service }}
       {{ shell.brought_back('"$archive"') }}
+  - include: node/restarted
 leaves:
+  - "{{ k3s.install_script }}"
   - "/var/backups/replank/{{ migration }}"
 trouble:
   - symptom: {en: "The agent does not become active", zh: "agent 未能启动"}

@@ -39,7 +39,7 @@ run:
       if {{ here.ssh }} '{{ here.sudo }}test -e /etc/kubernetes/replank/joined' </dev/null; then echo 'it has joined before'; exit 0; fi
       {{ stacked.attempt(here, migration, step) }}
       if [ "$attempt" != failed ]; then echo 'no attempt has failed'; exit 0; fi
-      {{ stacked.taken_back(here, member, heir, api, etcd, kubeadm, migration, member_files) }}
+      {{ stacked.taken_back(here, member, heir, api, etcd, kubeadm, migration, step, member_files) }}
     timeoutSeconds: 1800
   - note: {en: "Take a snapshot of etcd", zh: "创建 etcd 快照"}
     on: "{{ etcd.witness.name }}"
@@ -77,7 +77,9 @@ run:
       {% if not learner and etcd.others.count == 1 %}
       # Without quorum kubeadm waits for more than ten minutes, and the API is down meanwhile.
       {% endif %}
-      {{ 'timeout 300 ' if not learner and etcd.others.count == 1 }}kubeadm join --config /etc/kubernetes/replank/join.yaml </dev/null
+      {{ 'timeout 300 ' if not learner and etcd.others.count == 1 }}kubeadm join --config /etc/kubernetes/replank/join.yaml </dev/null 2>&1 |
+        # etcd refuses to promote the learner until it has all data, and kubeadm logs each try as a warning.
+        sed -u '/can only promote a learner member which is in sync with leader/d'
       touch /etc/kubernetes/replank/joined
       rm -f {{ kubeadm.discovery }}
       JOIN
@@ -92,6 +94,7 @@ run:
       exit 1
     expect: it has joined
     timeoutSeconds: 1800
+  - include: kubeadm/revoke-token
   - note: {en: "Copy etcdctl out of its pod, for later steps", zh: "从其 Pod 中复制 etcdctl，供后续步骤使用"}
     on: "{{ here.name }}"
     shell: |
@@ -116,17 +119,12 @@ verify:
     on: workstation
     shell: |
       set -euo pipefail
-      kubectl --server={{ own_url }} --request-timeout=20s get --raw=/readyz
+      kubectl --server={{ own_url }} --request-timeout=20s get --raw=/readyz 2>&1 |
+        sed 's/.*Forbidden.*/the API server is starting, and has not loaded its authorization rules yet/'
     expect: ^ok
     timeoutSeconds: 300
     retryEverySeconds: 5
-  - note: {en: "The node is Ready", zh: "节点就绪"}
-    on: workstation
-    shell: |
-      set -euo pipefail
-      {{ api.kubectl | replace('--request-timeout=20s', '--request-timeout=0') }} wait --for=condition=Ready 'node/{{ here.name }}' --timeout=180s
-    timeoutSeconds: 240
-    expect: condition met
+  - include: node/joined
 rollback:
   - note: {en: "Drain the node, remove its member from etcd, reset the machine, and delete the Node object", zh: "排空节点，从 etcd 中移除其成员，重置该机器，并删除节点"}
     on: workstation
@@ -134,9 +132,11 @@ rollback:
       set -euo pipefail
       {{ stacked.attempt(here, migration, step) }}
       if [ "$attempt" = none ]; then echo 'nothing to take back: the step had not begun here'; exit 0; fi
-      {{ stacked.taken_back(here, member, heir, api, etcd, kubeadm, migration, member_files) }}
+      {{ stacked.taken_back(here, member, heir, api, etcd, kubeadm, migration, step, member_files) }}
     timeoutSeconds: 1800
+  - include: kubeadm/revoke-token
 leaves:
+  - "~/replank-backups/{{ migration }}"
   - "/var/backups/replank/{{ migration }}"
   - "/var/lib/kubelet"
   - "{{ kubeadm.certificates }}"

@@ -29,6 +29,7 @@ preconditions:
       {{ node.room(api.kubectl, here, leaving) }}
     expect: pods move, and find room
     timeoutSeconds: 60
+    retryEverySeconds: 5
   - note: {en: "No volume is bound to it", zh: "没有绑定到该节点的卷"}
     on: workstation
     shell: |
@@ -36,6 +37,7 @@ preconditions:
       {{ node.no_volume(api.kubectl, here) }}
     expect: no volume is bound to it
     timeoutSeconds: 60
+    retryEverySeconds: 5
 run:
   - note: {en: "Cordon the nodes that leave", zh: "将即将下线的节点设为禁止调度"}
     on: workstation
@@ -44,13 +46,8 @@ run:
       {{ node.close(api.kubectl, migration, step, leaving) }}
     timeoutSeconds: 300
     expect: are cordoned
-  - note: {en: "Drain the node", zh: "排空节点"}
-    on: workstation
-    shell: |
-      set -euo pipefail
-      {{ node.drain(api.kubectl, here) }}
-    timeoutSeconds: 960
-    expect: drained
+    retryEverySeconds: 5
+  - include: node/drain
   - note: {en: "Take a snapshot of etcd", zh: "创建 etcd 快照"}
     on: "{{ etcd.witness.name }}"
     shell: |
@@ -110,6 +107,7 @@ run:
       set -euo pipefail
       {{ api.kubectl }} delete node '{{ here.name }}' --ignore-not-found
     timeoutSeconds: 120
+    retryEverySeconds: 5
 verify:
   - note: {en: "The Node object is gone and does not come back", zh: "节点已删除且不再出现"}
     on: workstation
@@ -121,6 +119,7 @@ verify:
       [ "$found" = 0 ]
     expect: "nodes called {{ here.name }}: 0"
     timeoutSeconds: 60
+    retryEverySeconds: 5
   - note: {en: "The endpoints of the `kubernetes` Service are exactly the running API servers", zh: "`kubernetes` Service 的 Endpoints 只包含仍在提供服务的 API server"}
     on: workstation
     shell: |

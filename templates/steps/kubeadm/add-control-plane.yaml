@@ -48,6 +48,7 @@ preconditions:
       {{ node.room(api.kubectl, here, leaving) }}
     expect: pods move, and find room
     timeoutSeconds: 60
+    retryEverySeconds: 5
   - when: was_worker
     note: {en: "No volume is bound to it", zh: "没有绑定到该节点的卷"}
     on: workstation
@@ -56,6 +57,7 @@ preconditions:
       {{ node.no_volume(api.kubectl, here) }}
     expect: no volume is bound to it
     timeoutSeconds: 60
+    retryEverySeconds: 5
 run:
   - when: was_worker
     note: {en: "Cordon the nodes that become control planes or leave", zh: "将即将成为控制平面或下线的节点设为禁止调度"}
@@ -66,14 +68,9 @@ run:
       {{ node.close(api.kubectl, migration, step, leaving) }}
     timeoutSeconds: 300
     expect: are cordoned
+    retryEverySeconds: 5
   - when: was_worker
-    note: {en: "Drain the node", zh: "排空节点"}
-    on: workstation
-    shell: |
-      set -euo pipefail
-      {{ node.drain(api.kubectl, here) }}
-    timeoutSeconds: 960
-    expect: drained
+    include: node/drain
   - ship: kubeadm.yaml
   - when: joins
     ship: join.yaml
@@ -85,6 +82,8 @@ run:
       {{ master.join(api.machine, here, kubeadm, migration) }}
     expect: it has joined
     timeoutSeconds: 600
+  - when: joins
+    include: kubeadm/revoke-token
   - note: {en: "Copy the CA certificates and keys and the service account key (their content is not shown)", zh: "复制 CA 证书与私钥以及 service account 密钥（不显示内容）"}
     on: workstation
     shell: |
@@ -145,14 +144,17 @@ run:
     expect: is marked
     timeoutSeconds: 60
 verify:
+  - when: joins
+    include: node/joined
   - note: {en: "The node is Ready, and its own API server is available", zh: "节点就绪，且该机器自身的 API server 可用"}
     on: workstation
     shell: |
       set -euo pipefail
-      {{ master.heard_and_ready(api.kubectl, here) }}
+      {{ node.wait_reported_and_ready(api.kubectl, here) }}
       kubectl --server={{ own_url }} --request-timeout=20s get --raw=/readyz
     timeoutSeconds: 360
     expect: condition met
+    retryEverySeconds: 5
   - note: {en: "Its certificate covers the endpoint of the API", zh: "证书已包含 API 地址"}
     on: "{{ here.name }}"
     shell: |
@@ -214,6 +216,8 @@ rollback:
       {{ node.reopen(api.kubectl, migration, step) }}
       {% endif %}
     timeoutSeconds: 120
+  - when: joins
+    include: kubeadm/revoke-token
 leaves:
   - "/etc/systemd/system/multi-user.target.wants/kubelet.service"
   - "{% if was_worker %}~/replank-backups/{{ migration }}{% endif %}"

@@ -22,14 +22,9 @@ run:
       {{ master.join(api.machine, here, kubeadm, migration) }}
     expect: it has joined
     timeoutSeconds: 600
+  - include: kubeadm/revoke-token
 verify:
-  - note: {en: "The node is Ready", zh: "节点就绪"}
-    on: workstation
-    shell: |
-      set -euo pipefail
-      {{ api.kubectl | replace('--request-timeout=20s', '--request-timeout=0') }} wait --for=condition=Ready 'node/{{ here.name }}' --timeout=180s
-    timeoutSeconds: 240
-    expect: condition met
+  - include: node/joined
 rollback:
   - note: {en: "Reset the machine", zh: "重置该机器"}
     on: "{{ here.name }}"
@@ -49,6 +44,8 @@ rollback:
       set -euo pipefail
       {{ api.kubectl }} delete node '{{ here.name }}' --ignore-not-found
     timeoutSeconds: 120
+    retryEverySeconds: 5
+  - include: kubeadm/revoke-token
 leaves:
   - "/etc/systemd/system/multi-user.target.wants/kubelet.service"
   - "/var/lib/kubelet"

@@ -13,6 +13,7 @@ preconditions:
       [ "$found" = 0 ]
     expect: "nodes called {{ here.name }}: 0"
     timeoutSeconds: 60
+    retryEverySeconds: 5
 run:
   - note: {en: "Delete the keys and the configuration that the cluster left", zh: "删除集群留下的密钥与配置"}
     on: "{{ here.name }}"
@@ -25,8 +26,9 @@ run:
       {% endif %}
       if systemctl is-active --quiet kubelet; then echo 'the kubelet still runs' >&2; exit 1; fi
       {{ master.delete(files) }}
-      rm -rf -- /etc/kubernetes /etc/cni/net.d/10-calico.conflist /etc/cni/net.d/calico-kubeconfig
+      rm -rf -- /etc/kubernetes
       {% if balancer %}
       {{ shell.remove_if_made_by_plan(balancer.file) }}
       {% endif %}
     timeoutSeconds: 120
+  - include: node/remove-kubeconfigs

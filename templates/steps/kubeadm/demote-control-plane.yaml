@@ -116,9 +116,10 @@ verify:
     on: workstation
     shell: |
       set -euo pipefail
-      {{ master.heard_and_ready(api.kubectl, here) }}
+      {{ node.wait_reported_and_ready(api.kubectl, here) }}
     timeoutSeconds: 360
     expect: condition met
+    retryEverySeconds: 5
   - note: {en: "The endpoints of the `kubernetes` Service are exactly the running API servers, and the node is Ready", zh: "`kubernetes` Service 的 Endpoints 只包含仍在提供服务的 API server，且节点就绪"}
     on: workstation
     shell: |

@@ -39,7 +39,9 @@ preconditions:
       place=$(findmnt -n -o TARGET --target "$(dirname '{{ etcd.data_dir }}')")
       if mountpoint -q '{{ etcd.data_dir }}'; then place='{{ etcd.data_dir }}'; fi
       if [ "$place" != / ]; then
-        findmnt -n --fstab --target "$place" > /dev/null || { echo "$place is mounted, and /etc/fstab does not know it: after a boot etcd would find an empty directory and stop" >&2; exit 1; }
+        # A mount unit of systemd, or a dataset of ZFS, needs no line there.
+        findmnt -n --fstab --target "$place" > /dev/null || [ "$(findmnt -n -o FSTYPE --target "$place")" = zfs ] ||
+          systemctl is-enabled --quiet "$(systemd-escape -p --suffix=mount "$place")" || { echo "$place is mounted, and /etc/fstab does not know it: after a boot etcd would find an empty directory and stop" >&2; exit 1; }
       fi
       echo 'the file systems come back'
     expect: the file systems come back
@@ -66,7 +68,14 @@ run:
       {% endif %}
       missing=0
       while read -r image; do
-        case $image in *etcd:* | *coredns*) continue ;; esac
+        case $image in
+          *coredns*) continue ;;
+      {% if kubeadm.etcd_image %}
+          *etcd:*) image={{ kubeadm.etcd_image.repository or '${image%/*}' }}/etcd:{{ kubeadm.etcd_image.tag or '${image##*:}' }} ;;
+      {% else %}
+          *etcd:*) continue ;;
+      {% endif %}
+        esac
         grep -qF "\"$image\"" <<< "$present" || { fetch "$image" || { echo "cannot be had here: $image" >&2; missing=1; }; }
       done < <(kubeadm config images list --kubernetes-version {{ kubeadm.version }}{% if kubeadm.image_repository %} --image-repository {{ kubeadm.image_repository }}{% endif %})
       [ "$missing" = 0 ] && echo 'the images are here'

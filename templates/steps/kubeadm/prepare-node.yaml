@@ -12,6 +12,7 @@ preconditions:
       [ "$found" = 0 ]
     expect: "nodes called {{ here.name }}: 0"
     timeoutSeconds: 60
+    retryEverySeconds: 5
   - note: {en: "kubelet, kubeadm and the container runtime are ready, and there are no leftovers of an older cluster", zh: "kubelet、kubeadm 与容器运行时就绪，且没有旧集群的残留"}
     on: "{{ here.name }}"
     shell: |
@@ -24,14 +25,23 @@ preconditions:
       {% if kubeadm.knows_docker %}
       if [ "$socket" = /var/run/dockershim.sock ]; then
         docker ps > /dev/null || { echo 'docker does not answer' >&2; exit 1; }
-      else
-        crictl info > /dev/null || { echo 'the container runtime does not answer to crictl' >&2; exit 1; }
-      fi
+      elif command -v crictl > /dev/null; then
       {% else %}
-      crictl info > /dev/null || { echo 'the container runtime does not answer to crictl' >&2; exit 1; }
+      if command -v crictl > /dev/null; then
       {% endif %}
+        crictl info > /dev/null || { echo 'the container runtime does not answer to crictl' >&2; exit 1; }
+      else
+      {% if kubeadm.calls_crictl %}
+        echo 'not installed: crictl, which this release of kubeadm calls (it is in the package cri-tools)' >&2
+        exit 1
+      {% else %}
+        [ "$runtimes" != 0 ] || [ -S "${socket#unix://}" ] || { echo 'no container runtime is running: start containerd or CRI-O' >&2; exit 1; }
+      {% endif %}
+      fi
       found=$(ls -d /etc/kubernetes/manifests/* /etc/kubernetes/kubelet.conf /var/lib/kubelet/config.yaml 2>/dev/null || true)
       if [ -n "$found" ]; then printf 'an older cluster is here:\n%s\n' "$found" >&2; exit 1; fi
+      found=$(ip -o link show | awk -F '[:@] *' '$2 ~ /{{ master.pod_network_interfaces() }}/ { print "the interface " $2 }'; ls -d /etc/cni/net.d/{10-flannel.conflist,10-calico.conflist,10-canal.conflist,05-cilium.conflist} 2>/dev/null || true)
+      if [ -n "$found" ]; then printf 'the pod network of an older cluster is here:\n%s\n' "$found" >&2; exit 1; fi
       # What a copy of another machine's disk has brought along.
       given=$(cat /etc/default/kubelet /etc/sysconfig/kubelet {/etc,/run,/usr/local/lib,/usr/lib,/lib}/systemd/system/kubelet.service.d/*.conf 2>/dev/null | sed '/^ *#/d' | grep -oE -e '--(node-ip|hostname-override)[= ][^" ]+' || true)
       while IFS='= ' read -r flag value; do
@@ -60,6 +70,8 @@ preconditions:
     expect: resolves to the virtual IP
     timeoutSeconds: 60
 trouble:
+  - symptom: {en: "`the pod network of an older cluster is here`", zh: "`the pod network of an older cluster is here`（机器上残留旧集群的 Pod 网络）"}
+    action: {en: "A reset leaves it behind, and no pod would start on the node. Delete the files that the message names, reboot {{ here.name }}, and run this step again.", zh: "重置不会清除这些内容，节点上将无法启动 Pod。请删除消息中列出的文件，重启 {{ here.name }}，然后重新执行本步骤。"}
   - when: kubeadm.endpoint_name
     symptom: {en: "The host name of the API does not resolve to the virtual IP (`… resolves to …, not to …`)", zh: "API 的域名未解析到虚拟 IP（`… resolves to …, not to …`）"}
     action: {en: "kube-proxy connects to the API at `controlPlaneEndpoint`, {{ kubeadm.endpoint_name }}, and would not find it from {{ here.name }}. If today's nodes have the name in /etc/hosts, add the same line on {{ here.name }}: `{{ kubeadm.endpoint_address }} {{ kubeadm.endpoint_name }}`. Otherwise correct its DNS. Then run this step again.", zh: "kube-proxy 通过 `controlPlaneEndpoint`（{{ kubeadm.endpoint_name }}）访问 API，在 {{ here.name }} 上将无法连接。若现有节点把该域名写在 /etc/hosts 中，请在 {{ here.name }} 上写入同一行：`{{ kubeadm.endpoint_address }} {{ kubeadm.endpoint_name }}`；否则请修正其 DNS。然后重新执行本步骤。"}

@@ -13,6 +13,7 @@ preconditions:
       echo 'the configuration is the one in the spec'
     expect: the configuration is the one in the spec
     timeoutSeconds: 60
+    retryEverySeconds: 5
   - note: {en: "All nodes run {{ kubeadm.version }}", zh: "所有节点均运行 {{ kubeadm.version }}"}
     on: workstation
     shell: |
@@ -21,6 +22,14 @@ preconditions:
       if [ -n "$others" ]; then printf 'these run another release:\n%s\n' "$others" >&2; exit 1; fi
       echo 'every node runs {{ kubeadm.version }}'
     expect: every node runs
+    timeoutSeconds: 60
+    retryEverySeconds: 5
+  - each: reconfigured_servers
+    note: {en: "{{ item.name }} has the programs that later steps call", zh: "{{ item.name }} 上已安装后续步骤所需的程序"}
+    on: "{{ item.name }}"
+    shell: |
+      set -euo pipefail
+      {{ shell.require_programs(['kubeadm', 'kubectl', 'crictl', 'curl', 'openssl', 'tar']) }}
     timeoutSeconds: 60
   - when: writes_manifests
     each: servers
@@ -57,6 +66,7 @@ preconditions:
       echo 'monitoring has one list of API servers'
     expect: monitoring has one list
     timeoutSeconds: 60
+    retryEverySeconds: 5
   - when: daemon_sets
     note: {en: "The DaemonSets that the plan restarts have the update strategy RollingUpdate", zh: "计划要重启的 DaemonSet 的更新策略为 RollingUpdate"}
     on: workstation
@@ -69,6 +79,7 @@ preconditions:
       echo 'the DaemonSets are rolled out'
     expect: are rolled out
     timeoutSeconds: 60
+    retryEverySeconds: 5
 trouble:
   - when: writes_manifests
     symptom: {en: "A control plane runs with flags that the spec does not contain, or without flags that it contains (`… runs with this, and the spec does not say so …`)", zh: "控制平面的参数与 spec 不一致（`… runs with this, and the spec does not say so …`）"}

@@ -14,6 +14,7 @@ preconditions:
       echo 'the control planes are those in the spec'
     expect: the control planes are those in the spec
     timeoutSeconds: 60
+    retryEverySeconds: 5
   # Older releases of `kubeadm join` give the kubelet the server of cluster-info, whatever they were told (cmd/kubeadm/app/discovery/file/file.go).
   - note: {en: "The cluster sends new nodes to {{ kubeadm.endpoint }}", zh: "集群让新节点连接 {{ kubeadm.endpoint }}"}
     on: workstation
@@ -24,6 +25,7 @@ preconditions:
       echo 'the endpoint is the one in the spec'
     expect: the endpoint is the one in the spec
     timeoutSeconds: 60
+    retryEverySeconds: 5
   - note: {en: "The cluster's configuration agrees with the spec on etcd and the directory of certificates", zh: "集群配置中的 etcd 类型与证书目录与 spec 一致"}
     on: workstation
     shell: |
@@ -38,6 +40,7 @@ preconditions:
       echo 'the configuration agrees with the spec'
     expect: the configuration agrees with the spec
     timeoutSeconds: 60
+    retryEverySeconds: 5
 trouble:
   - symptom: {en: "`other control planes`", zh: "`other control planes`"}
     action: {en: "Correct `controlPlane` or `version` in the spec, and compile again. If the control planes run different releases, finish their upgrade first.", zh: "请修正 spec 中的 `controlPlane` 或 `version` 并重新生成计划。若各控制平面节点版本不一致，请先完成升级。"}

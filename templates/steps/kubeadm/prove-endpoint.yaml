@@ -10,6 +10,7 @@ preconditions:
       echo 'the endpoint is the one in the spec'
     expect: the endpoint is the one in the spec
     timeoutSeconds: 60
+    retryEverySeconds: 5
   - when: going
     note: {en: "No kubeconfig of the workstation, of kube-proxy or of a node names a control plane that leaves", zh: "操作机、kube-proxy 与各节点的 kubeconfig 均未指向即将下线的控制平面节点"}
     on: workstation

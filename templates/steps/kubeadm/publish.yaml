@@ -96,6 +96,7 @@ verify:
       {{ api.kubectl }} -n kube-public get configmap cluster-info -o jsonpath='{.data.kubeconfig}' | grep server:
     expect: "server: {{ join_url | pattern }}$"
     timeoutSeconds: 60
+    retryEverySeconds: 5
   - when: lists_members
     note: {en: "kubeadm-config lists the etcd members of the target, and no others", zh: "kubeadm-config 中只列出 target 的 etcd 成员"}
     on: workstation
@@ -108,6 +109,7 @@ verify:
       echo 'the configuration names the members of now'
     expect: the configuration names the members of now
     timeoutSeconds: 60
+    retryEverySeconds: 5
   - when: monitoring
     note: {en: "Monitoring has the addresses of the current API servers", zh: "监控使用的是当前 API server 的地址"}
     on: workstation
@@ -118,6 +120,7 @@ verify:
       {% endfor %}
     expect: "{% for m in servers %}{{ m.address }}{% if not loop.last %} {% endif %}{% endfor %}"
     timeoutSeconds: 60
+    retryEverySeconds: 5
 rollback:
   - note: {en: "Restore the previous content", zh: "恢复原有内容"}
     on: workstation

@@ -19,6 +19,7 @@ preconditions:
       {{ node.room(api.kubectl, here, leaving) }}
     expect: pods move, and find room
     timeoutSeconds: 60
+    retryEverySeconds: 5
   - note: {en: "No volume is bound to it", zh: "没有绑定到该节点的卷"}
     on: workstation
     shell: |
@@ -26,6 +27,7 @@ preconditions:
       {{ node.no_volume(api.kubectl, here) }}
     expect: no volume is bound to it
     timeoutSeconds: 60
+    retryEverySeconds: 5
 run:
   - note: {en: "Cordon the nodes that leave", zh: "将即将下线的节点设为禁止调度"}
     on: workstation
@@ -34,13 +36,8 @@ run:
       {{ node.close(api.kubectl, migration, step, leaving) }}
     timeoutSeconds: 300
     expect: are cordoned
-  - note: {en: "Drain the node", zh: "排空节点"}
-    on: workstation
-    shell: |
-      set -euo pipefail
-      {{ node.drain(api.kubectl, here) }}
-    timeoutSeconds: 960
-    expect: drained
+    retryEverySeconds: 5
+  - include: node/drain
   - note: {en: "Reset the machine with kubeadm; this cannot be undone", zh: "用 kubeadm 重置该机器（无法撤销）"}
     on: "{{ here.name }}"
     shell: |
@@ -64,6 +61,7 @@ run:
       set -euo pipefail
       {{ api.kubectl }} delete node '{{ here.name }}' --ignore-not-found
     timeoutSeconds: 120
+    retryEverySeconds: 5
 verify:
   - note: {en: "The Node object is gone and does not come back", zh: "节点已删除且不再出现"}
     on: workstation
@@ -75,6 +73,7 @@ verify:
       [ "$found" = 0 ]
     expect: "nodes called {{ here.name }}: 0"
     timeoutSeconds: 60
+    retryEverySeconds: 5
   - when: is_member
     note: {en: "Its etcd member still has its data and certificates", zh: "其 etcd 成员的数据与证书完好"}
     on: "{{ here.name }}"

@@ -1,8 +1,8 @@
 # Gives the API server of a control plane that stays other etcd members, and a certificate that covers the endpoint of the API.
 title: {en: "Point the API server of {{ here.name }} at the etcd members that stay", zh: "将 {{ here.name }} 的 API server 指向保留的 etcd 成员"}
 why:
-  en: "{{ here.name }} stays, but some of the etcd members that its API server uses leave. Before the first of them is removed, the API servers get only members that stay, one control plane at a time; {% if api.machine.name == here.name %}there is no other, so the API is unavailable during the restart{% else %}the others serve meanwhile{% endif %}. This one gets {{ datastore }}. kubeadm writes its manifest again from the cluster's configuration. The first step of the plan has compared the two; a flag that someone has added to the manifest by hand since then is lost."
-  zh: "{{ here.name }} 会保留，但其 API server 所用的部分 etcd 成员即将下线。在移除第一个成员之前，逐台将 API server 改为只使用保留的成员；{% if api.machine.name == here.name %}没有其他 API server，其间 API 不可用{% else %}其间由其他控制平面节点提供服务{% endif %}。本机改为使用 {{ datastore }}。kubeadm 会按集群自身的配置重新生成静态 Pod 清单。计划的第一步已比较过两者；此后手工添加到清单中的参数会丢失。"
+  en: "{{ here.name }} stays, and its API server must use the etcd members that stay. The API servers are restarted with their new lists one at a time; {% if api.machine.name == here.name %}there is no other, so the API is unavailable during the restart{% else %}the others serve meanwhile{% endif %}. This one gets {{ datastore }}. kubeadm writes its manifest again from the cluster's configuration. The first step of the plan has compared the two; a flag that someone has added to the manifest by hand since then is lost."
+  zh: "{{ here.name }} 保留，其 API server 须使用保留的 etcd 成员。各 API server 逐台重启并换用新的成员列表；{% if api.machine.name == here.name %}没有其他 API server，其间 API 不可用{% else %}其间由其他控制平面节点提供服务{% endif %}。本机改为使用 {{ datastore }}。kubeadm 会按集群自身的配置重新生成静态 Pod 清单。计划的第一步已比较过两者；此后手工添加到清单中的参数会丢失。"
 preconditions:
   - note: {en: "{% if api.machine.name == here.name %}The API is available{% else %}Another API server is available{% endif %}", zh: "{% if api.machine.name == here.name %}API 可用{% else %}另有 API server 可用{% endif %}"}
     on: workstation
@@ -40,6 +40,7 @@ run:
       echo 'the current state is backed up'
     expect: the current state is backed up
   - ship: kubeadm.yaml
+  - include: load-balancer/take-out
   - note: {en: "Issue a new certificate if the current one does not cover the endpoint of the API, and write the manifest again", zh: "若证书不包含 API 地址则签发新证书，并重新生成静态 Pod 清单"}
     on: "{{ here.name }}"
     shell: |
@@ -67,10 +68,17 @@ run:
       {% endif %}
       kubeadm init phase control-plane apiserver --config "$config"
       {{ master.restarted('kube-apiserver') }}
-      sleep 5
+      # Until the kubelet has read the manifest, a server that is ready may be the old one.
+      deadline=$((SECONDS + 120))
+      flags() { for pid in $(pgrep -x kube-apiserver); do tr '\0' '\n' 2> /dev/null < "/proc/$pid/cmdline" || true; done; }
+      until grep -qxF -- '--etcd-servers={{ datastore }}' <<< "$(flags)"; do
+        [ "$SECONDS" -lt "$deadline" ] || { echo 'no API server with the new manifest has started within two minutes' >&2; exit 1; }
+        sleep 2
+      done
       {{ master.wait_ready(own_url, 300) }}
-    timeoutSeconds: 420
+    timeoutSeconds: 540
     expect: the API server is ready
+  - include: load-balancer/put-back
   - when: lets_go
     note: {en: "Make it a candidate for the virtual IP again, if it has released the address", zh: "若已释放虚拟 IP，则重新成为候选节点"}
     on: "{{ here.name }}"
@@ -97,7 +105,16 @@ verify:
     expect: does match certificate
     timeoutSeconds: 60
     retryEverySeconds: 5
+  - note: {en: "The `kubernetes` Service lists it again", zh: "`kubernetes` Service 已重新包含该 API server"}
+    on: workstation
+    shell: |
+      set -euo pipefail
+      published=$({{ api.kubectl }} get endpoints kubernetes -n default -o jsonpath='{.subsets[*].addresses[*].ip}' 2>/dev/null)
+      grep -qwF '{{ here.address }}' <<< "$published" || { echo "the endpoints are $published, without {{ here.address }}" >&2; exit 1; }
+    timeoutSeconds: 120
+    retryEverySeconds: 2
 rollback:
+  - include: load-balancer/take-out
   - note: {en: "Restore the previous manifest and certificate", zh: "恢复原有的静态 Pod 清单与证书"}
     on: "{{ here.name }}"
     shell: |
@@ -122,6 +139,7 @@ rollback:
       {{ shell.brought_back('"$archive"') }}
     timeoutSeconds: 420
     expect: is ready|nothing to bring back
+  - include: load-balancer/put-back
   - when: lets_go
     note: {en: "Make it a candidate for the virtual IP again, if it has released the address", zh: "若已释放虚拟 IP，则重新成为候选节点"}
     on: "{{ here.name }}"

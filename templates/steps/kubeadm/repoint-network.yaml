@@ -15,6 +15,7 @@ preconditions:
       echo 'Calico is at rest'
     expect: Calico is at rest
     timeoutSeconds: 180
+    retryEverySeconds: 5
   - note: {en: "Only its ConfigMap contains addresses of etcd members", zh: "只有其 ConfigMap 中写有 etcd 成员地址"}
     on: workstation
     shell: |
@@ -27,6 +28,7 @@ preconditions:
       echo 'all of it reads the ConfigMap'
     expect: all of it reads the ConfigMap
     timeoutSeconds: 60
+    retryEverySeconds: 5
 run:
   - note: {en: "Back up the ConfigMap, then write the new members into it", zh: "先备份 ConfigMap，再写入新成员"}
     on: workstation
@@ -72,6 +74,7 @@ verify:
       {{ api.kubectl }} -n {{ calico.namespace }} get configmap {{ calico.config_map }} -o jsonpath='{.data.etcd_endpoints}{"\n"}'
     expect: ^{{ endpoints | pattern }}$
     timeoutSeconds: 60
+    retryEverySeconds: 5
 rollback:
   - each: managers
     note: {en: "Restore the configuration of calicoctl on {{ item.name }}", zh: "恢复 {{ item.name }} 上 calicoctl 的配置"}

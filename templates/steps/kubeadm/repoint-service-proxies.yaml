@@ -54,6 +54,7 @@ verify:
       {{ api.kubectl }} -n kube-system get configmap kube-proxy -o jsonpath='{.data.kubeconfig\.conf}{"\n"}'
     expect: "server: {{ join_url | pattern }}$|has no kube-proxy"
     timeoutSeconds: 60
+    retryEverySeconds: 5
 rollback:
   - note: {en: "Restore the ConfigMap, and restart kube-proxy", zh: "恢复 ConfigMap，并重启 kube-proxy"}
     on: workstation

@@ -26,13 +26,7 @@ run:
     timeoutSeconds: 180
     expect: the kubelet goes by
 verify:
-  - note: {en: "The kubelet has reported since the restart, and the node is Ready", zh: "kubelet 重启后已上报，节点就绪"}
-    on: workstation
-    shell: |
-      set -euo pipefail
-      {{ master.heard_and_ready(api.kubectl, here) }}
-    timeoutSeconds: 360
-    expect: condition met
+  - include: node/restarted
 rollback:
   - note: {en: "Restore the kubelet's kubeconfigs, and restart the kubelet", zh: "恢复 kubelet 的 kubeconfig，并重启 kubelet"}
     on: "{{ here.name }}"

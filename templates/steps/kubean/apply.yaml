@@ -14,6 +14,7 @@ preconditions:
       {{ installer.nothing_under_way(kubean, operation, migration, step, operation.changes_inventory_before) }}
     expect: no other operation is under way
     timeoutSeconds: 60
+    retryEverySeconds: 5
   - note: {en: "The API is available", zh: "API 可用"}
     on: workstation
     shell: |

@@ -22,6 +22,7 @@ preconditions:
       {{ balancer_ready }}
     expect: ^ok
     timeoutSeconds: 60
+    retryEverySeconds: 5
 run:
   - note: {en: "Copy the control plane's files to the workstation", zh: "将控制平面节点的文件复制到操作机"}
     on: workstation

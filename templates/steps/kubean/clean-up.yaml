@@ -13,6 +13,7 @@ preconditions:
       [ "$found" = 0 ]
     expect: "nodes called {{ here.name }}: 0"
     timeoutSeconds: 60
+    retryEverySeconds: 5
 run:
   - when: "!has_failed"
     note: {en: "Stop the services and processes that were left running", zh: "停止遗留的服务与进程"}
@@ -29,6 +30,7 @@ run:
       done
       echo 'nothing of a pod runs here'
     expect: nothing of a pod runs here
+  - {when: "!has_failed", include: machine/move-backups}
   - when: has_failed
     note: {en: "It is still off", zh: "它仍处于关机状态"}
     on: workstation
@@ -61,6 +63,7 @@ verify:
       [ "$found" = 0 ]
     expect: "nodes called {{ here.name }}: 0"
     timeoutSeconds: 60
+    retryEverySeconds: 5
 noWayBack:
   en: "{{ here.name }} can join again only as a new machine."
   zh: "{{ here.name }} 只能作为新机器重新加入。"

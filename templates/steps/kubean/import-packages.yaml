@@ -31,6 +31,7 @@ preconditions:
       echo 'everything to import is there'
     expect: everything to import is there
     timeoutSeconds: 300
+    retryEverySeconds: 5
 run:
   - note: {en: "Import the packages, unless they are there already", zh: "导入软件包（已存在则跳过）"}
     on: workstation

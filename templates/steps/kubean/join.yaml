@@ -14,6 +14,7 @@ preconditions:
       {{ installer.nothing_under_way(kubean, operation, migration, step, operation.changes_inventory_before) }}
     expect: no other operation is under way
     timeoutSeconds: 60
+    retryEverySeconds: 5
   - note: {en: "The machine is not yet registered in the cluster or in etcd", zh: "该机器尚未在集群与 etcd 中注册"}
     on: workstation
     shell: |
@@ -29,6 +30,7 @@ preconditions:
       echo 'nobody knows it'
     expect: nobody (asks|knows it)
     timeoutSeconds: 60
+    retryEverySeconds: 5
   - note: {en: "All other etcd members are healthy voters", zh: "其余 etcd 成员均为投票成员且健康"}
     on: "{{ etcd.witness.name }}"
     shell: |
@@ -151,6 +153,7 @@ run:
       echo 'it has its labels and taints again'
     expect: it has its labels and taints again
     timeoutSeconds: 300
+  - {when: self_reliant, include: kubean/use-own-api-server}
 verify:
   - when: is_node
     note: {en: "The node is Ready and schedulable, and runs the cluster's Kubernetes release", zh: "节点就绪、可调度，且 Kubernetes 版本与集群一致"}
@@ -171,6 +174,7 @@ verify:
       echo "{{ here.name }} is ready, on $ours"
     timeoutSeconds: 300
     expect: "{{ here.name }} is ready, on"
+    retryEverySeconds: 5
   - when: comes_back
     note: {en: "It has all the labels and taints that it had before", zh: "原有的标签与污点齐全"}
     on: workstation
@@ -181,6 +185,7 @@ verify:
       echo 'no label and no taint is missing'
     expect: no label and no taint is missing
     timeoutSeconds: 120
+    retryEverySeconds: 5
   - when: is_node
     note: {en: "The node's pods of DaemonSets in kube-system are ready", zh: "该节点上 kube-system 中 DaemonSet 的 Pod 均就绪"}
     on: workstation
@@ -191,6 +196,7 @@ verify:
     expect: pods of DaemonSets, all ready
     timeoutSeconds: 900
     retryEverySeconds: 15
+  - {when: is_node, include: node/joined}
   - when: is_member
     note: {en: "All etcd members are healthy voters, including the new one", zh: "包括新成员在内，所有 etcd 成员均为投票成员且健康"}
     on: "{{ etcd.witness.name }}"

@@ -14,6 +14,7 @@ preconditions:
       {{ installer.nothing_under_way(kubean, operation, migration, step, operation.changes_inventory_after) }}
     expect: no other operation is under way
     timeoutSeconds: 60
+    retryEverySeconds: 5
   - note: {en: "The API is available without it", zh: "没有该节点时 API 仍可用"}
     on: workstation
     shell: |
@@ -88,22 +89,16 @@ preconditions:
       echo '{{ here.name }} is off'
     expect: is off$
     timeoutSeconds: 120
+    retryEverySeconds: 5
   - when: drains
     note: {en: "The other nodes have room for its pods", zh: "其余节点可容纳它的 Pod"}
     on: workstation
     shell: |
       set -euo pipefail
-      here=$({{ api.kubectl }} get pods -A --field-selector=spec.nodeName={{ here.name }},status.phase=Running --no-headers -o custom-columns=KIND:.metadata.ownerReferences[0].kind)
-      moving=$(awk 'NF && $1 != "DaemonSet" && $1 != "Node" { n++ } END { print n + 0 }' <<< "$here")
-      nodes=$({{ api.kubectl }} get nodes -o jsonpath='{range .items[*]}{.metadata.name} {.status.allocatable.pods} {.spec.unschedulable} {.spec.taints[*].effect}{"\n"}{end}')
-      pods=$({{ api.kubectl }} get pods -A --field-selector=status.phase=Running --no-headers -o custom-columns=NODE:.spec.nodeName)
-      # A node that is closed, or tainted against pods, has no room for any.
-      room=$({ awk '$1 != "{{ here.name }}" && !/ (true|NoSchedule|NoExecute)( |$)/ { print "node", $1, $2 }' <<< "$nodes"; awk '{ print "pod", $1 }' <<< "$pods"; } |
-        awk '$1 == "node" { room[$2] = $3 } $1 == "pod" && ($2 in room) { room[$2]-- } END { for (name in room) if (room[name] > 0) sum += room[name]; print sum + 0 }')
-      [ "$moving" -le "$room" ] || { echo "$moving pods would move, and there is room for $room" >&2; exit 1; }
-      echo "$moving pods move, and find room: $room"
+      {{ node.room(api.kubectl, here, [here.name]) }}
     expect: pods move, and find room
     timeoutSeconds: 60
+    retryEverySeconds: 5
   - when: drains
     note: {en: "It runs no bare pods (pods without a controller): kubespray would delete them for good", zh: "该节点上没有裸 Pod（不受控制器管理）：kubespray 会将其永久删除"}
     on: workstation
@@ -115,6 +110,7 @@ preconditions:
       echo 'every pod has somebody who makes it anew'
     expect: every pod has somebody who makes it anew
     timeoutSeconds: 60
+    retryEverySeconds: 5
   - when: is_node
     note: {en: "No volume is bound to it", zh: "没有绑定到该节点的卷"}
     on: workstation
@@ -130,6 +126,7 @@ preconditions:
       echo 'no volume is bound to it'
     expect: no volume is bound to it
     timeoutSeconds: 60
+    retryEverySeconds: 5
   - when: "!has_failed"
     note: {en: "It runs no containers outside Kubernetes and no nginx service: the reset would delete them", zh: "该机器上没有 Kubernetes 以外的容器，也没有 nginx 服务：reset 会将其删除"}
     on: "{{ here.name }}"
@@ -141,6 +138,7 @@ preconditions:
     expect: nobody else loses anything here
     timeoutSeconds: 60
 run:
+  - {when: self_reliant, include: kubean/use-own-api-server}
   - when: is_node
     note: {en: "Record how many pods are Pending before the first removal", zh: "记录首次移除之前处于 Pending 状态的 Pod 数"}
     on: workstation
@@ -175,6 +173,7 @@ run:
       echo 'its labels and taints are kept'
     expect: its labels and taints are
     timeoutSeconds: 60
+  - {when: drains_before_operation, include: node/drain}
   - when: heir
     note: {en: "If it is the etcd leader, move the leader to a member that stays", zh: "若它是 etcd 的 leader，则将 leader 移交给保留的成员"}
     on: "{{ etcd.witness.name }}"
@@ -220,6 +219,7 @@ verify:
       [ "$found" = 0 ]
     expect: "nodes called {{ here.name }}: 0"
     timeoutSeconds: 60
+    retryEverySeconds: 5
   - when: is_member
     note: {en: "The other machines are the only etcd members, and are healthy", zh: "etcd 成员只剩其余机器，且运行正常"}
     on: "{{ etcd.witness.name }}"

@@ -12,6 +12,7 @@ preconditions:
       echo 'no operation is under way'
     expect: no operation is under way
     timeoutSeconds: 60
+    retryEverySeconds: 5
   - note: {en: "The operator's inventory contains no passwords", zh: "operator 的主机清单中没有密码"}
     on: workstation
     shell: |
@@ -82,6 +83,7 @@ preconditions:
       echo 'the DNS is as it was applied'
     expect: the DNS is as it was applied
     timeoutSeconds: 120
+    retryEverySeconds: 5
   - when: rewrites_containerd
     note: {en: "No registry and no runtime configured in containerd gets lost ({{ at_once }} machines at a time)", zh: "containerd 的镜像仓库与运行时配置不会丢失（同时 {{ at_once }} 台）"}
     on: workstation
@@ -172,6 +174,7 @@ verify:
       echo 'it reads what was reviewed'
     expect: it reads what was reviewed
     timeoutSeconds: 60
+    retryEverySeconds: 5
 rollback:
   - note: {en: "Restore the operator's previous inventory and variables", zh: "恢复 operator 原有的主机清单与变量"}
     on: workstation

@@ -38,6 +38,7 @@ verify:
       echo 'nobody knows it'
     expect: nobody knows it
     timeoutSeconds: 60
+    retryEverySeconds: 5
   - when: os
     note: {en: "It runs {{ os.name }}", zh: "操作系统为 {{ os.name }}"}
     on: "{{ here.name }}"

@@ -14,6 +14,7 @@ preconditions:
       echo 'two clusters'
     expect: two clusters
     timeoutSeconds: 60
+    retryEverySeconds: 5
   - note: {en: "The operator's objects for this cluster are those of the spec", zh: "本集群在 operator 中的各对象与 spec 一致"}
     on: workstation
     shell: |
@@ -27,6 +28,7 @@ preconditions:
       echo 'the objects are those of the spec'
     expect: the objects are those of the spec
     timeoutSeconds: 60
+    retryEverySeconds: 5
   - note: {en: "The version of the operator is {{ kubean.operator }}", zh: "operator 版本为 {{ kubean.operator }}"}
     on: workstation
     shell: |
@@ -40,6 +42,7 @@ preconditions:
       esac
     expect: the operator is
     timeoutSeconds: 60
+    retryEverySeconds: 5
   - note: {en: "The API server and all kubelets run {{ kubean.kube_release }}", zh: "API server 与所有 kubelet 的版本均为 {{ kubean.kube_release }}"}
     on: workstation
     shell: |
@@ -50,6 +53,7 @@ preconditions:
         awk '{ version = $2; sub(/\+.*/, "", version) } version != "{{ kubean.kube_release }}" { bad = 1; print $1 " runs " $2 } END { print (bad ? "not " : "") "all run {{ kubean.kube_release }}"; exit bad }'
     expect: ^all run
     timeoutSeconds: 60
+    retryEverySeconds: 5
   - note: {en: "The last operation used the same image, and no operation is running", zh: "上一次操作使用相同的镜像，且没有正在执行的操作"}
     on: workstation
     shell: |
@@ -65,6 +69,7 @@ preconditions:
       echo 'no operation is under way'
     expect: no operation is under way
     timeoutSeconds: 60
+    retryEverySeconds: 5
   - note: {en: "The operator keeps at least as many operations as this plan needs", zh: "operator 保留的操作数不少于本计划所需"}
     on: workstation
     shell: |
@@ -81,6 +86,7 @@ preconditions:
       echo "the limit is $limit: nothing is deleted too early"
     expect: nothing is deleted too early
     timeoutSeconds: 60
+    retryEverySeconds: 5
 trouble:
   - symptom: {en: "The versions of Kubernetes differ (`not all run …`)", zh: "Kubernetes 版本不一致（`not all run …`）"}
     action: {en: "An operation with `upgrade-cluster.yml` would upgrade everything that is older. First finish or undo the upgrade that is in progress. Then correct `kubernetes` in the spec and compile again.", zh: "包含 `upgrade-cluster.yml` 的操作会把较旧的部分真正升级。请先单独完成或撤销正在进行的升级，再更正 spec 中的 `kubernetes` 并重新生成计划。"}

@@ -13,6 +13,7 @@ preconditions:
       echo 'no operation is under way'
     expect: no operation is under way
     timeoutSeconds: 60
+    retryEverySeconds: 5
 run:
   - note: {en: "Back up the current inventory, then replace it with that of this step", zh: "先备份现有的主机清单，再替换为本步骤的主机清单"}
     on: workstation
@@ -38,6 +39,7 @@ verify:
       echo 'the order is that of the plan'
     expect: the order is that of the plan
     timeoutSeconds: 60
+    retryEverySeconds: 5
 rollback:
   - note: {en: "Restore the previous order", zh: "恢复原来的顺序"}
     on: workstation

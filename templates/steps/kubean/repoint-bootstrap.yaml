@@ -23,6 +23,7 @@ preconditions:
       echo 'one certificate authority'
     expect: one certificate authority
     timeoutSeconds: 60
+    retryEverySeconds: 5
 run:
   - note: {en: "Back up both ConfigMaps, then change the address where it is that of another machine of this plan", zh: "先备份两个 ConfigMap，再修改其中的地址（仅当它属于本计划中的其他机器时才修改）"}
     on: workstation
@@ -63,6 +64,7 @@ verify:
       echo 'machines that join are sent to one that is there'
     expect: are sent to one that is there
     timeoutSeconds: 60
+    retryEverySeconds: 5
 rollback:
   - note: {en: "Restore the previous content", zh: "恢复原有内容"}
     on: workstation

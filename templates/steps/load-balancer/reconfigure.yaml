@@ -1,8 +1,11 @@
 # Gives a running load balancer a new list of API servers.
 title: {en: "Point {{ balancer.name }} on {{ here.name }} to {% for m in upstreams %}{{ m.name }}{% if not loop.last %}, {% endif %}{% endfor %}", zh: "将 {{ here.name }} 上的 {{ balancer.name }} 指向 {% for m in upstreams %}{{ m.name }}{% if not loop.last %}、{% endif %}{% endfor %}"}
 why:
-  en: "The list of API servers to which {{ balancer.name }} on {{ here.name }} forwards changes. All API servers of the new list already run. Reloading {{ balancer.name }} loses no request; connections to an API server that is no longer listed are closed at the latest when it stops, and their clients reconnect."
-  zh: "{{ here.name }} 上 {{ balancer.name }} 所指向的 API server 列表有变化。新列表中的 API server 均已提供服务。重新加载 {{ balancer.name }} 不会丢失请求；到已移出列表的 API server 的连接最迟在其停止时断开，客户端随即重连。"
+  en: "The list of API servers to which {{ balancer.name }} on {{ here.name }} forwards changes. All API servers of the new list already run. Reloading {{ balancer.name }} refuses no new connection."
+  zh: "{{ here.name }} 上 {{ balancer.name }} 所指向的 API server 列表有变化。新列表中的 API server 均已提供服务。重新加载 {{ balancer.name }} 不会拒绝新连接。"
+risk:
+  en: "{% if balancer.is_whole %}Ten seconds after the reload, {{ balancer.name }} closes every connection from before it. Kubelets and controllers reconnect; `kubectl exec`, `port-forward` and `logs -f` end.{% endif %}"
+  zh: "{% if balancer.is_whole %}重新加载十秒后，{{ balancer.name }} 会关闭此前的所有连接。kubelet 与控制器会自动重连；`kubectl exec`、`port-forward` 与 `logs -f` 会中断。{% endif %}"
 preconditions:
   - each: upstreams
     note: {en: "It can reach the API server of {{ item.name }}", zh: "可连接 {{ item.name }} 的 API server"}

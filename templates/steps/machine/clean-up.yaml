@@ -17,10 +17,14 @@ run:
           rm -f "$conf" /etc/keepalived/auth.conf /etc/keepalived/check_apiserver.sh
         fi
       fi
+      {% if password_file %}
+      if ! { {{ vrrp.runs_anyhow() }}; }; then rm -f -- '{{ password_file }}'; fi
+      {% endif %}
       {% endif %}
       awk '/^# replank {{ cluster }}: begin$/ { skip = 1 } !skip { print } /^# replank {{ cluster }}: end$/ { skip = 0 }' /etc/hosts > /etc/hosts.replank-new
       cat /etc/hosts.replank-new > /etc/hosts
       rm -f /etc/hosts.replank-new
+  - include: machine/move-backups
 verify:
   - note: {en: "The ports of the cluster are free", zh: "集群使用的端口均已不再监听"}
     on: "{{ here.name }}"

@@ -39,6 +39,7 @@ preconditions:
       echo 'no other volume lay on it'
     expect: no other volume lay on it
     timeoutSeconds: 60
+    retryEverySeconds: 5
 run:
   - when: member_goes_first
     note: {en: "Remove its member from etcd", zh: "从 etcd 中移除其成员"}
@@ -87,6 +88,7 @@ verify:
       [ "$found" = 0 ]
     expect: "nodes called {{ here.name }}: 0"
     timeoutSeconds: 60
+    retryEverySeconds: 5
   - when: carries_member
     note: {en: "Only the other machines are etcd members, and etcd accepts a write", zh: "etcd 成员只剩其余机器，且可以写入"}
     on: "{{ etcd.witness.name }}"

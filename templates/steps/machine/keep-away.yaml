@@ -14,6 +14,7 @@ preconditions:
       [ "$found" = 0 ]
     expect: "nodes called {{ here.name }}: 0"
     timeoutSeconds: 60
+    retryEverySeconds: 5
 run:
   - note: {en: "It is still switched off", zh: "它仍处于关机状态"}
     on: workstation
@@ -35,6 +36,7 @@ verify:
       [ "$found" = 0 ]
     expect: "nodes called {{ here.name }}: 0"
     timeoutSeconds: 60
+    retryEverySeconds: 5
   - when: asks_etcd
     note: {en: "No etcd member has its address", zh: "etcd 成员中没有它的地址"}
     on: "{{ etcd.witness.name }}"
@@ -46,6 +48,7 @@ verify:
       echo 'etcd no longer has {{ here.name }}'
     expect: etcd no longer has
     timeoutSeconds: 60
+    retryEverySeconds: 5
 noWayBack:
   en: "{{ here.name }} can join again only as a new machine, with an empty disk."
   zh: "{{ here.name }} 只能在清空磁盘后作为新机器重新加入。"

@@ -97,6 +97,7 @@ preconditions:
       echo 'the networks stay as they are'
     expect: the networks stay as they are
     timeoutSeconds: 120
+    retryEverySeconds: 5
   - note: {en: "Their nodes have the labels that ocboot will set", zh: "其节点标签与 ocboot 将设置的一致"}
     on: workstation
     shell: |
@@ -109,6 +110,7 @@ preconditions:
       echo 'the labels stay as they are'
     expect: the labels stay as they are
     timeoutSeconds: 120
+    retryEverySeconds: 5
   - each: bridged
     note: {en: "{{ item.machine.name }} has its address on {{ item.interface }}, or on the bridge of that interface", zh: "{{ item.machine.name }} 的地址在 {{ item.interface }} 或该网卡所在的网桥上"}
     on: "{{ item.machine.name }}"
@@ -195,6 +197,7 @@ preconditions:
       echo 'the OnecloudCluster stays as it is'
     expect: the OnecloudCluster stays as it is
     timeoutSeconds: 180
+    retryEverySeconds: 5
   - note: {en: "Resource management is set as ocboot will set it, which depends on the operating system of {{ primary.name }}", zh: "资源管理开关与 ocboot 将设置的一致（取决于 {{ primary.name }} 的操作系统）"}
     on: "{{ primary.name }}"
     shell: |
@@ -209,6 +212,7 @@ preconditions:
       echo 'it stays as it is'
     expect: it stays as it is
     timeoutSeconds: 60
+    retryEverySeconds: 5
 run:
   - each: survivors
     note: {en: "{{ item.name }}: back up what ocboot overwrites{% if item.is_primary %}; the virtual IP moves here as well{% endif %}", zh: "{{ item.name }}：备份 ocboot 将覆盖的内容{% if item.is_primary %}；虚拟 IP 也会漂移到此处{% endif %}"}
@@ -342,11 +346,11 @@ run:
     expect: ocboot has ended without an error
     timeoutSeconds: 5520
 verify:
-  - note: {en: "The node is Ready, and there are {{ joined.count }} control planes", zh: "节点已就绪（Ready），且共有 {{ joined.count }} 个控制平面节点"}
+  - include: node/joined
+  - note: {en: "Its API server is ready, and there are {{ joined.count }} control planes", zh: "其 API server 已就绪，且共有 {{ joined.count }} 个控制平面节点"}
     on: workstation
     shell: |
       set -euo pipefail
-      {{ api.kubectl | replace('--request-timeout=20s', '--request-timeout=0') }} wait --for=condition=Ready 'node/{{ here.name }}' --timeout=180s
       kubectl --server={{ own_url }} --request-timeout=20s get --raw=/readyz
       count=$({{ api.kubectl }} get nodes -l node-role.kubernetes.io/control-plane=true --no-headers -o name | wc -l)
       [ "$count" = {{ joined.count }} ] || { echo "$count control planes, expected {{ joined.count }}" >&2; exit 1; }
@@ -357,8 +361,9 @@ verify:
       {{ cloud.labelled(api.kubectl) }}
       found=$(labelled '{{ here.name }}')
       [ "$found" = '{{ cloud.labels(ocboot) }}' ] || { echo "it is $found by its labels, expected {{ cloud.labels(ocboot) }}" >&2; exit 1; }
-    expect: condition met
+    expect: ^ok
     timeoutSeconds: 300
+    retryEverySeconds: 5
   - note: {en: "An existing member reports it as a voter of the same cluster", zh: "由原有成员确认它已是同一集群的投票成员"}
     on: "{{ etcd.witness.name }}"
     shell: |

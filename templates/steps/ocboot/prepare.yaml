@@ -14,6 +14,7 @@ preconditions:
       [ "$found" = 0 ]
     expect: "nodes called {{ here.name }}: 0"
     timeoutSeconds: 60
+    retryEverySeconds: 5
   - note: {en: "No older Kubernetes is installed", zh: "没有旧的 Kubernetes 残留"}
     on: "{{ here.name }}"
     shell: |
@@ -54,6 +55,7 @@ preconditions:
       echo "ocboot is there; routes of pods by BGP: $ipip"
     expect: "ocboot is there; routes of pods by BGP: (true|false)"
     timeoutSeconds: 60
+    retryEverySeconds: 5
 run:
   - note: {en: "It meets the requirements of ocboot, and has the right host name", zh: "满足 ocboot 的要求，且主机名正确"}
     on: "{{ here.name }}"

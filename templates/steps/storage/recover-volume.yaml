@@ -25,6 +25,7 @@ preconditions:
       echo 'the step begins: the claim lies on {{ from.name }}'
     expect: the step (begins|has begun before)
     timeoutSeconds: 60
+    retryEverySeconds: 5
   - when: is_set
     note: {en: "The StatefulSet has as many replicas as the spec declares", zh: "StatefulSet 的副本数与 spec 一致"}
     on: workstation
@@ -35,6 +36,7 @@ preconditions:
       echo 'the spec declares every claim: {{ volumes }} pods'
     expect: the spec declares every claim
     timeoutSeconds: 60
+    retryEverySeconds: 5
   - when: is_operated
     note: {en: "The operator that recreates the PVC and the Deployment is running", zh: "负责重建 PVC 与 Deployment 的 operator 正在运行"}
     on: workstation
@@ -83,6 +85,7 @@ preconditions:
       echo 'nothing else keeps the pod off {{ to.name }}'
     expect: nothing else keeps the pod off {{ to.name }}
     timeoutSeconds: 120
+    retryEverySeconds: 5
   - when: others
     note: {en: "The other volumes are in use by pods that are Ready", zh: "其余的卷均由就绪的 Pod 使用"}
     on: workstation

@@ -11,6 +11,7 @@ preconditions:
       {{ api.ready }}
     expect: ^ok
     timeoutSeconds: 60
+    retryEverySeconds: 5
 run:
   - note: {en: "Copy the units and the files that they read", zh: "复制 unit 及其读取的文件"}
     on: workstation

@@ -20,6 +20,7 @@ preconditions:
       echo 'begun before'
     expect: the old API serves|begun before
     timeoutSeconds: 60
+    retryEverySeconds: 5
   - note: {en: "The new control plane is installed and can reach etcd", zh: "新的控制平面已安装，并能连接 etcd"}
     on: "{{ here.name }}"
     shell: |
@@ -34,6 +35,7 @@ preconditions:
       echo 'ready'
     expect: ^ready$
     timeoutSeconds: 180
+    retryEverySeconds: 5
 run:
   - note: {en: "Stop the control plane on {{ from.name }} for good: the controllers first, the API server last", zh: "永久停止 {{ from.name }} 上的控制平面组件：先停止控制器，最后停止 API server"}
     on: "{{ from.name }}"

@@ -50,6 +50,7 @@ preconditions:
       {% endfor %}
       echo 'reaches etcd'
     expect: reaches etcd
+    retryEverySeconds: 5
 run:
   - note: {en: "Copy the programs and keys from {{ old.name }}", zh: "从 {{ old.name }} 复制程序与密钥"}
     on: workstation

@@ -30,6 +30,7 @@ preconditions:
       echo 'the DNS is the one of the spec'
     expect: the one of the spec
     timeoutSeconds: 300
+    retryEverySeconds: 5
   - when: rolls_by_kubectl
     note: {en: "kubectl supports `rolling-update`", zh: "kubectl 支持 `rolling-update`"}
     on: workstation

@@ -25,6 +25,7 @@ preconditions:
       done
       echo 'reaches all'
     expect: reaches all
+    retryEverySeconds: 5
 run:
   - note: {en: "Back up the current files", zh: "备份现有文件"}
     on: "{{ here.name }}"

@@ -15,6 +15,7 @@ preconditions:
       echo 'the controllers are there'
     expect: controllers are there
     timeoutSeconds: 120
+    retryEverySeconds: 5
 run:
   - note: {en: "Back up the replication controllers and the selector of the Service", zh: "备份 ReplicationController 与 Service 的选择器"}
     on: workstation

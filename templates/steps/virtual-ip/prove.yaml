@@ -87,6 +87,7 @@ verify:
       kubectl --server=https://{{ virtual_ip.host }}:{{ virtual_ip.api_port }}{% if virtual_ip.name or not virtual_ip.is_certified %} --tls-server-name={{ virtual_ip.name if virtual_ip.is_certified else 'kubernetes' }}{% endif %} --request-timeout=20s get --raw=/readyz
     expect: ^ok
     timeoutSeconds: 60
+    retryEverySeconds: 5
 rollback:
   - on: workstation
     shell: |

@@ -34,10 +34,10 @@ run:
       {% if virtual_ip.daemon.pod %}
       {{ daemon.entered(virtual_ip.daemon) }}
       {{ vrrp.written(virtual_ip) }}
-      in_pod /etc/keepalived/check_apiserver.sh
+      {{ vrrp.health_check_passes(virtual_ip, 'in_pod ') }}
       in_pod keepalived --config-test --use-file "$file"
       {% else %}
-      /etc/keepalived/check_apiserver.sh
+      {{ vrrp.health_check_passes(virtual_ip) }}
       keepalived --config-test --use-file /etc/keepalived/keepalived.conf
       systemctl enable keepalived
       {% endif %}
@@ -46,7 +46,7 @@ run:
       {{ vrrp.no_fault(virtual_ip.daemon) }}
       {{ vrrp.is_active(virtual_ip.daemon) }}
     expect: ^active$
-    timeoutSeconds: 60
+    timeoutSeconds: 180
 verify:
   - note: {en: "Exactly one machine holds the address", zh: "恰有一台机器持有该地址"}
     on: workstation

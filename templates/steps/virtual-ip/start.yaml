@@ -43,9 +43,9 @@ run:
       {{ shell.here(here) }}
       {% if virtual_ip.daemon.pod %}
       {{ vrrp.written(virtual_ip) }}
-      /etc/keepalived/check_apiserver.sh
+      {{ vrrp.health_check_passes(virtual_ip) }}
       {% else %}
-      /etc/keepalived/check_apiserver.sh
+      {{ vrrp.health_check_passes(virtual_ip) }}
       test -s /etc/keepalived/keepalived.conf
       keepalived --config-test --use-file /etc/keepalived/keepalived.conf
       {% endif %}
@@ -55,7 +55,7 @@ run:
       {{ vrrp.no_fault(virtual_ip.daemon) }}
       {{ vrrp.is_active(virtual_ip.daemon) }}
     expect: ^active$
-    timeoutSeconds: 120
+    timeoutSeconds: 180
 verify:
   - note: {en: "{% if others %}The address stays where it was{% else %}It holds the address{% endif %}", zh: "{% if others %}虚拟 IP 仍在原处{% else %}它持有虚拟 IP{% endif %}"}
     on: workstation

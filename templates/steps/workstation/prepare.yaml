@@ -58,6 +58,7 @@ preconditions:
       echo 'the nodes are {{ count_of_nodes }}, all ready'
     expect: all ready
     timeoutSeconds: 60
+    retryEverySeconds: 5
 run:
   - note: {en: "Start the record of this run: backups, notes and confirmations from here on belong to this run only", zh: "开始本次执行的记录：此后的备份、记录与确认仅对本次执行有效"}
     on: workstation
@@ -138,6 +139,7 @@ verify:
       {{ api.ready }}
     expect: ^ok
     timeoutSeconds: 60
+    retryEverySeconds: 5
 rollback:
   - note: {en: "Nothing in the cluster was changed; the record may stay", zh: "集群未做任何变更；执行记录可以保留"}
     on: workstation

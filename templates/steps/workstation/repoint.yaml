@@ -35,6 +35,7 @@ verify:
       set -euo pipefail
       kubectl config view --minify -o jsonpath='{.clusters[0].cluster.server}{"\n"}'
     expect: ^{{ join_url | pattern }}$
+    retryEverySeconds: 5
   - note: {en: "The API responds through this kubeconfig", zh: "通过该 kubeconfig 可访问 API"}
     on: workstation
     shell: |
@@ -43,6 +44,7 @@ verify:
       echo 'the kubeconfig points to the API'
     expect: points to the API
     timeoutSeconds: 90
+    retryEverySeconds: 5
 rollback:
   - note: {en: "Restore the previous server address", zh: "恢复原有的 server 地址"}
     on: workstation

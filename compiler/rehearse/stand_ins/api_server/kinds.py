@@ -37,6 +37,7 @@ KINDS = (
     Kind("Pod", "pods", short=("po",)),
     Kind("ConfigMap", "configmaps", short=("cm",)),
     Kind("Secret", "secrets"),
+    Kind("Event", "events", short=("ev",)),
     Kind("Service", "services", short=("svc",), kept_as="services/specs"),
     Kind("Endpoints", "endpoints", short=("ep",), kept_as="services/endpoints"),
     Kind("PersistentVolumeClaim", "persistentvolumeclaims", short=("pvc",)),

@@ -28,6 +28,8 @@ DATA = "/var/lib/rancher/k3s/server"
 KUBECONFIG, SERVING = "/etc/rancher/k3s/k3s.yaml", f"{DATA}/tls/serving"
 # A real server needs 8 s and more from its start to its first answer; a plan must not live on being served at once.
 STARTUP_SECONDS = 2
+# k3s starts the kubelet when the API server is ready (pkg/executor/embed/embed.go), so a new node registers some seconds after that.
+REGISTRATION_SECONDS = 4
 
 
 def bootstrap(store: Etcd, password: str) -> tuple[str, str]:
@@ -143,6 +145,8 @@ def run(release: str, values: Values) -> None:
     while refusal := nodes.refused(store, values["node-name"], nodes.own_password()):
         log(refusal)
         time.sleep(1)
+    if api.find("Node", None, values["node-name"]) is None:
+        time.sleep(REGISTRATION_SECONDS)
     manifests = {each.partition("=")[2] for each in values.get("kubelet-arg", []) if each.startswith("pod-manifest-path=")}
     Kubelet(api, nodes.node("server", values, release, member), static_pods.watched(manifests)).run(nodes.notify_ready)
 

@@ -47,7 +47,8 @@ def completed(machine: str | None) -> dict[str, Any]:
 def packages(machine: str) -> None:
     put(machine, parts.programs(KUBEADM["version"]), "0755")
     put(machine, parts.kubelet_units())
-    run(machine, "mkdir -p /etc/kubernetes/manifests")
+    # containerd creates the directory for the CNI configuration when it starts.
+    run(machine, "mkdir -p /etc/kubernetes/manifests /etc/cni/net.d")
 
 
 def standalone(machine: str) -> None:
@@ -91,6 +92,8 @@ def control_plane(machine: str) -> None:
     elif SOURCE["api"] not in ("virtualIp", machine):
         # kubeadm lets the kubelet of a control plane use the cluster's endpoint. People point it elsewhere: the worst is played.
         run(machine, f"sed -i 's#server: .*#server: {SERVER}#' /etc/kubernetes/kubelet.conf")
+    # The copy that kubeadm's guide has a user make. It is outdated: nothing answers at its address.
+    run(machine, "mkdir -p /root/.kube\nsed 's#server: .*#server: https://127.0.0.1:1#' /etc/kubernetes/admin.conf > /root/.kube/config")
     if kube_vip := KUBEADM.get("kubeVip"):
         config = "/etc/kubernetes/admin.conf"
         if machine == SOURCE["controlPlane"][0] and minor(KUBEADM["version"]) >= 29:

@@ -39,7 +39,10 @@ def create_token(flags: dict[str, str]) -> None:
     given = {"token-id": identifier, "token-secret": secret, "expiration": expiration, "description": flags.get("description", "")}
     metadata = {"name": f"bootstrap-token-{identifier}", "namespace": "kube-system"}
     data = {key: kubeconfig.encoded(value) for key, value in given.items()}
-    Api.of(f"{KUBE}/admin.conf").create("Secret", {"metadata": metadata, "type": "bootstrap.kubernetes.io/token", "data": data})
+    # Without the flag, the user's own kubeconfig is preferred (cmd/kubeadm/app/cmd/util, `GetKubeConfigPath`).
+    own = os.path.expanduser("~/.kube/config")
+    api = Api.of(flags.get("kubeconfig") or (own if os.path.exists(own) else f"{KUBE}/admin.conf"))
+    api.create("Secret", {"metadata": metadata, "type": "bootstrap.kubernetes.io/token", "data": data})
     print(f"{identifier}.{secret}")
 
 
@@ -69,6 +72,8 @@ def join(settings: Settings) -> None:
     cluster, _ = kubeconfig.current(kubeconfig.read(path))
     members = prepare_control_plane(settings, Api.of(path)) if "controlPlane" in given else None
     start_kubelet(path, cluster, settings, (given.get("nodeRegistration") or {}).get("taints") or [])
+    # What the DaemonSet of a network plugin writes on a new node, and `kubeadm reset` leaves.
+    write("/etc/cni/net.d/10-flannel.conflist", "{}\n", 0o644)
     if members:
         members.join()
         finish_control_plane(settings)

@@ -102,7 +102,7 @@ def main():
     start_control_planes(run)
     first = run.inventory.first("kube_control_plane")
     own = url(first.ip, 6443)
-    kubeconfig.write("/root/.kube/config", yaml.safe_load(first.read(f"{parts.KUBE}/admin.conf").replace("https://127.0.0.1:6443", own)))
+    kubeconfig.write("/root/.kube/config", yaml.safe_load(first.read(f"{parts.KUBE}/kubelet.conf").replace("https://127.0.0.1:6443", own)))
     api = Api.of("/root/.kube/config")
     tell(api, join.endpoint(run) or own, first.read(f"{parts.SSL}/ca.crt"))
     on_each(run.inventory.group("kube_node"), lambda host: join.worker(run, host))

@@ -112,9 +112,13 @@ def take_along(run, host, first):
     addresses = [each.ip for each in run.inventory.group("kube_control_plane")] + ([str(run.balancer()["address"])] if run.balancer() else [])
     sign(host, task, "kube-apiserver", f"{SSL}/apiserver.crt", f"{SSL}/apiserver.key", f"{SSL}/ca.crt", f"{SSL}/ca.key", [host.ip, *addresses])
     host.must("Install kubectl", f"install -D -m 0755 /dev/stdin {BIN}/kubectl", KUBECTL)
-    own = credentials(host, host, "kubernetes-admin", "https://127.0.0.1:6443")
-    for name in ("admin.conf", "kubelet.conf"):
+    local = "https://127.0.0.1:6443"
+    own = credentials(host, host, "kubernetes-admin", local)
+    for name in ("controller-manager.conf", "kubelet.conf"):
         host.write("Write the kubeconfigs", f"{KUBE}/{name}", own, "0600")
+    # Since kubernetes-sigs/kubespray#12870, admin.conf keeps the endpoint that kubeadm wrote.
+    server = (endpoint(run) or machine.url(first.ip, 6443)) if run.version >= (2, 31, 0) else local
+    host.write("Write the kubeconfigs", f"{KUBE}/admin.conf", own.replace(local, server), "0600")
 
 
 def credentials(host, at, name, server):

@@ -119,7 +119,7 @@ def api_manifest(host, version, endpoints, certificates):
 
 
 def controllers_manifest(version):
-    return manifest("kube-controller-manager", ["kube-controller-manager", f"--kubeconfig={KUBE}/admin.conf"], version)
+    return manifest("kube-controller-manager", ["kube-controller-manager", f"--kubeconfig={KUBE}/controller-manager.conf"], version)
 
 
 def proxy_settings(control_planes):

@@ -29,7 +29,7 @@ ip -o addr show to '10.30.0.22' | grep -q . || { echo 'stop: this machine is not
 echo 'this is agent-2'
 COMMAND
 
-precondition on=workstation expect='nodes called agent-2: 0' within=60 \
+precondition on=workstation expect='nodes called agent-2: 0' within=60 every=5 \
   note='The cluster has no node with this name or address' <<'COMMAND'
 set -euo pipefail
 nodes=$(kubectl --server=https://10.30.0.11:6443 --request-timeout=20s get nodes --no-headers -o custom-columns=NAME:.metadata.name)
@@ -137,7 +137,7 @@ getent ahosts 'agent-2' | awk '$1 == "10.30.0.22" { found = 1 } END { exit !foun
 echo 'agent-2 is 10.30.0.22'
 COMMAND
 
-verify on=workstation expect='^v1\.31\.4\+k3s1$' within=60 \
+verify on=workstation expect='^v1\.31\.4\+k3s1$' within=60 every=5 \
   note='The cluster runs the same release' <<'COMMAND'
 set -euo pipefail
 kubectl --server=https://10.30.0.11:6443 --request-timeout=20s get nodes --no-headers -o custom-columns=VERSION:.status.nodeInfo.kubeletVersion | sort -u

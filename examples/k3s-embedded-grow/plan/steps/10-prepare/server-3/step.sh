@@ -55,7 +55,7 @@ test -s '/etc/keepalived/vrrp-password' || { echo 'put the password of the new a
 echo 'the password is there'
 COMMAND
 
-precondition on=workstation expect='nodes called server-3: 0' within=60 \
+precondition on=workstation expect='nodes called server-3: 0' within=60 every=5 \
   note='The cluster has no node with this name or address' <<'COMMAND'
 set -euo pipefail
 nodes=$(kubectl --server=https://10.30.0.11:6443 --request-timeout=20s get nodes --no-headers -o custom-columns=NAME:.metadata.name)
@@ -104,7 +104,10 @@ if [ -x /usr/local/bin/etcdctl ]; then
 else
   # Before the first step has copied etcdctl. etcd lists its members on the peer port too (server/etcdserver/api/etcdhttp/peer.go).
   tls=/var/lib/rancher/k3s/server/tls/etcd
-  members=$(curl --globoff --silent --show-error --fail --noproxy '*' --max-time 10 --cacert $tls/peer-ca.crt --cert $tls/peer-server-client.crt --key $tls/peer-server-client.key https://10.30.0.11:2380/members)
+  # The peer port of etcd offers HTTP/2 and does not speak it. A curl without HTTP/2 may not know the option.
+  http1=
+  case $(curl --version) in *HTTP2*) http1=--http1.1 ;; esac
+  members=$(curl --globoff ${http1:+"$http1"} --silent --show-error --fail --noproxy '*' --max-time 10 --cacert $tls/peer-ca.crt --cert $tls/peer-server-client.crt --key $tls/peer-server-client.key https://10.30.0.11:2380/members)
 fi
 case $members in
   *'//10.30.0.13:2380'*) echo 'server-3 is a member of the etcd of this cluster, and may count for its quorum' >&2; exit 1 ;;
@@ -220,7 +223,7 @@ getent ahosts 'server-3' | awk '$1 == "10.30.0.13" { found = 1 } END { exit !fou
 echo 'server-3 is 10.30.0.13'
 COMMAND
 
-verify on=workstation expect='^v1\.31\.4\+k3s1$' within=60 \
+verify on=workstation expect='^v1\.31\.4\+k3s1$' within=60 every=5 \
   note='The cluster runs the same release' <<'COMMAND'
 set -euo pipefail
 kubectl --server=https://10.30.0.11:6443 --request-timeout=20s get nodes --no-headers -o custom-columns=VERSION:.status.nodeInfo.kubeletVersion | sort -u

@@ -13,10 +13,10 @@ commands() {
 title 'Back up etcd'
 reach server-1 root@10.30.0.11 22
 
-precondition on=server-1 expect='^1 members, all voting and started' within=60 \
+precondition on=server-1 expect='^1 members, all voting and started' within=60 every=5 \
   note='Every member that responds is a voter, and only failed machines do not respond' <<'COMMAND'
 set -euo pipefail
-test -x /usr/local/bin/etcdctl || { echo 'missing: /usr/local/bin/etcdctl; k3s brings none along' >&2; exit 1; }
+test -x /usr/local/bin/etcdctl || { echo '/usr/local/bin/etcdctl is not installed, and k3s does not contain it' >&2; exit 1; }
 etcdctl() { env -i ETCDCTL_API=3 /usr/local/bin/etcdctl --command-timeout=10s --cacert=/var/lib/rancher/k3s/server/tls/etcd/server-ca.crt --cert=/var/lib/rancher/k3s/server/tls/etcd/client.crt --key=/var/lib/rancher/k3s/server/tls/etcd/client.key --endpoints='https://10.30.0.11:2379' "$@"; }
 etcdctl member list | awk -F', ' -v expected=' https://10.30.0.11:2380' -v known='' -v besides='' '
   BEGIN { n = split(expected, list, " "); for (i in list) missing[list[i]] = 1; split(known, list, " "); for (i in list) failed[list[i]] = 1 }

@@ -147,7 +147,7 @@ etcdctl endpoint status -w fields |
   awk -F' : ' '/^"ClusterID"/ { seen[$2] = 1 } END { for (id in seen) n++; if (n != 1) print n + 0, "clusters"; exit n != 1 }'
 COMMAND
 
-verify on=server-1 expect='^OK$' within=60 \
+verify on=server-1 expect='^OK$' within=60 every=5 \
   note='etcd accepts a write, and no alarm is set' <<'COMMAND'
 set -euo pipefail
 etcdctl() { env -i ETCDCTL_API=3 /usr/local/bin/etcdctl --command-timeout=10s --cacert=/var/lib/rancher/k3s/server/tls/etcd/server-ca.crt --cert=/var/lib/rancher/k3s/server/tls/etcd/client.crt --key=/var/lib/rancher/k3s/server/tls/etcd/client.key --endpoints='https://10.30.0.11:2379,https://10.30.0.12:2379,https://10.30.0.13:2379' "$@"; }
@@ -156,10 +156,38 @@ alarms=$(etcdctl alarm list)
 [ -z "$alarms" ] || { echo "$alarms" >&2; exit 1; }
 COMMAND
 
-verify on=workstation expect='condition met' within=240 \
-  note='The node is Ready and labelled as an etcd member' <<'COMMAND'
+verify on=workstation expect='condition met' within=300 every=2 \
+  note='The node has registered, and is Ready' <<'COMMAND'
 set -euo pipefail
-kubectl --server=https://10.30.0.11:6443 --request-timeout=0 wait --for=condition=Ready 'node/server-3' --timeout=180s
+kubectl --server=https://10.30.0.11:6443 --request-timeout=0 wait --for=condition=Ready 'node/server-3' --timeout=60s
+COMMAND
+
+verify on=workstation expect='a pod has run' within=240 every=60 \
+  note='A pod with the pod network runs on it; the pod is deleted again' <<'COMMAND'
+set -euo pipefail
+pod=replank-probe-$(cksum <<< 'server-3' | cut -d ' ' -f 1)
+images=$(kubectl --server=https://10.30.0.11:6443 --request-timeout=20s get node 'server-3' -o jsonpath='{.status.images[*].names[*]}')
+image=$(tr ' ' '\n' <<< "$images" | awk '/pause:[^@]*$/ && !found { found = $0 } END { print found ? found : "registry.k8s.io/pause:3.10" }')
+kubectl --server=https://10.30.0.11:6443 --request-timeout=20s -n kube-system delete pod "$pod" --ignore-not-found
+kubectl --server=https://10.30.0.11:6443 --request-timeout=20s -n kube-system run "$pod" --image="$image" --image-pull-policy=Never --restart=Never --overrides='{"apiVersion": "v1", "spec": {"nodeName": "server-3", "tolerations": [{"operator": "Exists"}], "automountServiceAccountToken": false, "terminationGracePeriodSeconds": 0, "activeDeadlineSeconds": 300}}'
+result=failed
+deadline=$((SECONDS + 180))
+while [ "$SECONDS" -lt "$deadline" ]; do
+  state=$(kubectl --server=https://10.30.0.11:6443 --request-timeout=20s -n kube-system get pod "$pod" --no-headers -o custom-columns='IP:.status.podIP,PHASE:.status.phase,REASON:.status.containerStatuses[0].state.waiting.reason' || true)
+  case $state in '<none>'*) ;; *Running* | *Image*) result=started; break ;; esac
+  sleep 2
+done
+if [ "$result" = failed ]; then
+  kubectl --server=https://10.30.0.11:6443 --request-timeout=20s -n kube-system get events --field-selector "involvedObject.name=$pod" --no-headers -o custom-columns=REASON:.reason,MESSAGE:.message | tail -n 3 >&2 || true
+fi
+kubectl --server=https://10.30.0.11:6443 --request-timeout=20s -n kube-system delete pod "$pod" --ignore-not-found
+[ "$result" = started ] || { echo 'no pod with the pod network starts on server-3 within three minutes' >&2; exit 1; }
+echo "a pod has run on server-3, at ${state%% *}"
+COMMAND
+
+verify on=workstation expect='^ok' within=240 every=5 \
+  note='Its API server is ready, and its node is labelled as an etcd member' <<'COMMAND'
+set -euo pipefail
 kubectl --server=https://10.30.0.13:6443 --request-timeout=20s get --raw=/readyz
 members=$(kubectl --server=https://10.30.0.11:6443 --request-timeout=20s get nodes -l node-role.kubernetes.io/etcd=true --no-headers -o custom-columns=NAME:.metadata.name)
 grep -qx 'server-3' <<< "$members" || { echo 'its node is not marked as a member of etcd: deleting it would not remove the member' >&2; exit 1; }
@@ -272,6 +300,7 @@ trouble '`Node password rejected, duplicate hostname`' 'The cluster still has th
 trouble 'It stays a learner' 'k3s promotes it when it has copied the data. Look at `journalctl -u k3s` there: usual causes are a slow disk, or a peer port that can be reached from one side only. If it does not become a voter, run the rollback.'
 trouble 'The step was interrupted' 'Run it again from its preconditions. If k3s on server-3 keeps restarting, run the rollback first, then the step again.'
 trouble 'No API server responds, and `member list` times out: etcd has lost its quorum' 'Do this in order:    1. On every server that still has its data, except for those that this plan has removed or had switched off, run `systemctl start k3s`. If a majority of the members runs, etcd recovers by itself and no data is lost: when the API responds again, run this step of the plan again from its preconditions.   2. Continue with this list only if no majority can be started. Stop k3s on **all** servers.   3. Choose the server with the newest data, and run there `sed -i '\''s/^server:/#&/'\'' /etc/rancher/k3s/config.yaml`.   4. On the same server, run `k3s server --cluster-reset`. It ends by itself, and this server is then the only member. If no server has complete data, restore the snapshot: run `k3s server --cluster-reset --cluster-reset-restore-path=/var/backups/replank/one-becomes-three/etcd-latest.db` instead. What was written after the snapshot is lost. The file is on server-1, and in `~/replank-backups/one-becomes-three` on the workstation; copy it to this server first, if it is not there.   5. On the same server, run `systemctl start k3s`, and wait until the API responds.   6. On each other server, one at a time, run `rm -rf /var/lib/rancher/k3s/server/db/etcd`, then `systemctl start k3s`. It joins again as a new member.   7. Describe the cluster as it is now under `source` in the spec, and compile a new plan.'
+trouble '`no pod with the pod network starts on …`' 'The lines above it are the events of the pod. `failed to find plugin`: the container runtime on server-3 looks for CNI plugins in another directory than the one that has them (`bin_dir` of containerd). `already has an IP address`: the machine still has the bridge of an earlier cluster, so reboot it. Otherwise read the log of the network plugin'\''s pod on this node. Then run this step again.'
 }
 
 # From here on all step.sh are alike. Without arguments, this file prints its commands for people to copy. `step.sh run.2` runs the second command

@@ -136,10 +136,22 @@ fi
 echo 'keepalived is as before'
 COMMAND
 
-verify on=workstation expect='condition met' within=240 \
-  note='The node is Ready' <<'COMMAND'
+verify on=workstation expect='^ok' within=120 every=5 \
+  note='Its own API server is ready' <<'COMMAND'
 set -euo pipefail
 kubectl --server=https://10.30.0.11:6443 --request-timeout=20s get --raw=/readyz
+COMMAND
+
+verify on=workstation expect='condition met' within=360 every=5 \
+  note='The kubelet has reported since the restart, and the node is Ready' <<'COMMAND'
+set -euo pipefail
+renewed() { kubectl --server=https://10.30.0.12:6443 --request-timeout=20s -n kube-node-lease get lease 'server-1' --ignore-not-found -o jsonpath='{.spec.renewTime}'; }
+before=$(renewed)
+deadline=$((SECONDS + 120))
+until now=$(renewed) && [ -n "$now" ] && [ "$now" != "$before" ]; do
+  [ "$SECONDS" -lt "$deadline" ] || { echo 'the kubelet of server-1 has not renewed its Lease for two minutes' >&2; exit 1; }
+  sleep 2
+done
 kubectl --server=https://10.30.0.12:6443 --request-timeout=0 wait --for=condition=Ready 'node/server-1' --timeout=180s
 COMMAND
 

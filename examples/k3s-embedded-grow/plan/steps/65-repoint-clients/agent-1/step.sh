@@ -18,7 +18,6 @@ precondition on=agent-1 expect='in reach' within=60 every=5 \
 set -euo pipefail
 ip -o addr show to '10.30.0.21' | grep -q . || { echo 'stop: this machine is not agent-1 (10.30.0.21)' >&2; exit 1; }
 timeout 5 bash -c ': </dev/tcp/10.30.0.100/6443'
-test -s '/opt/k3s/vendor/install-k3s.sh' || { echo 'missing: /opt/k3s/vendor/install-k3s.sh' >&2; exit 1; }
 echo 'in reach'
 COMMAND
 
@@ -59,6 +58,14 @@ fi
 COMMAND
 
 run on=workstation within=120 \
+  note='Copy the install script from server-1, unless it is there' <<'COMMAND'
+set -euo pipefail
+if ssh -o BatchMode=yes -o ConnectTimeout=10 -o ServerAliveInterval=15 -p 22 root@10.30.0.21 'test -s /opt/k3s/vendor/install-k3s.sh' </dev/null; then exit 0; fi
+ssh -o BatchMode=yes -o ConnectTimeout=10 -o ServerAliveInterval=15 -p 22 root@10.30.0.11 cat /opt/k3s/vendor/install-k3s.sh </dev/null | ssh -o BatchMode=yes -o ConnectTimeout=10 -o ServerAliveInterval=15 -p 22 root@10.30.0.21 install -D -m 0755 /dev/stdin /opt/k3s/vendor/install-k3s.sh.replank-part
+ssh -o BatchMode=yes -o ConnectTimeout=10 -o ServerAliveInterval=15 -p 22 root@10.30.0.21 mv -n /opt/k3s/vendor/install-k3s.sh.replank-part /opt/k3s/vendor/install-k3s.sh </dev/null
+COMMAND
+
+run on=workstation within=120 \
   note='Copy config.yaml to agent-1' <<'COMMAND'
 set -euo pipefail
 scp -q -o BatchMode=yes -o ConnectTimeout=10 -o ServerAliveInterval=15 -P 22 'steps/65-repoint-clients/agent-1/config.yaml' 'root@10.30.0.21:replank-incoming'
@@ -95,9 +102,16 @@ journalctl --no-pager -u k3s-agent -n 40 >&2 || true
 exit 1
 COMMAND
 
-verify on=workstation expect='condition met' within=240 \
-  note='The node is Ready' <<'COMMAND'
+verify on=workstation expect='condition met' within=360 every=5 \
+  note='The kubelet has reported since the restart, and the node is Ready' <<'COMMAND'
 set -euo pipefail
+renewed() { kubectl --server=https://10.30.0.11:6443 --request-timeout=20s -n kube-node-lease get lease 'agent-1' --ignore-not-found -o jsonpath='{.spec.renewTime}'; }
+before=$(renewed)
+deadline=$((SECONDS + 120))
+until now=$(renewed) && [ -n "$now" ] && [ "$now" != "$before" ]; do
+  [ "$SECONDS" -lt "$deadline" ] || { echo 'the kubelet of agent-1 has not renewed its Lease for two minutes' >&2; exit 1; }
+  sleep 2
+done
 kubectl --server=https://10.30.0.11:6443 --request-timeout=0 wait --for=condition=Ready 'node/agent-1' --timeout=180s
 COMMAND
 
@@ -113,6 +127,19 @@ tar -C / -xzf "$archive"
 systemctl daemon-reload
 systemctl restart --no-block k3s-agent
 mv -f "$archive" "$archive".brought-back
+COMMAND
+
+rollback on=workstation expect='condition met' within=360 every=5 \
+  note='The kubelet has reported since the restart, and the node is Ready' <<'COMMAND'
+set -euo pipefail
+renewed() { kubectl --server=https://10.30.0.11:6443 --request-timeout=20s -n kube-node-lease get lease 'agent-1' --ignore-not-found -o jsonpath='{.spec.renewTime}'; }
+before=$(renewed)
+deadline=$((SECONDS + 120))
+until now=$(renewed) && [ -n "$now" ] && [ "$now" != "$before" ]; do
+  [ "$SECONDS" -lt "$deadline" ] || { echo 'the kubelet of agent-1 has not renewed its Lease for two minutes' >&2; exit 1; }
+  sleep 2
+done
+kubectl --server=https://10.30.0.11:6443 --request-timeout=0 wait --for=condition=Ready 'node/agent-1' --timeout=180s
 COMMAND
 
 trouble 'The agent does not become active' 'Its pods keep running meanwhile. Read the log above; if the cause is not clear, run the rollback.'

@@ -31,7 +31,7 @@ ip -o addr show to '10.20.0.21' | grep -q . || { echo 'stop: this machine is not
 echo 'this is phy-1'
 COMMAND
 
-precondition on=vm-1 expect='no member' within=120 \
+precondition on=vm-1 expect='no member' within=120 every=5 \
   note='phy-1 is not an etcd member' <<'COMMAND'
 set -euo pipefail
 members=$(env -i ETCDCTL_API=3 /usr/local/bin/etcdctl --command-timeout=10s --endpoints='http://10.20.0.11:2379,http://10.20.0.12:2379,http://10.20.0.13:2379' member list)
@@ -98,7 +98,7 @@ command -v curl >/dev/null || { echo 'curl is needed by the health check' >&2; e
 echo "keepalived $version on LAN1"
 COMMAND
 
-precondition on=workstation expect='nodes called phy-1: 0' within=60 \
+precondition on=workstation expect='nodes called phy-1: 0' within=60 every=5 \
   note='The cluster has no node with this name or address' <<'COMMAND'
 set -euo pipefail
 nodes=$(kubectl --server=https://10.20.0.11:10443 --request-timeout=20s get nodes --no-headers -o custom-columns=NAME:.metadata.name)
@@ -332,7 +332,7 @@ done
 echo 'room for etcd'
 COMMAND
 
-verify on=workstation expect='both run etcd' within=120 \
+verify on=workstation expect='both run etcd' within=120 every=5 \
   note='The version is the same as the cluster'\''s' <<'COMMAND'
 set -euo pipefail
 theirs=$(ssh -o BatchMode=yes -o ConnectTimeout=10 -o ServerAliveInterval=15 -p 22 root@10.20.0.11 '/usr/local/bin/etcd --version' </dev/null | sed -n 1p)
@@ -343,7 +343,7 @@ version=${ours##* }
 echo "both run etcd $version"
 COMMAND
 
-verify on=workstation expect='^v1\.24\.17\+k3s1$' within=60 \
+verify on=workstation expect='^v1\.24\.17\+k3s1$' within=60 every=5 \
   note='The cluster runs the same release' <<'COMMAND'
 set -euo pipefail
 kubectl --server=https://10.20.0.11:10443 --request-timeout=20s get nodes --no-headers -o custom-columns=VERSION:.status.nodeInfo.kubeletVersion | sort -u

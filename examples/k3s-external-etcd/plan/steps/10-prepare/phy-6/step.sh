@@ -30,7 +30,7 @@ ip -o addr show to '10.20.0.26' | grep -q . || { echo 'stop: this machine is not
 echo 'this is phy-6'
 COMMAND
 
-precondition on=workstation expect='nodes called phy-6: 0' within=60 \
+precondition on=workstation expect='nodes called phy-6: 0' within=60 every=5 \
   note='The cluster has no node with this name or address' <<'COMMAND'
 set -euo pipefail
 nodes=$(kubectl --server=https://10.20.0.11:10443 --request-timeout=20s get nodes --no-headers -o custom-columns=NAME:.metadata.name)
@@ -168,7 +168,7 @@ getent ahosts 'phy-6' | awk '$1 == "10.20.0.26" { found = 1 } END { exit !found 
 echo 'phy-6 is 10.20.0.26'
 COMMAND
 
-verify on=workstation expect='^v1\.24\.17\+k3s1$' within=60 \
+verify on=workstation expect='^v1\.24\.17\+k3s1$' within=60 every=5 \
   note='The cluster runs the same release' <<'COMMAND'
 set -euo pipefail
 kubectl --server=https://10.20.0.11:10443 --request-timeout=20s get nodes --no-headers -o custom-columns=VERSION:.status.nodeInfo.kubeletVersion | sort -u

@@ -411,7 +411,7 @@ CANDIDATES
 echo "held by:$holders"
 COMMAND
 
-verify on=workstation expect='^ok' within=60 \
+verify on=workstation expect='^ok' within=60 every=5 \
   note='The API responds at the virtual IP' <<'COMMAND'
 set -euo pipefail
 kubectl --server=https://10.20.0.100:10443 --request-timeout=20s get --raw=/readyz

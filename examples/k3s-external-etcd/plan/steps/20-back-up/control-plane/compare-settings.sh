@@ -216,6 +216,13 @@ server=$(sed -n 's/^\(server\|s\)=//p' <<< "$settings" | tail -n 1)
 
 if [ "$unit" = k3s ]; then
   joins "$server" 'phy-1 10.20.0.21 phy-2 10.20.0.22 phy-3 10.20.0.23 vm-1 10.20.0.11 vm-2 10.20.0.12 vm-3 10.20.0.13 10.20.0.100' 'if it is a load balancer or a name for all servers, write it under `loadBalancer` of `k3s`'
+  # The plan replaces the list of members, so the list is not compared: it may name a load balancer, or the peer ports. Its kind is.
+  datastore=$(sed -n 's/^datastore-endpoint=//p' <<< "$settings" | tail -n 1)
+  case $datastore in
+    http://* | https://*) ;;
+    '') echo "$name has no datastore-endpoint, so it uses SQLite or embedded etcd; the spec says datastore: external" >&2; exit 1 ;;
+    *) echo "$name uses a datastore of the kind ${datastore%%:*}; plans support only etcd" >&2; exit 1 ;;
+  esac
   IFS= read -r -d '' planned <<'PLANNED' || true
 docker=true
 https-listen-port=10443

@@ -105,10 +105,38 @@ echo 'not ready within 300 s' >&2
 exit 1
 COMMAND
 
-verify on=workstation expect='condition met' within=240 \
-  note='The node is Ready' <<'COMMAND'
+verify on=workstation expect='condition met' within=300 every=2 \
+  note='The node has registered, and is Ready' <<'COMMAND'
 set -euo pipefail
-kubectl --server=https://10.20.0.21:10443 --request-timeout=0 wait --for=condition=Ready 'node/phy-2' --timeout=180s
+kubectl --server=https://10.20.0.21:10443 --request-timeout=0 wait --for=condition=Ready 'node/phy-2' --timeout=60s
+COMMAND
+
+verify on=workstation expect='a pod has run' within=240 every=60 \
+  note='A pod with the pod network runs on it; the pod is deleted again' <<'COMMAND'
+set -euo pipefail
+pod=replank-probe-$(cksum <<< 'phy-2' | cut -d ' ' -f 1)
+images=$(kubectl --server=https://10.20.0.21:10443 --request-timeout=20s get node 'phy-2' -o jsonpath='{.status.images[*].names[*]}')
+image=$(tr ' ' '\n' <<< "$images" | awk '/pause:[^@]*$/ && !found { found = $0 } END { print found ? found : "registry.k8s.io/pause:3.10" }')
+kubectl --server=https://10.20.0.21:10443 --request-timeout=20s -n kube-system delete pod "$pod" --ignore-not-found
+kubectl --server=https://10.20.0.21:10443 --request-timeout=20s -n kube-system run "$pod" --image="$image" --image-pull-policy=Never --restart=Never --overrides='{"apiVersion": "v1", "spec": {"nodeName": "phy-2", "tolerations": [{"operator": "Exists"}], "automountServiceAccountToken": false, "terminationGracePeriodSeconds": 0, "activeDeadlineSeconds": 300}}'
+result=failed
+deadline=$((SECONDS + 180))
+while [ "$SECONDS" -lt "$deadline" ]; do
+  state=$(kubectl --server=https://10.20.0.21:10443 --request-timeout=20s -n kube-system get pod "$pod" --no-headers -o custom-columns='IP:.status.podIP,PHASE:.status.phase,REASON:.status.containerStatuses[0].state.waiting.reason' || true)
+  case $state in '<none>'*) ;; *Running* | *Image*) result=started; break ;; esac
+  sleep 2
+done
+if [ "$result" = failed ]; then
+  kubectl --server=https://10.20.0.21:10443 --request-timeout=20s -n kube-system get events --field-selector "involvedObject.name=$pod" --no-headers -o custom-columns=REASON:.reason,MESSAGE:.message | tail -n 3 >&2 || true
+fi
+kubectl --server=https://10.20.0.21:10443 --request-timeout=20s -n kube-system delete pod "$pod" --ignore-not-found
+[ "$result" = started ] || { echo 'no pod with the pod network starts on phy-2 within three minutes' >&2; exit 1; }
+echo "a pod has run on phy-2, at ${state%% *}"
+COMMAND
+
+verify on=workstation expect='^ok' within=120 every=5 \
+  note='Its own API server is ready' <<'COMMAND'
+set -euo pipefail
 kubectl --server=https://10.20.0.22:10443 --request-timeout=20s get --raw=/readyz
 COMMAND
 
@@ -147,7 +175,7 @@ else
 fi
 COMMAND
 
-rollback on=workstation within=120 \
+rollback on=workstation within=120 every=5 \
   note='Delete the Node object' <<'COMMAND'
 set -euo pipefail
 kubectl --server=https://10.20.0.21:10443 --request-timeout=20s delete node 'phy-2' --ignore-not-found
@@ -155,6 +183,7 @@ COMMAND
 
 trouble '`bootstrap data already found and encrypted with different token`' 'The token in /etc/rancher/k3s/join-token is not the token of the cluster. Compare it with /var/lib/rancher/k3s/server/token on phy-1 without printing either, put the correct one in place, and run the step again.'
 trouble 'The step was interrupted' 'Run it again from its preconditions. Files are replaced as a whole, and the install script can run twice.'
+trouble '`no pod with the pod network starts on …`' 'The lines above it are the events of the pod. `failed to find plugin`: the container runtime on phy-2 looks for CNI plugins in another directory than the one that has them (`bin_dir` of containerd). `already has an IP address`: the machine still has the bridge of an earlier cluster, so reboot it. Otherwise read the log of the network plugin'\''s pod on this node. Then run this step again.'
 }
 
 # From here on all step.sh are alike. Without arguments, this file prints its commands for people to copy. `step.sh run.2` runs the second command

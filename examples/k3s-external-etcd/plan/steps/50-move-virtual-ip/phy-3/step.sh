@@ -50,11 +50,19 @@ scp -q -o BatchMode=yes -o ConnectTimeout=10 -o ServerAliveInterval=15 -P 2222 '
 ssh -o BatchMode=yes -o ConnectTimeout=10 -o ServerAliveInterval=15 -p 2222 root@10.20.0.23 'install -D -o root -g root -m 0644 replank-incoming /etc/keepalived/keepalived.conf.replank-new && mv -f /etc/keepalived/keepalived.conf.replank-new /etc/keepalived/keepalived.conf && rm -f replank-incoming'
 COMMAND
 
-run on=phy-3 expect='^active$' within=120 \
+run on=phy-3 expect='^active$' within=180 \
   note='Check the configuration, then start keepalived' <<'COMMAND'
 set -euo pipefail
 ip -o addr show to '10.20.0.23' | grep -q . || { echo 'stop: this machine is not phy-3 (10.20.0.23)' >&2; exit 1; }
-/etc/keepalived/check_apiserver.sh
+deadline=$((SECONDS + 60))
+until /etc/keepalived/check_apiserver.sh; do
+  if [ "$SECONDS" -ge "$deadline" ]; then
+    echo '/etc/keepalived/check_apiserver.sh has failed for a minute. Without credentials, https://127.0.0.1:10443/readyz answers:' >&2
+    curl --globoff --silent --show-error --insecure --max-time 5 https://127.0.0.1:10443/readyz >&2 || true
+    exit 1
+  fi
+  sleep 2
+done
 test -s /etc/keepalived/keepalived.conf
 keepalived --config-test --use-file /etc/keepalived/keepalived.conf
 systemctl enable keepalived

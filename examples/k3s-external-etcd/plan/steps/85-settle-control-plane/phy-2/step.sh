@@ -129,10 +129,22 @@ fi
 echo 'keepalived is as before'
 COMMAND
 
-verify on=workstation expect='condition met' within=240 \
-  note='The node is Ready' <<'COMMAND'
+verify on=workstation expect='^ok' within=120 every=5 \
+  note='Its own API server is ready' <<'COMMAND'
 set -euo pipefail
 kubectl --server=https://10.20.0.22:10443 --request-timeout=20s get --raw=/readyz
+COMMAND
+
+verify on=workstation expect='condition met' within=360 every=5 \
+  note='The kubelet has reported since the restart, and the node is Ready' <<'COMMAND'
+set -euo pipefail
+renewed() { kubectl --server=https://10.20.0.21:10443 --request-timeout=20s -n kube-node-lease get lease 'phy-2' --ignore-not-found -o jsonpath='{.spec.renewTime}'; }
+before=$(renewed)
+deadline=$((SECONDS + 120))
+until now=$(renewed) && [ -n "$now" ] && [ "$now" != "$before" ]; do
+  [ "$SECONDS" -lt "$deadline" ] || { echo 'the kubelet of phy-2 has not renewed its Lease for two minutes' >&2; exit 1; }
+  sleep 2
+done
 kubectl --server=https://10.20.0.21:10443 --request-timeout=0 wait --for=condition=Ready 'node/phy-2' --timeout=180s
 COMMAND
 

@@ -13,7 +13,7 @@ commands() {
 title 'Verify that all etcd members hold the same data'
 reach phy-2 root@10.20.0.22 2222
 
-precondition on=phy-2 expect='5 members, all voting and started' within=120 \
+precondition on=phy-2 expect='5 members, all voting and started' within=120 every=5 \
   note='All members are started voters' <<'COMMAND'
 set -euo pipefail
 etcdctl() { env -i ETCDCTL_API=3 /usr/local/bin/etcdctl --command-timeout=10s --endpoints='http://10.20.0.21:2379,http://10.20.0.22:2379,http://10.20.0.23:2379,http://10.20.0.24:2379,http://10.20.0.25:2379' "$@"; }

@@ -14,7 +14,7 @@ title 'Write the final etcd unit on phy-1'
 reach phy-2 root@10.20.0.22 2222
 reach phy-1 root@10.20.0.21 2222
 
-precondition on=phy-2 expect='as described' within=120 \
+precondition on=phy-2 expect='as described' within=120 every=5 \
   note='The member is registered with the name and address that the new unit has' <<'COMMAND'
 set -euo pipefail
 etcdctl() { env -i ETCDCTL_API=3 /usr/local/bin/etcdctl --command-timeout=10s --endpoints='http://10.20.0.21:2379,http://10.20.0.22:2379,http://10.20.0.23:2379,http://10.20.0.24:2379,http://10.20.0.25:2379' "$@"; }

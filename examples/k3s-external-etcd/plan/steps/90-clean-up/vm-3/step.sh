@@ -14,7 +14,7 @@ title 'Clean up vm-3'
 asks This step takes something away, and cannot be rolled back. 'What is deleted here is gone. vm-3 can join again only as a new machine.'
 reach vm-3 root@10.20.0.13 22
 
-precondition on=workstation expect='nodes called vm-3: 0' within=60 \
+precondition on=workstation expect='nodes called vm-3: 0' within=60 every=5 \
   note='The Node object is gone' <<'COMMAND'
 set -euo pipefail
 nodes=$(kubectl --server=https://10.20.0.21:10443 --request-timeout=20s get nodes --no-headers -o custom-columns=NAME:.metadata.name)
@@ -66,7 +66,32 @@ for disk in /etc/systemd/system/var-lib-rancher-k3s*.mount; do
   if [ -e "$disk" ]; then systemctl start "${disk##*/}"; fi
 done
 if [ -d /var/lib/rancher/k3s ]; then find /var/lib/rancher/k3s/ -xdev -depth -mindepth 1 \( ! -type d -o -empty \) -delete; fi
+rm -f -- '/etc/rancher/k3s/join-token'
 docker ps -aq --filter name=^k8s_ | xargs -r docker rm -f
+COMMAND
+
+run on=workstation within=60 \
+  note='Move kubeconfigs of this cluster from the home directories to the backups' <<'COMMAND'
+set -euo pipefail
+record="${REPLANK_RECORD:-$HOME/replank-backups}/uecm-tier-1"
+if [ -n "$(ip -o addr show to '10.20.0.13' 2> /dev/null || true)" ]; then
+  echo "vm-3 is the workstation: after the migration, delete ~/.kube/config, /var/backups/replank and $record, which hold keys of the cluster"
+  exit 0
+fi
+authority=$(kubectl config view --raw --minify --flatten -o jsonpath='{.clusters[0].cluster.certificate-authority-data}')
+[ -n "$authority" ] || { echo 'the kubeconfig of the workstation has no CA certificate to compare them with'; exit 0; }
+ssh -o BatchMode=yes -o ConnectTimeout=10 -o ServerAliveInterval=15 -p 22 root@10.20.0.13 "bash -s -- $authority" <<'MOVE'
+set -euo pipefail
+export PATH="$PATH:/usr/local/sbin:/usr/local/bin:/usr/sbin:/sbin"
+ip -o addr show to '10.20.0.13' | grep -q . || { echo 'stop: this machine is not vm-3 (10.20.0.13)' >&2; exit 1; }
+for file in /root/.kube/config /home/*/.kube/config; do
+  if [ -L "$file" ] || ! grep -qsF -- "$1" "$file"; then continue; fi
+  if [ "$(grep -c 'server:' "$file")" != 1 ]; then echo "$file stays, because it has other clusters too: remove this one from it"; continue; fi
+  install -D -m 0600 "$file" "/var/backups/replank/uecm-tier-1/kubeconfigs$file"
+  rm -f -- "$file"
+  echo "moved: $file"
+done
+MOVE
 COMMAND
 
 run on=vm-3 within=120 \
@@ -90,9 +115,30 @@ if grep -rqswF '10.20.0.100' /etc/keepalived; then
     rm -f "$conf" /etc/keepalived/auth.conf /etc/keepalived/check_apiserver.sh
   fi
 fi
+if ! { systemctl is-active --quiet keepalived || grep -qsx keepalived /proc/[0-9]*/comm; }; then rm -f -- '/etc/keepalived/vrrp-password'; fi
 awk '/^# replank uecm: begin$/ { skip = 1 } !skip { print } /^# replank uecm: end$/ { skip = 0 }' /etc/hosts > /etc/hosts.replank-new
 cat /etc/hosts.replank-new > /etc/hosts
 rm -f /etc/hosts.replank-new
+COMMAND
+
+run on=workstation within=900 \
+  note='Move the backups of all plans to the workstation, and delete the snapshots of etcd among them' <<'COMMAND'
+set -euo pipefail
+record="${REPLANK_RECORD:-$HOME/replank-backups}/uecm-tier-1"
+if [ -n "$(ip -o addr show to '10.20.0.13' 2> /dev/null || true)" ]; then
+  echo "vm-3 is the workstation: after the migration, delete ~/.kube/config, /var/backups/replank and $record, which hold keys of the cluster"
+  exit 0
+fi
+umask 077
+mkdir -p "$record"
+archive="$record/90-clean-up.vm-3.backups.tar.gz"
+if [ ! -e "$archive" ]; then
+  ssh -o BatchMode=yes -o ConnectTimeout=10 -o ServerAliveInterval=15 -p 22 root@10.20.0.13 "sh -c 'mkdir -p /var/backups/replank && tar -C /var/backups -czf - --exclude=*.db --exclude=*.db.part replank'" </dev/null > "$archive.part"
+  tar -tzf "$archive.part" > /dev/null
+  mv -f "$archive.part" "$archive"
+fi
+ssh -o BatchMode=yes -o ConnectTimeout=10 -o ServerAliveInterval=15 -p 22 root@10.20.0.13 'rm -rf -- /var/backups/replank' </dev/null
+echo "the backups of vm-3 are in $archive"
 COMMAND
 
 verify on=vm-3 expect='nothing of the cluster is left' within=120 \

@@ -39,7 +39,7 @@ name=$(hostname)
 echo 'its host name is lzx-test-add-node'
 COMMAND
 
-precondition on=workstation expect='nodes called lzx-test-add-node: 0' within=60 \
+precondition on=workstation expect='nodes called lzx-test-add-node: 0' within=60 every=5 \
   note='The cluster has no node with this name or address' <<'COMMAND'
 set -euo pipefail
 nodes=$(kubectl --server=https://192.168.0.244:6443 --request-timeout=20s get nodes --no-headers -o custom-columns=NAME:.metadata.name)
@@ -82,7 +82,7 @@ MACHINES
 echo 'reached without a password'
 COMMAND
 
-precondition on=lzx-ha-env-2 expect='ocboot is there; routes of pods by BGP: (true|false)' within=60 \
+precondition on=lzx-ha-env-2 expect='ocboot is there; routes of pods by BGP: (true|false)' within=60 every=5 \
   note='ocboot master-v3.11.10-0 is unpacked, and keeps the way in which pods are routed' <<'COMMAND'
 set -euo pipefail
 ip -o addr show to '192.168.0.244' | grep -q . || { echo 'stop: this machine is not lzx-ha-env-2 (192.168.0.244)' >&2; exit 1; }

@@ -52,7 +52,7 @@ etcdctl member list | awk -F', ' -v expected=' https://192.168.0.244:2380 https:
 etcdctl endpoint health
 COMMAND
 
-precondition on=workstation expect='no other volume lay on it' within=60 \
+precondition on=workstation expect='no other volume lay on it' within=60 every=5 \
   note='Every volume on it is declared in the spec and is recreated later' <<'COMMAND'
 set -euo pipefail
 bound=$(kubectl --server=https://192.168.0.244:6443 --request-timeout=20s get pv -o jsonpath='{range .items[*]}{.metadata.name}{" "}{.spec.claimRef.namespace}{"/"}{.spec.claimRef.name}{" "}{.spec.nodeAffinity.required.nodeSelectorTerms[*].matchExpressions[*].values[*]}{"\n"}{end}' |
@@ -109,7 +109,7 @@ echo 'lzx-ha-env is still there after two minutes' >&2
 exit 1
 COMMAND
 
-verify on=workstation expect='nodes called lzx-ha-env: 0' within=60 \
+verify on=workstation expect='nodes called lzx-ha-env: 0' within=60 every=5 \
   note='The Node object is gone, and the node has not registered again' <<'COMMAND'
 set -euo pipefail
 sleep 10

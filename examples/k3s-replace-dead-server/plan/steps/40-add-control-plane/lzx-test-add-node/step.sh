@@ -101,7 +101,7 @@ case $token in K10*:server:*) token=${token#*:server:} ;; esac
 echo 'the token is the one that ocboot writes'
 COMMAND
 
-precondition on=workstation expect='the networks stay as they are' within=120 \
+precondition on=workstation expect='the networks stay as they are' within=120 every=5 \
   note='The servers that stay run with the networks that ocboot will configure' <<'COMMAND'
 set -euo pipefail
 ran_with() { awk -v option="--$1" -v value="$2" '$0 == option && (getline next_word) > 0 { value = next_word } END { print value }' <<< "$words"; }
@@ -126,7 +126,7 @@ done
 echo 'the networks stay as they are'
 COMMAND
 
-precondition on=workstation expect='the labels stay as they are' within=120 \
+precondition on=workstation expect='the labels stay as they are' within=120 every=5 \
   note='Their nodes have the labels that ocboot will set' <<'COMMAND'
 set -euo pipefail
 labelled() {
@@ -207,7 +207,7 @@ MACHINES
 echo 'ocboot is there, and reaches all'
 COMMAND
 
-precondition on=lzx-ha-env-2 expect='the OnecloudCluster stays as it is' within=180 \
+precondition on=lzx-ha-env-2 expect='the OnecloudCluster stays as it is' within=180 every=5 \
   note='The OnecloudCluster and its database match what ocboot will apply' <<'COMMAND'
 set -euo pipefail
 cloud() { /usr/local/bin/k3s kubectl --request-timeout=20s -n onecloud get onecloudclusters.onecloud.yunion.io default -o jsonpath="$1"; }
@@ -247,7 +247,7 @@ timeout 5 bash -c ': </dev/tcp/192.168.0.252/3306' || { echo 'the database at 19
 echo 'the OnecloudCluster stays as it is'
 COMMAND
 
-precondition on=lzx-ha-env-2 expect='it stays as it is' within=60 \
+precondition on=lzx-ha-env-2 expect='it stays as it is' within=60 every=5 \
   note='Resource management is set as ocboot will set it, which depends on the operating system of lzx-ha-env-2' <<'COMMAND'
 set -euo pipefail
 ip -o addr show to '192.168.0.244' | grep -q . || { echo 'stop: this machine is not lzx-ha-env-2 (192.168.0.244)' >&2; exit 1; }
@@ -421,10 +421,38 @@ timeout --kill-after=60 5400 ./ocboot.sh run.py virt replank-with-password.yaml 
 echo 'ocboot has ended without an error'
 COMMAND
 
-verify on=workstation expect='condition met' within=300 \
-  note='The node is Ready, and there are 3 control planes' <<'COMMAND'
+verify on=workstation expect='condition met' within=300 every=2 \
+  note='The node has registered, and is Ready' <<'COMMAND'
 set -euo pipefail
-kubectl --server=https://192.168.0.244:6443 --request-timeout=0 wait --for=condition=Ready 'node/lzx-test-add-node' --timeout=180s
+kubectl --server=https://192.168.0.244:6443 --request-timeout=0 wait --for=condition=Ready 'node/lzx-test-add-node' --timeout=60s
+COMMAND
+
+verify on=workstation expect='a pod has run' within=240 every=60 \
+  note='A pod with the pod network runs on it; the pod is deleted again' <<'COMMAND'
+set -euo pipefail
+pod=replank-probe-$(cksum <<< 'lzx-test-add-node' | cut -d ' ' -f 1)
+images=$(kubectl --server=https://192.168.0.244:6443 --request-timeout=20s get node 'lzx-test-add-node' -o jsonpath='{.status.images[*].names[*]}')
+image=$(tr ' ' '\n' <<< "$images" | awk '/pause:[^@]*$/ && !found { found = $0 } END { print found ? found : "registry.k8s.io/pause:3.10" }')
+kubectl --server=https://192.168.0.244:6443 --request-timeout=20s -n kube-system delete pod "$pod" --ignore-not-found
+kubectl --server=https://192.168.0.244:6443 --request-timeout=20s -n kube-system run "$pod" --image="$image" --image-pull-policy=Never --restart=Never --overrides='{"apiVersion": "v1", "spec": {"nodeName": "lzx-test-add-node", "tolerations": [{"operator": "Exists"}], "automountServiceAccountToken": false, "terminationGracePeriodSeconds": 0, "activeDeadlineSeconds": 300}}'
+result=failed
+deadline=$((SECONDS + 180))
+while [ "$SECONDS" -lt "$deadline" ]; do
+  state=$(kubectl --server=https://192.168.0.244:6443 --request-timeout=20s -n kube-system get pod "$pod" --no-headers -o custom-columns='IP:.status.podIP,PHASE:.status.phase,REASON:.status.containerStatuses[0].state.waiting.reason' || true)
+  case $state in '<none>'*) ;; *Running* | *Image*) result=started; break ;; esac
+  sleep 2
+done
+if [ "$result" = failed ]; then
+  kubectl --server=https://192.168.0.244:6443 --request-timeout=20s -n kube-system get events --field-selector "involvedObject.name=$pod" --no-headers -o custom-columns=REASON:.reason,MESSAGE:.message | tail -n 3 >&2 || true
+fi
+kubectl --server=https://192.168.0.244:6443 --request-timeout=20s -n kube-system delete pod "$pod" --ignore-not-found
+[ "$result" = started ] || { echo 'no pod with the pod network starts on lzx-test-add-node within three minutes' >&2; exit 1; }
+echo "a pod has run on lzx-test-add-node, at ${state%% *}"
+COMMAND
+
+verify on=workstation expect='^ok' within=300 every=5 \
+  note='Its API server is ready, and there are 3 control planes' <<'COMMAND'
+set -euo pipefail
 kubectl --server=https://192.168.0.239:6443 --request-timeout=20s get --raw=/readyz
 count=$(kubectl --server=https://192.168.0.244:6443 --request-timeout=20s get nodes -l node-role.kubernetes.io/control-plane=true --no-headers -o name | wc -l)
 [ "$count" = 3 ] || { echo "$count control planes, expected 3" >&2; exit 1; }
@@ -796,6 +824,7 @@ trouble 'A manual setting is missing on a server' 'It is in /var/backups/replank
 trouble 'The networks, the token or the labels differ from what ocboot will write' 'Nothing has been changed yet. For networks and labels, write the values in use under `ocboot` in the spec, and compile the plan again. ocboot has no option for another token: remove `ocboot` from the spec, and servers join with the token of `distribution.k3s.token`.'
 trouble 'After the step, a server needs its own firewall rules, swap or kernel parameters again' 'They are in /var/backups/replank/replace-dead-server/40-add-control-plane.lzx-test-add-node.host on that server: `iptables`, `firewalld`, `swaps`, and the files below `files`. Restore by hand what you need, without the rules of pods and Services (KUBE-, cali), and make sure that the servers can reach each other at ports 2379, 2380, 6443 and 10250. Before the next reboot, compare etc/default/grub with the file in use, and reboot one server at a time.'
 trouble 'The step was interrupted' 'Run it again from its preconditions. ocboot can run twice, and the backups from before its first run are not overwritten.'
+trouble '`no pod with the pod network starts on …`' 'The lines above it are the events of the pod. `failed to find plugin`: the container runtime on lzx-test-add-node looks for CNI plugins in another directory than the one that has them (`bin_dir` of containerd). `already has an IP address`: the machine still has the bridge of an earlier cluster, so reboot it. Otherwise read the log of the network plugin'\''s pod on this node. Then run this step again.'
 }
 
 # From here on all step.sh are alike. Without arguments, this file prints its commands for people to copy. `step.sh run.2` runs the second command

@@ -13,7 +13,7 @@ commands() {
 title 'Verify that all etcd members hold the same data'
 reach lzx-ha-env-3 root@192.168.0.243 22
 
-precondition on=lzx-ha-env-3 expect='3 members, all voting and started' within=120 \
+precondition on=lzx-ha-env-3 expect='3 members, all voting and started' within=120 every=5 \
   note='All members are started voters' <<'COMMAND'
 set -euo pipefail
 etcdctl() { env -i ETCDCTL_API=3 /usr/local/bin/etcdctl --command-timeout=10s --cacert=/var/lib/rancher/k3s/server/tls/etcd/server-ca.crt --cert=/var/lib/rancher/k3s/server/tls/etcd/client.crt --key=/var/lib/rancher/k3s/server/tls/etcd/client.key --endpoints='https://192.168.0.244:2379,https://192.168.0.243:2379,https://192.168.0.239:2379' "$@"; }

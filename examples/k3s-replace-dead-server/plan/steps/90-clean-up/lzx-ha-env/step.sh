@@ -14,7 +14,7 @@ title 'Confirm that lzx-ha-env is still off'
 asks This step takes something away, and cannot be rolled back. 'lzx-ha-env can join again only as a new machine, with an empty disk.'
 reach lzx-ha-env-2 root@192.168.0.244 22
 
-precondition on=workstation expect='nodes called lzx-ha-env: 0' within=60 \
+precondition on=workstation expect='nodes called lzx-ha-env: 0' within=60 every=5 \
   note='The Node object is gone' <<'COMMAND'
 set -euo pipefail
 nodes=$(kubectl --server=https://192.168.0.244:6443 --request-timeout=20s get nodes --no-headers -o custom-columns=NAME:.metadata.name)
@@ -38,7 +38,7 @@ fi
 echo 'lzx-ha-env is off; wipe its disk before it is used again'
 COMMAND
 
-verify on=lzx-ha-env-2 expect='etcd no longer has' within=60 \
+verify on=lzx-ha-env-2 expect='etcd no longer has' within=60 every=5 \
   note='No etcd member has its address' <<'COMMAND'
 set -euo pipefail
 etcdctl() { env -i ETCDCTL_API=3 /usr/local/bin/etcdctl --command-timeout=10s --cacert=/var/lib/rancher/k3s/server/tls/etcd/server-ca.crt --cert=/var/lib/rancher/k3s/server/tls/etcd/client.crt --key=/var/lib/rancher/k3s/server/tls/etcd/client.key --endpoints='https://192.168.0.244:2379,https://192.168.0.243:2379,https://192.168.0.239:2379' "$@"; }

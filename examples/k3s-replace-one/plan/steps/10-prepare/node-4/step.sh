@@ -30,7 +30,7 @@ ip -o addr show to '192.168.40.14' | grep -q . || { echo 'stop: this machine is 
 echo 'this is node-4'
 COMMAND
 
-precondition on=node-1 expect='no member' within=120 \
+precondition on=node-1 expect='no member' within=120 every=5 \
   note='node-4 is not an etcd member' <<'COMMAND'
 set -euo pipefail
 members=$(env -i ETCDCTL_API=3 /usr/local/bin/etcdctl --command-timeout=10s --cacert=/etc/etcd/pki/ca.crt --cert=/etc/etcd/pki/client.crt --key=/etc/etcd/pki/client.key --endpoints='https://192.168.40.11:2379,https://192.168.40.12:2379,https://192.168.40.13:2379' member list)
@@ -137,7 +137,7 @@ command -v curl >/dev/null || { echo 'curl is needed by the health check' >&2; e
 echo "keepalived $version on eth0"
 COMMAND
 
-precondition on=workstation expect='nodes called node-4: 0' within=60 \
+precondition on=workstation expect='nodes called node-4: 0' within=60 every=5 \
   note='The cluster has no node with this name or address' <<'COMMAND'
 set -euo pipefail
 nodes=$(kubectl --server=https://192.168.40.11:6443 --request-timeout=20s get nodes --no-headers -o custom-columns=NAME:.metadata.name)
@@ -318,7 +318,7 @@ getent ahosts 'node-4' | awk '$1 == "192.168.40.14" { found = 1 } END { exit !fo
 echo 'node-4 is 192.168.40.14'
 COMMAND
 
-verify on=workstation expect='both run etcd' within=120 \
+verify on=workstation expect='both run etcd' within=120 every=5 \
   note='The version is the same as the cluster'\''s' <<'COMMAND'
 set -euo pipefail
 theirs=$(ssh -o BatchMode=yes -o ConnectTimeout=10 -o ServerAliveInterval=15 -p 22 root@192.168.40.11 '/usr/local/bin/etcd --version' </dev/null | sed -n 1p)
@@ -329,7 +329,7 @@ version=${ours##* }
 echo "both run etcd $version"
 COMMAND
 
-verify on=workstation expect='^v1\.30\.6\+k3s1$' within=60 \
+verify on=workstation expect='^v1\.30\.6\+k3s1$' within=60 every=5 \
   note='The cluster runs the same release' <<'COMMAND'
 set -euo pipefail
 kubectl --server=https://192.168.40.11:6443 --request-timeout=20s get nodes --no-headers -o custom-columns=VERSION:.status.nodeInfo.kubeletVersion | sort -u

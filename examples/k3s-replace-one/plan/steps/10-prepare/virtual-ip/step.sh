@@ -413,7 +413,7 @@ CANDIDATES
 echo "held by:$holders"
 COMMAND
 
-verify on=workstation expect='^ok' within=60 \
+verify on=workstation expect='^ok' within=60 every=5 \
   note='The API responds at the virtual IP' <<'COMMAND'
 set -euo pipefail
 kubectl --server=https://192.168.40.10:6443 --request-timeout=20s get --raw=/readyz

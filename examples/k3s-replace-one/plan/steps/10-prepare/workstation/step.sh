@@ -50,13 +50,36 @@ grep -v '^#' "$list" | xargs -P 8 -L 1 bash -c 'one "$@"' one
 echo "all $(grep -vc '^#' "$list") machines answer"
 COMMAND
 
-precondition on=workstation expect='all ready' within=60 \
+precondition on=workstation expect='all ready' within=60 every=5 \
   note='The nodes of the cluster are those in the spec, and all are Ready' <<'COMMAND'
 set -euo pipefail
 export LC_ALL=C
 nodes=$(kubectl --server=https://192.168.40.11:6443 --request-timeout=20s get nodes --no-headers | awk '{ print $1, $2 }' | sort)
 diff <(printf '%s\n' "$nodes") <(grep -v '^#' 'steps/10-prepare/workstation/nodes')
 echo 'the nodes are 5, all ready'
+COMMAND
+
+precondition on=workstation within=300 \
+  note='/opt/k3s/vendor/install-k3s.sh is on every server, or can be copied from another machine' <<'COMMAND'
+set -euo pipefail
+lacking='' source='' processors=''
+while read -r role name reach; do
+  found=$($reach "sh -c 'if test -e /opt/k3s/vendor/install-k3s.sh; then echo has; else echo lacks; fi; uname -m'" </dev/null) || { echo "$name does not answer" >&2; exit 1; }
+  case $role$found in
+    serverlacks*) lacking="$lacking$name $reach"$'\n' ;;
+    *has*) [ -z "$source" ] || continue; source="$name $reach" ;;
+    *) continue ;;
+  esac
+  processors="$processors${found##*$'\n'}"$'\n'
+done <<'MACHINES'
+server node-1 ssh -o BatchMode=yes -o ConnectTimeout=10 -o ServerAliveInterval=15 -p 22 root@192.168.40.11
+server node-2 ssh -o BatchMode=yes -o ConnectTimeout=10 -o ServerAliveInterval=15 -p 22 root@192.168.40.12
+server node-3 ssh -o BatchMode=yes -o ConnectTimeout=10 -o ServerAliveInterval=15 -p 22 root@192.168.40.13
+other node-4 ssh -o BatchMode=yes -o ConnectTimeout=10 -o ServerAliveInterval=15 -p 22 root@192.168.40.14
+MACHINES
+[ -n "$source" ] || { echo '/opt/k3s/vendor/install-k3s.sh is on no machine: put it on one of node-1 node-2 node-3 node-4' >&2; exit 1; }
+
+[ -z "$lacking" ] || echo "/opt/k3s/vendor/install-k3s.sh will be copied from ${source%% *}"
 COMMAND
 
 run on=workstation expect='replace-node-3: begun by' within=120 \
@@ -129,7 +152,35 @@ grep -v '^#' "$list" | xargs -P 8 -L 1 bash -c 'one "$@"' one
 echo "all $(grep -vc '^#' "$list") machines are ready"
 COMMAND
 
-verify on=workstation expect='^ok' within=60 \
+run on=workstation within=600 \
+  note='Copy /opt/k3s/vendor/install-k3s.sh to the servers that lack it' <<'COMMAND'
+set -euo pipefail
+lacking='' source='' processors=''
+while read -r role name reach; do
+  found=$($reach "sh -c 'if test -e /opt/k3s/vendor/install-k3s.sh; then echo has; else echo lacks; fi; uname -m'" </dev/null) || { echo "$name does not answer" >&2; exit 1; }
+  case $role$found in
+    serverlacks*) lacking="$lacking$name $reach"$'\n' ;;
+    *has*) [ -z "$source" ] || continue; source="$name $reach" ;;
+    *) continue ;;
+  esac
+  processors="$processors${found##*$'\n'}"$'\n'
+done <<'MACHINES'
+server node-1 ssh -o BatchMode=yes -o ConnectTimeout=10 -o ServerAliveInterval=15 -p 22 root@192.168.40.11
+server node-2 ssh -o BatchMode=yes -o ConnectTimeout=10 -o ServerAliveInterval=15 -p 22 root@192.168.40.12
+server node-3 ssh -o BatchMode=yes -o ConnectTimeout=10 -o ServerAliveInterval=15 -p 22 root@192.168.40.13
+other node-4 ssh -o BatchMode=yes -o ConnectTimeout=10 -o ServerAliveInterval=15 -p 22 root@192.168.40.14
+MACHINES
+[ -n "$source" ] || { echo '/opt/k3s/vendor/install-k3s.sh is on no machine: put it on one of node-1 node-2 node-3 node-4' >&2; exit 1; }
+
+while read -r name reach; do
+  [ -n "$name" ] || continue
+  ${source#* } cat /opt/k3s/vendor/install-k3s.sh </dev/null | $reach install -D -m 0755 /dev/stdin /opt/k3s/vendor/install-k3s.sh.replank-part
+  $reach mv -n /opt/k3s/vendor/install-k3s.sh.replank-part /opt/k3s/vendor/install-k3s.sh </dev/null
+  echo "copied from ${source%% *} to $name"
+done <<< "$lacking"
+COMMAND
+
+verify on=workstation expect='^ok' within=60 every=5 \
   note='The API responds' <<'COMMAND'
 set -euo pipefail
 kubectl --server=https://192.168.40.11:6443 --request-timeout=20s get --raw=/readyz
@@ -145,6 +196,7 @@ trouble '`Host key verification failed` or `Permission denied`' 'Connect once by
 trouble '`sha256sum` reports a file' 'The plan was changed after it was compiled. Do not follow it: compile the plan again and have it reviewed.'
 trouble '`this plan was begun elsewhere`, or `another migration has changed this machine`' 'A rollback restores only what its own run has backed up. Do what the message says: the backups of a run belong together, on the workstation and on the machines.'
 trouble 'The nodes are not those in the spec' 'The cluster does not match `source` in the spec. Correct the spec and compile the plan again.'
+trouble '`… is on no machine`' 'Put the file on one of the machines that the message names; the plan copies it to the others. The install script is `install.sh` in the repository k3s-io/k3s, at the tag v1.30.6+k3s1. etcdctl and etcdutl are in the release archives of etcd-io/etcd.'
 }
 
 # From here on all step.sh are alike. Without arguments, this file prints its commands for people to copy. `step.sh run.2` runs the second command

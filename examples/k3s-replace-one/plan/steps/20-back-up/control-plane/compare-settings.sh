@@ -216,6 +216,13 @@ server=$(sed -n 's/^\(server\|s\)=//p' <<< "$settings" | tail -n 1)
 
 if [ "$unit" = k3s ]; then
   joins "$server" 'node-1 192.168.40.11 node-2 192.168.40.12 node-3 192.168.40.13 node-4 192.168.40.14 192.168.40.10' 'if it is a load balancer or a name for all servers, write it under `loadBalancer` of `k3s`'
+  # The plan replaces the list of members, so the list is not compared: it may name a load balancer, or the peer ports. Its kind is.
+  datastore=$(sed -n 's/^datastore-endpoint=//p' <<< "$settings" | tail -n 1)
+  case $datastore in
+    http://* | https://*) ;;
+    '') echo "$name has no datastore-endpoint, so it uses SQLite or embedded etcd; the spec says datastore: external" >&2; exit 1 ;;
+    *) echo "$name uses a datastore of the kind ${datastore%%:*}; plans support only etcd" >&2; exit 1 ;;
+  esac
   IFS= read -r -d '' planned <<'PLANNED' || true
 datastore-cafile=/etc/etcd/pki/ca.crt
 datastore-certfile=/etc/etcd/pki/client.crt

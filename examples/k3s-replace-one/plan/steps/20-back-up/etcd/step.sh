@@ -15,7 +15,7 @@ reach node-2 root@192.168.40.12 22
 reach node-1 root@192.168.40.11 22
 reach node-3 root@192.168.40.13 22
 
-precondition on=node-2 expect='3 members, all voting and started' within=120 \
+precondition on=node-2 expect='3 members, all voting and started' within=120 every=5 \
   note='All members are voters and healthy' <<'COMMAND'
 set -euo pipefail
 etcdctl() { env -i ETCDCTL_API=3 /usr/local/bin/etcdctl --command-timeout=10s --cacert=/etc/etcd/pki/ca.crt --cert=/etc/etcd/pki/client.crt --key=/etc/etcd/pki/client.key --endpoints='https://192.168.40.11:2379,https://192.168.40.12:2379,https://192.168.40.13:2379' "$@"; }
@@ -45,7 +45,7 @@ etcdctl endpoint hashkv --rev="$revision" |
   awk -F', ' '{ print; seen[$2] = 1; n++ } END { for (hash in seen) hashes++; print n + 0, "members,", hashes + 0, "hash"; exit n != 3 || hashes != 1 }'
 COMMAND
 
-precondition on=node-2 expect='as the spec says' within=120 \
+precondition on=node-2 expect='as the spec says' within=120 every=5 \
   note='The members are registered with the names and addresses from the spec' <<'COMMAND'
 set -euo pipefail
 etcdctl() { env -i ETCDCTL_API=3 /usr/local/bin/etcdctl --command-timeout=10s --cacert=/etc/etcd/pki/ca.crt --cert=/etc/etcd/pki/client.crt --key=/etc/etcd/pki/client.key --endpoints='https://192.168.40.11:2379,https://192.168.40.12:2379,https://192.168.40.13:2379' "$@"; }

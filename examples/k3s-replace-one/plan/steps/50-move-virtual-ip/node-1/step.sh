@@ -87,11 +87,19 @@ scp -q -o BatchMode=yes -o ConnectTimeout=10 -o ServerAliveInterval=15 -P 22 'st
 ssh -o BatchMode=yes -o ConnectTimeout=10 -o ServerAliveInterval=15 -p 22 root@192.168.40.11 'install -D -o root -g root -m 0644 replank-incoming /etc/keepalived/keepalived.conf.replank-new && mv -f /etc/keepalived/keepalived.conf.replank-new /etc/keepalived/keepalived.conf && rm -f replank-incoming'
 COMMAND
 
-run on=node-1 expect='^active$' within=60 \
+run on=node-1 expect='^active$' within=180 \
   note='Check the configuration, then reload keepalived' <<'COMMAND'
 set -euo pipefail
 ip -o addr show to '192.168.40.11' | grep -q . || { echo 'stop: this machine is not node-1 (192.168.40.11)' >&2; exit 1; }
-/etc/keepalived/check_apiserver.sh
+deadline=$((SECONDS + 60))
+until /etc/keepalived/check_apiserver.sh; do
+  if [ "$SECONDS" -ge "$deadline" ]; then
+    echo '/etc/keepalived/check_apiserver.sh has failed for a minute. Without credentials, https://127.0.0.1:6443/readyz answers:' >&2
+    curl --globoff --silent --show-error --insecure --max-time 5 https://127.0.0.1:6443/readyz >&2 || true
+    exit 1
+  fi
+  sleep 2
+done
 keepalived --config-test --use-file /etc/keepalived/keepalived.conf
 systemctl enable keepalived
 systemctl reload keepalived

@@ -20,7 +20,7 @@ set -euo pipefail
 kubectl --server=https://192.168.40.11:6443 --request-timeout=20s get --raw=/readyz
 COMMAND
 
-precondition on=workstation expect='pods move, and find room' within=60 \
+precondition on=workstation expect='pods move, and find room' within=60 every=5 \
   note='The other nodes have room for its pods' <<'COMMAND'
 set -euo pipefail
 moving=$(kubectl --server=https://192.168.40.11:6443 --request-timeout=20s get pods -A --field-selector=spec.nodeName=node-3,status.phase=Running --no-headers -o custom-columns=KIND:.metadata.ownerReferences[0].kind | awk 'NF && $1 != "DaemonSet" && $1 != "Node" { n++ } END { print n + 0 }')
@@ -37,7 +37,7 @@ room=$({ awk -v own="$own " '$1 != "node-3" && $3 != "true" {
 echo "$moving pods move, and find room: $room"
 COMMAND
 
-precondition on=workstation expect='no volume is bound to it' within=60 \
+precondition on=workstation expect='no volume is bound to it' within=60 every=5 \
   note='No volume is bound to this node' <<'COMMAND'
 set -euo pipefail
 bound=$(kubectl --server=https://192.168.40.11:6443 --request-timeout=20s get pv -o jsonpath='{range .items[*]}{.metadata.name}{" "}{.spec.nodeAffinity.required.nodeSelectorTerms[*].matchExpressions[*].values[*]}{"\n"}{end}' |
@@ -75,7 +75,7 @@ esac
 echo 'k3s alone is hit'
 COMMAND
 
-run on=workstation expect='are cordoned' within=300 \
+run on=workstation expect='are cordoned' within=300 every=5 \
   note='Cordon the nodes that will be removed' <<'COMMAND'
 set -euo pipefail
 takes_pods=$(kubectl --server=https://192.168.40.11:6443 --request-timeout=20s get nodes --no-headers -o custom-columns=NAME:.metadata.name,CLOSED:.spec.unschedulable | awk '$2 != "true" { print $1 }')
@@ -91,6 +91,22 @@ done <<< "$closing"
 echo 'the nodes that leave are cordoned'
 COMMAND
 
+run on=workstation within=120 every=5 \
+  note='Save how many Ready pods its workloads have' <<'COMMAND'
+set -euo pipefail
+workloads="${REPLANK_RECORD:-$HOME/replank-backups}/replace-node-3/70-remove-nodes.node-3.workloads"
+ready_pods() {
+  kubectl --server=https://192.168.40.11:6443 --request-timeout=20s get pods -A --no-headers -o custom-columns='NAMESPACE:.metadata.namespace,KIND:.metadata.ownerReferences[0].kind,OWNER:.metadata.ownerReferences[0].name,NODE:.spec.nodeName,DELETED:.metadata.deletionTimestamp,READY:.status.conditions[?(@.type=="Ready")].status' |
+    awk '$2 ~ /^(ReplicaSet|StatefulSet|ReplicationController)$/ { key = $1 " " $2 " " $3; ready[key] += $5 == "<none>" && $6 == "True"; on_node[key] += $4 == "node-3" }
+      END { for (key in ready) print key, ready[key], on_node[key] }'
+}
+if [ ! -e "$workloads" ]; then
+  mkdir -p "${workloads%/*}"
+  ready_pods | awk '$5 > 0 { print $1, $2, $3, $4 }' | sort > "$workloads.part"
+  mv -f "$workloads.part" "$workloads"
+fi
+COMMAND
+
 run on=workstation expect=drained within=960 \
   note='Drain the node' <<'COMMAND'
 set -euo pipefail
@@ -98,6 +114,33 @@ node=$(kubectl --server=https://192.168.40.11:6443 --request-timeout=20s get nod
 if [ -z "$node" ]; then echo 'drained: the node is gone already'; exit 0; fi
 kubectl --server=https://192.168.40.11:6443 --request-timeout=0 drain 'node-3' --ignore-daemonsets --delete-emptydir-data --timeout=900s
 echo 'node-3 is drained'
+COMMAND
+
+run on=workstation expect='as ready as before' within=700 \
+  note='Wait until the evicted workloads are as ready as before' <<'COMMAND'
+set -euo pipefail
+workloads="${REPLANK_RECORD:-$HOME/replank-backups}/replace-node-3/70-remove-nodes.node-3.workloads"
+ready_pods() {
+  kubectl --server=https://192.168.40.11:6443 --request-timeout=20s get pods -A --no-headers -o custom-columns='NAMESPACE:.metadata.namespace,KIND:.metadata.ownerReferences[0].kind,OWNER:.metadata.ownerReferences[0].name,NODE:.spec.nodeName,DELETED:.metadata.deletionTimestamp,READY:.status.conditions[?(@.type=="Ready")].status' |
+    awk '$2 ~ /^(ReplicaSet|StatefulSet|ReplicationController)$/ { key = $1 " " $2 " " $3; ready[key] += $5 == "<none>" && $6 == "True"; on_node[key] += $4 == "node-3" }
+      END { for (key in ready) print key, ready[key], on_node[key] }'
+}
+deadline=$((SECONDS + 600))
+shown=
+while [ -s "$workloads" ]; do
+  if ready=$(ready_pods) && wanted=$(kubectl --server=https://192.168.40.11:6443 --request-timeout=20s get replicasets,statefulsets,replicationcontrollers -A -o jsonpath='{range .items[*]}{.metadata.namespace} {.kind} {.metadata.name} {.spec.replicas}{"\n"}{end}'); then
+    missing=$(awk '{ key = $1 " " $2 " " $3 } list == "ready" { ready[key] = $4 } list == "wanted" { wanted[key] = $4 }
+      list == "before" { least = wanted[key] + 0 < $4 ? wanted[key] + 0 : $4; if (ready[key] + 0 < least) print $2, $1 "/" $3 ":", ready[key] + 0, "of", least, "pods are Ready" }' \
+      list=ready <(echo "$ready") list=wanted <(echo "$wanted") list=before "$workloads")
+    [ -n "$missing" ] || break
+    [ "$missing" = "$shown" ] || echo "$missing"
+    shown=$missing
+  fi
+  [ "$SECONDS" -lt "$deadline" ] || { printf 'evicted workloads are not as ready as before the drain; the numbers from before are in %s\n%s\n' "$workloads" "$shown" >&2; exit 1; }
+  sleep 2
+done
+rm -f "$workloads"
+echo 'the evicted workloads are as ready as before'
 COMMAND
 
 run on=node-3 expect='k3s is stopped' within=300 \
@@ -120,13 +163,13 @@ done
 echo 'k3s is stopped'
 COMMAND
 
-run on=workstation within=120 \
+run on=workstation within=120 every=5 \
   note='Delete the Node object' <<'COMMAND'
 set -euo pipefail
 kubectl --server=https://192.168.40.11:6443 --request-timeout=20s delete node 'node-3' --ignore-not-found
 COMMAND
 
-verify on=workstation expect='nodes called node-3: 0' within=60 \
+verify on=workstation expect='nodes called node-3: 0' within=60 every=5 \
   note='The Node object is gone, and the node has not registered again' <<'COMMAND'
 set -euo pipefail
 sleep 10
@@ -188,6 +231,7 @@ COMMAND
 trouble '`these volumes lie on …`: volumes are bound to the node' 'A drain does not move them. Move the data by the means of the application, as a hook before this phase, and compile the plan again.'
 trouble 'The drain does not finish, or fails because of a pod without a controller' 'A PodDisruptionBudget or a bare pod blocks the drain. Solve it for that pod; `--force` would delete a bare pod for good. To give up, run the rollback.'
 trouble 'The step was interrupted' 'Run it again: draining a drained node and deleting a deleted one change nothing.'
+trouble 'The drain repeats `Cannot evict pod`, or `evicted workloads are not as ready as before`' 'The replacements of evicted pods do not become Ready. node-3 still runs, and `kubectl uncordon node-3` lets pods return to it. `kubectl get pods -A -o wide` shows the replacements and their nodes, and `kubectl describe pod` the cause. If a workload may have fewer pods from now on, scale it down, or delete its line from the file that the message names. Then run this step again.'
 }
 
 # From here on all step.sh are alike. Without arguments, this file prints its commands for people to copy. `step.sh run.2` runs the second command

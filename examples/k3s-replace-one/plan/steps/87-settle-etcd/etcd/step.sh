@@ -13,7 +13,7 @@ commands() {
 title 'Verify that all etcd members hold the same data'
 reach node-2 root@192.168.40.12 22
 
-precondition on=node-2 expect='3 members, all voting and started' within=120 \
+precondition on=node-2 expect='3 members, all voting and started' within=120 every=5 \
   note='All members are started voters' <<'COMMAND'
 set -euo pipefail
 etcdctl() { env -i ETCDCTL_API=3 /usr/local/bin/etcdctl --command-timeout=10s --cacert=/etc/etcd/pki/ca.crt --cert=/etc/etcd/pki/client.crt --key=/etc/etcd/pki/client.key --endpoints='https://192.168.40.11:2379,https://192.168.40.12:2379,https://192.168.40.14:2379' "$@"; }

@@ -14,7 +14,7 @@ title 'Write the final etcd unit on node-4'
 reach node-1 root@192.168.40.11 22
 reach node-4 root@192.168.40.14 22
 
-precondition on=node-1 expect='as described' within=120 \
+precondition on=node-1 expect='as described' within=120 every=5 \
   note='The member is registered with the name and address that the new unit has' <<'COMMAND'
 set -euo pipefail
 etcdctl() { env -i ETCDCTL_API=3 /usr/local/bin/etcdctl --command-timeout=10s --cacert=/etc/etcd/pki/ca.crt --cert=/etc/etcd/pki/client.crt --key=/etc/etcd/pki/client.key --endpoints='https://192.168.40.11:2379,https://192.168.40.12:2379,https://192.168.40.14:2379' "$@"; }

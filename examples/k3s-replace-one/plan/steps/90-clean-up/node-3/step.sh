@@ -14,7 +14,7 @@ title 'Clean up node-3'
 asks This step takes something away, and cannot be rolled back. 'What is deleted here is gone. node-3 can join again only as a new machine.'
 reach node-3 root@192.168.40.13 22
 
-precondition on=workstation expect='nodes called node-3: 0' within=60 \
+precondition on=workstation expect='nodes called node-3: 0' within=60 every=5 \
   note='The Node object is gone' <<'COMMAND'
 set -euo pipefail
 nodes=$(kubectl --server=https://192.168.40.11:6443 --request-timeout=20s get nodes --no-headers -o custom-columns=NAME:.metadata.name)
@@ -66,6 +66,31 @@ for disk in /etc/systemd/system/var-lib-rancher-k3s*.mount; do
   if [ -e "$disk" ]; then systemctl start "${disk##*/}"; fi
 done
 if [ -d /var/lib/rancher/k3s ]; then find /var/lib/rancher/k3s/ -xdev -depth -mindepth 1 \( ! -type d -o -empty \) -delete; fi
+rm -f -- '/etc/rancher/k3s/join-token'
+COMMAND
+
+run on=workstation within=60 \
+  note='Move kubeconfigs of this cluster from the home directories to the backups' <<'COMMAND'
+set -euo pipefail
+record="${REPLANK_RECORD:-$HOME/replank-backups}/replace-node-3"
+if [ -n "$(ip -o addr show to '192.168.40.13' 2> /dev/null || true)" ]; then
+  echo "node-3 is the workstation: after the migration, delete ~/.kube/config, /var/backups/replank and $record, which hold keys of the cluster"
+  exit 0
+fi
+authority=$(kubectl config view --raw --minify --flatten -o jsonpath='{.clusters[0].cluster.certificate-authority-data}')
+[ -n "$authority" ] || { echo 'the kubeconfig of the workstation has no CA certificate to compare them with'; exit 0; }
+ssh -o BatchMode=yes -o ConnectTimeout=10 -o ServerAliveInterval=15 -p 22 root@192.168.40.13 "bash -s -- $authority" <<'MOVE'
+set -euo pipefail
+export PATH="$PATH:/usr/local/sbin:/usr/local/bin:/usr/sbin:/sbin"
+ip -o addr show to '192.168.40.13' | grep -q . || { echo 'stop: this machine is not node-3 (192.168.40.13)' >&2; exit 1; }
+for file in /root/.kube/config /home/*/.kube/config; do
+  if [ -L "$file" ] || ! grep -qsF -- "$1" "$file"; then continue; fi
+  if [ "$(grep -c 'server:' "$file")" != 1 ]; then echo "$file stays, because it has other clusters too: remove this one from it"; continue; fi
+  install -D -m 0600 "$file" "/var/backups/replank/replace-node-3/kubeconfigs$file"
+  rm -f -- "$file"
+  echo "moved: $file"
+done
+MOVE
 COMMAND
 
 run on=node-3 within=120 \
@@ -89,9 +114,30 @@ if grep -rqswF '192.168.40.10' /etc/keepalived; then
     rm -f "$conf" /etc/keepalived/auth.conf /etc/keepalived/check_apiserver.sh
   fi
 fi
+if ! { systemctl is-active --quiet keepalived || grep -qsx keepalived /proc/[0-9]*/comm; }; then rm -f -- '/etc/keepalived/vrrp-password'; fi
 awk '/^# replank edge: begin$/ { skip = 1 } !skip { print } /^# replank edge: end$/ { skip = 0 }' /etc/hosts > /etc/hosts.replank-new
 cat /etc/hosts.replank-new > /etc/hosts
 rm -f /etc/hosts.replank-new
+COMMAND
+
+run on=workstation within=900 \
+  note='Move the backups of all plans to the workstation, and delete the snapshots of etcd among them' <<'COMMAND'
+set -euo pipefail
+record="${REPLANK_RECORD:-$HOME/replank-backups}/replace-node-3"
+if [ -n "$(ip -o addr show to '192.168.40.13' 2> /dev/null || true)" ]; then
+  echo "node-3 is the workstation: after the migration, delete ~/.kube/config, /var/backups/replank and $record, which hold keys of the cluster"
+  exit 0
+fi
+umask 077
+mkdir -p "$record"
+archive="$record/90-clean-up.node-3.backups.tar.gz"
+if [ ! -e "$archive" ]; then
+  ssh -o BatchMode=yes -o ConnectTimeout=10 -o ServerAliveInterval=15 -p 22 root@192.168.40.13 "sh -c 'mkdir -p /var/backups/replank && tar -C /var/backups -czf - --exclude=*.db --exclude=*.db.part replank'" </dev/null > "$archive.part"
+  tar -tzf "$archive.part" > /dev/null
+  mv -f "$archive.part" "$archive"
+fi
+ssh -o BatchMode=yes -o ConnectTimeout=10 -o ServerAliveInterval=15 -p 22 root@192.168.40.13 'rm -rf -- /var/backups/replank' </dev/null
+echo "the backups of node-3 are in $archive"
 COMMAND
 
 verify on=node-3 expect='nothing of the cluster is left' within=120 \

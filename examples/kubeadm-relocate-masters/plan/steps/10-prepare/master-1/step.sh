@@ -30,7 +30,7 @@ ip -o addr show to '10.200.20.101' | grep -q . || { echo 'stop: this machine is 
 echo 'this is master-1'
 COMMAND
 
-precondition on=oldmaster-1 expect='no member' within=120 \
+precondition on=oldmaster-1 expect='no member' within=120 every=5 \
   note='master-1 is not an etcd member' <<'COMMAND'
 set -euo pipefail
 members=$(env -i ETCDCTL_API=3 /usr/local/bin/etcdctl --command-timeout=10s --endpoints='http://10.200.20.11:2379,http://10.200.20.12:2379,http://10.200.20.13:2379' member list)
@@ -212,7 +212,9 @@ fi
 place=$(findmnt -n -o TARGET --target "$(dirname '/var/lib/etcd')")
 if mountpoint -q '/var/lib/etcd'; then place='/var/lib/etcd'; fi
 if [ "$place" != / ]; then
-  findmnt -n --fstab --target "$place" > /dev/null || { echo "$place is mounted, and /etc/fstab does not know it: after a boot etcd would find an empty directory and stop" >&2; exit 1; }
+  # A mount unit of systemd, or a dataset of ZFS, needs no line there.
+  findmnt -n --fstab --target "$place" > /dev/null || [ "$(findmnt -n -o FSTYPE --target "$place")" = zfs ] ||
+    systemctl is-enabled --quiet "$(systemd-escape -p --suffix=mount "$place")" || { echo "$place is mounted, and /etc/fstab does not know it: after a boot etcd would find an empty directory and stop" >&2; exit 1; }
 fi
 echo 'the file systems come back'
 COMMAND
@@ -312,7 +314,10 @@ present=$(crictl images -o json)
 fetch() { crictl pull "$1"; }
 missing=0
 while read -r image; do
-  case $image in *etcd:* | *coredns*) continue ;; esac
+  case $image in
+    *coredns*) continue ;;
+    *etcd:*) continue ;;
+  esac
   grep -qF "\"$image\"" <<< "$present" || { fetch "$image" || { echo "cannot be had here: $image" >&2; missing=1; }; }
 done < <(kubeadm config images list --kubernetes-version v1.27.16 --image-repository registry.k8s.io)
 [ "$missing" = 0 ] && echo 'the images are here'
@@ -325,7 +330,7 @@ getent ahosts 'master-1' | awk '$1 == "10.200.20.101" { found = 1 } END { exit !
 echo 'master-1 is 10.200.20.101'
 COMMAND
 
-verify on=workstation expect='both run etcd' within=120 \
+verify on=workstation expect='both run etcd' within=120 every=5 \
   note='The version is the same as the cluster'\''s' <<'COMMAND'
 set -euo pipefail
 theirs=$(ssh -o BatchMode=yes -o ConnectTimeout=10 -o ServerAliveInterval=15 -p 22 root@10.200.20.11 '/usr/local/bin/etcd --version' </dev/null | sed -n 1p)

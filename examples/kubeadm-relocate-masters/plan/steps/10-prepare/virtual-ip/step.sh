@@ -597,7 +597,7 @@ CANDIDATES
 echo "held by:$holders"
 COMMAND
 
-verify on=workstation expect='^ok' within=60 \
+verify on=workstation expect='^ok' within=60 every=5 \
   note='The API responds at the virtual IP' <<'COMMAND'
 set -euo pipefail
 kubectl --server=https://10.200.20.241:443 --request-timeout=20s get --raw=/readyz

@@ -11,9 +11,9 @@ migration=relocate-masters
 
 commands() {
 title 'Check the plan, the machines and the cluster'
-reach oldmaster-1 root@10.200.20.11 22
 reach oldmaster-2 root@10.200.20.12 22
 reach oldmaster-3 root@10.200.20.13 22
+reach oldmaster-1 root@10.200.20.11 22
 
 precondition on=workstation expect='the plan is whole' within=120 \
   note='The files of the plan are unchanged since it was compiled' <<'COMMAND'
@@ -53,7 +53,7 @@ grep -v '^#' "$list" | xargs -P 8 -L 1 bash -c 'one "$@"' one
 echo "all $(grep -vc '^#' "$list") machines answer"
 COMMAND
 
-precondition on=workstation expect='all ready' within=60 \
+precondition on=workstation expect='all ready' within=60 every=5 \
   note='The nodes of the cluster are those in the spec, and all are Ready' <<'COMMAND'
 set -euo pipefail
 export LC_ALL=C
@@ -62,7 +62,7 @@ diff <(printf '%s\n' "$nodes") <(grep -v '^#' 'steps/10-prepare/workstation/node
 echo 'the nodes are 8, all ready'
 COMMAND
 
-precondition on=workstation expect='the configuration is the one in the spec' within=60 \
+precondition on=workstation expect='the configuration is the one in the spec' within=60 every=5 \
   note='The cluster'\''s configuration is the one in the spec' <<'COMMAND'
 set -euo pipefail
 plain() { sed -e '/^#/d' -e "s/[\"']//g" -e 's/^ *//' -e '/^$/d'; }
@@ -71,12 +71,32 @@ diff <(plain < 'steps/10-prepare/workstation/cluster-configuration.yaml') <(plai
 echo 'the configuration is the one in the spec'
 COMMAND
 
-precondition on=workstation expect='every node runs' within=60 \
+precondition on=workstation expect='every node runs' within=60 every=5 \
   note='All nodes run v1.27.16' <<'COMMAND'
 set -euo pipefail
 others=$(kubectl --server=https://10.200.20.11:6443 --request-timeout=20s get nodes --no-headers -o custom-columns=NAME:.metadata.name,VERSION:.status.nodeInfo.kubeletVersion | awk '$2 != "v1.27.16"')
 if [ -n "$others" ]; then printf 'these run another release:\n%s\n' "$others" >&2; exit 1; fi
 echo 'every node runs v1.27.16'
+COMMAND
+
+precondition on=oldmaster-2 within=60 \
+  note='oldmaster-2 has the programs that later steps call' <<'COMMAND'
+set -euo pipefail
+missing=
+for program in kubeadm kubectl crictl curl openssl tar; do
+  command -v "$program" > /dev/null || missing="$missing $program"
+done
+[ -z "$missing" ] || { echo "not installed:$missing (crictl is in the package cri-tools)" >&2; exit 1; }
+COMMAND
+
+precondition on=oldmaster-3 within=60 \
+  note='oldmaster-3 has the programs that later steps call' <<'COMMAND'
+set -euo pipefail
+missing=
+for program in kubeadm kubectl crictl curl openssl tar; do
+  command -v "$program" > /dev/null || missing="$missing $program"
+done
+[ -z "$missing" ] || { echo "not installed:$missing (crictl is in the package cri-tools)" >&2; exit 1; }
 COMMAND
 
 precondition on=oldmaster-1 expect='runs as the spec says' within=60 \
@@ -196,7 +216,7 @@ if [ -n "$missing" ]; then printf 'the spec says this under `%s`, and %s does no
 echo 'the control plane of oldmaster-3 runs as the spec says'
 COMMAND
 
-precondition on=workstation expect='monitoring has one list' within=60 \
+precondition on=workstation expect='monitoring has one list' within=60 every=5 \
   note='The Endpoints objects of monitoring have one list of addresses each' <<'COMMAND'
 set -euo pipefail
 lists=$(kubectl --server=https://10.200.20.11:6443 --request-timeout=20s -n monitoring get endpoints kube-apiserver-exporter -o jsonpath='{range .subsets[*]}list{"\n"}{end}')
@@ -204,7 +224,7 @@ lists=$(kubectl --server=https://10.200.20.11:6443 --request-timeout=20s -n moni
 echo 'monitoring has one list of API servers'
 COMMAND
 
-precondition on=workstation expect='are rolled out' within=60 \
+precondition on=workstation expect='are rolled out' within=60 every=5 \
   note='The DaemonSets that the plan restarts have the update strategy RollingUpdate' <<'COMMAND'
 set -euo pipefail
 strategy=$(kubectl --server=https://10.200.20.11:6443 --request-timeout=20s -n kube-system get daemonset kube-proxy --ignore-not-found -o jsonpath='{.spec.updateStrategy.type}')
@@ -284,7 +304,7 @@ grep -v '^#' "$list" | xargs -P 8 -L 1 bash -c 'one "$@"' one
 echo "all $(grep -vc '^#' "$list") machines are ready"
 COMMAND
 
-verify on=workstation expect='^ok' within=60 \
+verify on=workstation expect='^ok' within=60 every=5 \
   note='The API responds' <<'COMMAND'
 set -euo pipefail
 kubectl --server=https://10.200.20.11:6443 --request-timeout=20s get --raw=/readyz

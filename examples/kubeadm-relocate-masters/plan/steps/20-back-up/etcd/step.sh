@@ -15,7 +15,7 @@ reach oldmaster-2 root@10.200.20.12 22
 reach oldmaster-1 root@10.200.20.11 22
 reach oldmaster-3 root@10.200.20.13 22
 
-precondition on=oldmaster-2 expect='3 members, all voting and started' within=120 \
+precondition on=oldmaster-2 expect='3 members, all voting and started' within=120 every=5 \
   note='All members are voters and healthy' <<'COMMAND'
 set -euo pipefail
 etcdctl() { env -i ETCDCTL_API=3 /usr/local/bin/etcdctl --command-timeout=10s --endpoints='http://10.200.20.11:2379,http://10.200.20.12:2379,http://10.200.20.13:2379' "$@"; }
@@ -45,7 +45,7 @@ etcdctl endpoint hashkv --rev="$revision" |
   awk -F', ' '{ print; seen[$2] = 1; n++ } END { for (hash in seen) hashes++; print n + 0, "members,", hashes + 0, "hash"; exit n != 3 || hashes != 1 }'
 COMMAND
 
-precondition on=oldmaster-2 expect='as the spec says' within=120 \
+precondition on=oldmaster-2 expect='as the spec says' within=120 every=5 \
   note='The members are registered with the names and addresses from the spec' <<'COMMAND'
 set -euo pipefail
 etcdctl() { env -i ETCDCTL_API=3 /usr/local/bin/etcdctl --command-timeout=10s --endpoints='http://10.200.20.11:2379,http://10.200.20.12:2379,http://10.200.20.13:2379' "$@"; }

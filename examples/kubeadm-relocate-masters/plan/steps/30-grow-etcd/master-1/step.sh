@@ -142,7 +142,7 @@ etcdctl endpoint status -w fields |
   awk -F' : ' '/^"ClusterID"/ { seen[$2] = 1 } END { for (id in seen) n++; if (n != 1) print n + 0, "clusters"; exit n != 1 }'
 COMMAND
 
-verify on=oldmaster-1 expect='^OK$' within=120 \
+verify on=oldmaster-1 expect='^OK$' within=120 every=5 \
   note='The cluster accepts writes' <<'COMMAND'
 set -euo pipefail
 etcdctl() { env -i ETCDCTL_API=3 /usr/local/bin/etcdctl --command-timeout=10s --endpoints='http://10.200.20.11:2379,http://10.200.20.12:2379,http://10.200.20.13:2379,http://10.200.20.101:2379' "$@"; }

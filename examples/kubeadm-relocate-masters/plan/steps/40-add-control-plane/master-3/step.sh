@@ -43,7 +43,7 @@ ip -o addr show to '10.200.20.103' | grep -q . || { echo 'stop: this machine is 
 curl --globoff --silent --show-error --cacert /etc/kubernetes/pki/ca.crt --max-time 5 https://10.200.20.241:443/readyz
 COMMAND
 
-precondition on=workstation expect='pods move, and find room' within=60 \
+precondition on=workstation expect='pods move, and find room' within=60 every=5 \
   note='The other nodes have room for its pods' <<'COMMAND'
 set -euo pipefail
 moving=$(kubectl --server=https://10.200.20.101:6443 --request-timeout=20s get pods -A --field-selector=spec.nodeName=master-3,status.phase=Running --no-headers -o custom-columns=KIND:.metadata.ownerReferences[0].kind | awk 'NF && $1 != "DaemonSet" && $1 != "Node" { n++ } END { print n + 0 }')
@@ -60,7 +60,7 @@ room=$({ awk -v own="$own " '$1 != "master-3" && $3 != "true" {
 echo "$moving pods move, and find room: $room"
 COMMAND
 
-precondition on=workstation expect='no volume is bound to it' within=60 \
+precondition on=workstation expect='no volume is bound to it' within=60 every=5 \
   note='No volume is bound to it' <<'COMMAND'
 set -euo pipefail
 bound=$(kubectl --server=https://10.200.20.101:6443 --request-timeout=20s get pv -o jsonpath='{range .items[*]}{.metadata.name}{" "}{.spec.nodeAffinity.required.nodeSelectorTerms[*].matchExpressions[*].values[*]}{"\n"}{end}' |
@@ -69,7 +69,7 @@ if [ -n "$bound" ]; then printf 'these volumes lie on master-3 and would be out 
 echo 'no volume is bound to it'
 COMMAND
 
-run on=workstation expect='are cordoned' within=300 \
+run on=workstation expect='are cordoned' within=300 every=5 \
   note='Cordon the nodes that become control planes or leave' <<'COMMAND'
 set -euo pipefail
 umask 077
@@ -97,6 +97,22 @@ done <<< "$closing"
 echo 'the nodes that leave are cordoned'
 COMMAND
 
+run on=workstation within=120 every=5 \
+  note='Save how many Ready pods its workloads have' <<'COMMAND'
+set -euo pipefail
+workloads="${REPLANK_RECORD:-$HOME/replank-backups}/relocate-masters/40-add-control-plane.master-3.workloads"
+ready_pods() {
+  kubectl --server=https://10.200.20.101:6443 --request-timeout=20s get pods -A --no-headers -o custom-columns='NAMESPACE:.metadata.namespace,KIND:.metadata.ownerReferences[0].kind,OWNER:.metadata.ownerReferences[0].name,NODE:.spec.nodeName,DELETED:.metadata.deletionTimestamp,READY:.status.conditions[?(@.type=="Ready")].status' |
+    awk '$2 ~ /^(ReplicaSet|StatefulSet|ReplicationController)$/ { key = $1 " " $2 " " $3; ready[key] += $5 == "<none>" && $6 == "True"; on_node[key] += $4 == "master-3" }
+      END { for (key in ready) print key, ready[key], on_node[key] }'
+}
+if [ ! -e "$workloads" ]; then
+  mkdir -p "${workloads%/*}"
+  ready_pods | awk '$5 > 0 { print $1, $2, $3, $4 }' | sort > "$workloads.part"
+  mv -f "$workloads.part" "$workloads"
+fi
+COMMAND
+
 run on=workstation expect=drained within=960 \
   note='Drain the node' <<'COMMAND'
 set -euo pipefail
@@ -104,6 +120,33 @@ node=$(kubectl --server=https://10.200.20.101:6443 --request-timeout=20s get nod
 if [ -z "$node" ]; then echo 'drained: the node is gone already'; exit 0; fi
 kubectl --server=https://10.200.20.101:6443 --request-timeout=0 drain 'master-3' --ignore-daemonsets --delete-emptydir-data --timeout=900s
 echo 'master-3 is drained'
+COMMAND
+
+run on=workstation expect='as ready as before' within=700 \
+  note='Wait until the evicted workloads are as ready as before' <<'COMMAND'
+set -euo pipefail
+workloads="${REPLANK_RECORD:-$HOME/replank-backups}/relocate-masters/40-add-control-plane.master-3.workloads"
+ready_pods() {
+  kubectl --server=https://10.200.20.101:6443 --request-timeout=20s get pods -A --no-headers -o custom-columns='NAMESPACE:.metadata.namespace,KIND:.metadata.ownerReferences[0].kind,OWNER:.metadata.ownerReferences[0].name,NODE:.spec.nodeName,DELETED:.metadata.deletionTimestamp,READY:.status.conditions[?(@.type=="Ready")].status' |
+    awk '$2 ~ /^(ReplicaSet|StatefulSet|ReplicationController)$/ { key = $1 " " $2 " " $3; ready[key] += $5 == "<none>" && $6 == "True"; on_node[key] += $4 == "master-3" }
+      END { for (key in ready) print key, ready[key], on_node[key] }'
+}
+deadline=$((SECONDS + 600))
+shown=
+while [ -s "$workloads" ]; do
+  if ready=$(ready_pods) && wanted=$(kubectl --server=https://10.200.20.101:6443 --request-timeout=20s get replicasets,statefulsets,replicationcontrollers -A -o jsonpath='{range .items[*]}{.metadata.namespace} {.kind} {.metadata.name} {.spec.replicas}{"\n"}{end}'); then
+    missing=$(awk '{ key = $1 " " $2 " " $3 } list == "ready" { ready[key] = $4 } list == "wanted" { wanted[key] = $4 }
+      list == "before" { least = wanted[key] + 0 < $4 ? wanted[key] + 0 : $4; if (ready[key] + 0 < least) print $2, $1 "/" $3 ":", ready[key] + 0, "of", least, "pods are Ready" }' \
+      list=ready <(echo "$ready") list=wanted <(echo "$wanted") list=before "$workloads")
+    [ -n "$missing" ] || break
+    [ "$missing" = "$shown" ] || echo "$missing"
+    shown=$missing
+  fi
+  [ "$SECONDS" -lt "$deadline" ] || { printf 'evicted workloads are not as ready as before the drain; the numbers from before are in %s\n%s\n' "$workloads" "$shown" >&2; exit 1; }
+  sleep 2
+done
+rm -f "$workloads"
+echo 'the evicted workloads are as ready as before'
 COMMAND
 
 run on=workstation within=120 \
@@ -202,14 +245,14 @@ kubectl --server=https://10.200.20.101:6443 --request-timeout=20s uncordon 'mast
 echo 'it is marked as a control plane'
 COMMAND
 
-verify on=workstation expect='condition met' within=360 \
+verify on=workstation expect='condition met' within=360 every=5 \
   note='The node is Ready, and its own API server is available' <<'COMMAND'
 set -euo pipefail
 renewed() { kubectl --server=https://10.200.20.101:6443 --request-timeout=20s -n kube-node-lease get lease 'master-3' --ignore-not-found -o jsonpath='{.spec.renewTime}'; }
 before=$(renewed)
 deadline=$((SECONDS + 120))
 until now=$(renewed) && [ -n "$now" ] && [ "$now" != "$before" ]; do
-  [ "$SECONDS" -lt "$deadline" ] || { echo 'its kubelet has not reported for two minutes' >&2; exit 1; }
+  [ "$SECONDS" -lt "$deadline" ] || { echo 'the kubelet of master-3 has not renewed its Lease for two minutes' >&2; exit 1; }
   sleep 2
 done
 kubectl --server=https://10.200.20.101:6443 --request-timeout=0 wait --for=condition=Ready 'node/master-3' --timeout=180s
@@ -297,6 +340,7 @@ trouble '`its certificate does not cover …`' 'kubeadm never overwrites a certi
 trouble 'The certificate at the endpoint of the API does not cover that address' 'The certificates of the current control planes were issued without this address. On one control plane after the other: add 10.200.20.241 to `apiServer.certSANs` in the cluster'\''s own configuration, move apiserver.crt and apiserver.key out of /etc/kubernetes/pki, run `kubeadm init phase certs apiserver --config FILE`, and stop its kube-apiserver with `crictl stop`; the kubelet starts it again. Then run this step again.'
 trouble 'The API server does not become ready' 'Read its log: `crictl ps -a --name kube-apiserver`, then `crictl logs <id>`. Usually the certificate files for etcd are the wrong ones, or the configuration names a file that this machine does not have (audit policy, encryption): copy it from master-1.'
 trouble 'The step was interrupted' 'Run this step again from its preconditions: kubeadm'\''s phases keep what exists already, and files are replaced as a whole.'
+trouble 'The drain repeats `Cannot evict pod`, or `evicted workloads are not as ready as before`' 'The replacements of evicted pods do not become Ready. master-3 still runs, and `kubectl uncordon master-3` lets pods return to it. `kubectl get pods -A -o wide` shows the replacements and their nodes, and `kubectl describe pod` the cause. If a workload may have fewer pods from now on, scale it down, or delete its line from the file that the message names. Then run this step again.'
 }
 
 # From here on all step.sh are alike. Without arguments, this file prints its commands for people to copy. `step.sh run.2` runs the second command

@@ -48,14 +48,14 @@ done
 echo 'the kubelet goes by https://10.200.20.241:443'
 COMMAND
 
-verify on=workstation expect='condition met' within=360 \
+verify on=workstation expect='condition met' within=360 every=5 \
   note='The kubelet has reported since the restart, and the node is Ready' <<'COMMAND'
 set -euo pipefail
 renewed() { kubectl --server=https://10.200.20.101:6443 --request-timeout=20s -n kube-node-lease get lease 'oldmaster-2' --ignore-not-found -o jsonpath='{.spec.renewTime}'; }
 before=$(renewed)
 deadline=$((SECONDS + 120))
 until now=$(renewed) && [ -n "$now" ] && [ "$now" != "$before" ]; do
-  [ "$SECONDS" -lt "$deadline" ] || { echo 'its kubelet has not reported for two minutes' >&2; exit 1; }
+  [ "$SECONDS" -lt "$deadline" ] || { echo 'the kubelet of oldmaster-2 has not renewed its Lease for two minutes' >&2; exit 1; }
   sleep 2
 done
 kubectl --server=https://10.200.20.101:6443 --request-timeout=0 wait --for=condition=Ready 'node/oldmaster-2' --timeout=180s

@@ -47,7 +47,7 @@ kubectl --server=https://10.200.20.101:6443 --request-timeout=20s -n kube-system
 kubectl --server=https://10.200.20.101:6443 --request-timeout=0 -n kube-system rollout status daemonset/kube-proxy --timeout=30m
 COMMAND
 
-verify on=workstation expect='server: https://10.200.20.241:443$|has no kube-proxy' within=60 \
+verify on=workstation expect='server: https://10.200.20.241:443$|has no kube-proxy' within=60 every=5 \
   note='The ConfigMap has the new address' <<'COMMAND'
 set -euo pipefail
 found=$(kubectl --server=https://10.200.20.101:6443 --request-timeout=20s -n kube-system get daemonset kube-proxy --ignore-not-found -o name)

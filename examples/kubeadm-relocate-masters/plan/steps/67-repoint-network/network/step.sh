@@ -15,7 +15,7 @@ reach master-1 root@10.200.20.101 22
 reach master-2 root@10.200.20.102 22
 reach master-3 root@10.200.20.103 22
 
-precondition on=workstation expect='Calico is at rest' within=180 \
+precondition on=workstation expect='Calico is at rest' within=180 every=5 \
   note='Calico is healthy on all nodes, and its DaemonSet uses RollingUpdate' <<'COMMAND'
 set -euo pipefail
 kubectl --server=https://10.200.20.101:6443 --request-timeout=0 -n kube-system rollout status daemonset/calico-node --timeout=60s
@@ -25,7 +25,7 @@ strategy=$(kubectl --server=https://10.200.20.101:6443 --request-timeout=20s -n 
 echo 'Calico is at rest'
 COMMAND
 
-precondition on=workstation expect='all of it reads the ConfigMap' within=60 \
+precondition on=workstation expect='all of it reads the ConfigMap' within=60 every=5 \
   note='Only its ConfigMap contains addresses of etcd members' <<'COMMAND'
 set -euo pipefail
 # `install-cni`, which writes the CNI configuration, runs before the others and has a variable of its own (calico-etcd.yaml, v3.26.4).
@@ -95,7 +95,7 @@ kubectl --server=https://10.200.20.101:6443 --request-timeout=0 -n kube-system r
 echo 'Calico has started anew'
 COMMAND
 
-verify on=workstation expect='^http://10.200.20.101:2379,http://10.200.20.102:2379,http://10.200.20.103:2379$' within=60 \
+verify on=workstation expect='^http://10.200.20.101:2379,http://10.200.20.102:2379,http://10.200.20.103:2379$' within=60 every=5 \
   note='The ConfigMap contains the new members' <<'COMMAND'
 set -euo pipefail
 kubectl --server=https://10.200.20.101:6443 --request-timeout=20s -n kube-system get configmap calico-config -o jsonpath='{.data.etcd_endpoints}{"\n"}'

@@ -124,7 +124,7 @@ etcdctl member list | awk -F', ' '
 etcdctl endpoint health
 COMMAND
 
-verify on=master-1 expect='^OK$' within=120 \
+verify on=master-1 expect='^OK$' within=120 every=5 \
   note='The cluster accepts a write, which also makes the membership change permanent' <<'COMMAND'
 set -euo pipefail
 etcdctl() { env -i ETCDCTL_API=3 /usr/local/bin/etcdctl --command-timeout=10s --endpoints='http://10.200.20.12:2379,http://10.200.20.13:2379,http://10.200.20.101:2379,http://10.200.20.102:2379,http://10.200.20.103:2379' "$@"; }

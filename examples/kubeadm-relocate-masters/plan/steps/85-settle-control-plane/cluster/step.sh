@@ -89,13 +89,13 @@ kubectl --server=https://10.200.20.101:6443 --request-timeout=20s -n monitoring 
 echo 'monitoring finds the API servers of now'
 COMMAND
 
-verify on=workstation expect='server: https://10.200.20.241:443$' within=60 \
+verify on=workstation expect='server: https://10.200.20.241:443$' within=60 every=5 \
   note='cluster-info names the endpoint of the API' <<'COMMAND'
 set -euo pipefail
 kubectl --server=https://10.200.20.101:6443 --request-timeout=20s -n kube-public get configmap cluster-info -o jsonpath='{.data.kubeconfig}' | grep server:
 COMMAND
 
-verify on=workstation expect='the configuration names the members of now' within=60 \
+verify on=workstation expect='the configuration names the members of now' within=60 every=5 \
   note='kubeadm-config lists the etcd members of the target, and no others' <<'COMMAND'
 set -euo pipefail
 own=$(kubectl --server=https://10.200.20.101:6443 --request-timeout=20s -n kube-system get configmap kubeadm-config -o jsonpath='{.data.ClusterConfiguration}{"\n"}')
@@ -105,7 +105,7 @@ wanted=$(printf '%s\n' 'http://10.200.20.101:2379' 'http://10.200.20.102:2379' '
 echo 'the configuration names the members of now'
 COMMAND
 
-verify on=workstation expect='10.200.20.101 10.200.20.102 10.200.20.103' within=60 \
+verify on=workstation expect='10.200.20.101 10.200.20.102 10.200.20.103' within=60 every=5 \
   note='Monitoring has the addresses of the current API servers' <<'COMMAND'
 set -euo pipefail
 kubectl --server=https://10.200.20.101:6443 --request-timeout=20s -n monitoring get endpoints kube-apiserver-exporter -o jsonpath='{.subsets[*].addresses[*].ip}{"\n"}'

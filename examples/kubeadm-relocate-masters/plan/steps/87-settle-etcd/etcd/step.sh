@@ -13,7 +13,7 @@ commands() {
 title 'Verify that all etcd members hold the same data'
 reach master-2 root@10.200.20.102 22
 
-precondition on=master-2 expect='3 members, all voting and started' within=120 \
+precondition on=master-2 expect='3 members, all voting and started' within=120 every=5 \
   note='All members are started voters' <<'COMMAND'
 set -euo pipefail
 etcdctl() { env -i ETCDCTL_API=3 /usr/local/bin/etcdctl --command-timeout=10s --endpoints='http://10.200.20.101:2379,http://10.200.20.102:2379,http://10.200.20.103:2379' "$@"; }

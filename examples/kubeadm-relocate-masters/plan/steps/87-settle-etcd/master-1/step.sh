@@ -14,7 +14,7 @@ title 'Write the final etcd unit on master-1'
 reach master-2 root@10.200.20.102 22
 reach master-1 root@10.200.20.101 22
 
-precondition on=master-2 expect='as described' within=120 \
+precondition on=master-2 expect='as described' within=120 every=5 \
   note='The member is registered with the name and address that the new unit has' <<'COMMAND'
 set -euo pipefail
 etcdctl() { env -i ETCDCTL_API=3 /usr/local/bin/etcdctl --command-timeout=10s --endpoints='http://10.200.20.101:2379,http://10.200.20.102:2379,http://10.200.20.103:2379' "$@"; }

@@ -95,7 +95,7 @@ fi
 echo 'HAProxy can pass connections on'
 COMMAND
 
-precondition on=workstation expect='nodes called control-4: 0' within=60 \
+precondition on=workstation expect='nodes called control-4: 0' within=60 every=5 \
   note='The cluster has no node of this name' <<'COMMAND'
 set -euo pipefail
 nodes=$(kubectl --server=https://10.40.0.12:6443 --request-timeout=20s get nodes --no-headers -o custom-columns=NAME:.metadata.name)
@@ -119,9 +119,15 @@ socket=$({ grep -oE -e '--container-runtime-endpoint=[^" ]+' /var/lib/kubelet/ku
 [ -n "$socket" ] || socket=$(sed -n 's/^runtime-endpoint: *//p' /etc/crictl.yaml 2>/dev/null | tr -d "\"'" || true)
 if [ -n "$socket" ]; then export CONTAINER_RUNTIME_ENDPOINT=$socket IMAGE_SERVICE_ENDPOINT=$socket; fi
 [ "$runtimes" -le 1 ] || [ -n "$socket" ] || { echo 'several container runtimes are here: name the one of the node in /etc/crictl.yaml, as `runtime-endpoint`, or in the spec, as `criSocket`' >&2; exit 1; }
-crictl info > /dev/null || { echo 'the container runtime does not answer to crictl' >&2; exit 1; }
+if command -v crictl > /dev/null; then
+  crictl info > /dev/null || { echo 'the container runtime does not answer to crictl' >&2; exit 1; }
+else
+  [ "$runtimes" != 0 ] || [ -S "${socket#unix://}" ] || { echo 'no container runtime is running: start containerd or CRI-O' >&2; exit 1; }
+fi
 found=$(ls -d /etc/kubernetes/manifests/* /etc/kubernetes/kubelet.conf /var/lib/kubelet/config.yaml 2>/dev/null || true)
 if [ -n "$found" ]; then printf 'an older cluster is here:\n%s\n' "$found" >&2; exit 1; fi
+found=$(ip -o link show | awk -F '[:@] *' '$2 ~ /^(cni0|flannel[.]1|flannel-(v6[.]1|wg|wg-v6)|vxlan(-v6)?[.]calico|cilium_(host|vxlan)|weave|kube-(bridge|dummy-if|ipvs0))$/ { print "the interface " $2 }'; ls -d /etc/cni/net.d/{10-flannel.conflist,10-calico.conflist,10-canal.conflist,05-cilium.conflist} 2>/dev/null || true)
+if [ -n "$found" ]; then printf 'the pod network of an older cluster is here:\n%s\n' "$found" >&2; exit 1; fi
 # What a copy of another machine's disk has brought along.
 given=$(cat /etc/default/kubelet /etc/sysconfig/kubelet {/etc,/run,/usr/local/lib,/usr/lib,/lib}/systemd/system/kubelet.service.d/*.conf 2>/dev/null | sed '/^ *#/d' | grep -oE -e '--(node-ip|hostname-override)[= ][^" ]+' || true)
 while IFS='= ' read -r flag value; do
@@ -175,7 +181,9 @@ fi
 place=$(findmnt -n -o TARGET --target "$(dirname '/var/lib/etcd')")
 if mountpoint -q '/var/lib/etcd'; then place='/var/lib/etcd'; fi
 if [ "$place" != / ]; then
-  findmnt -n --fstab --target "$place" > /dev/null || { echo "$place is mounted, and /etc/fstab does not know it: after a boot etcd would find an empty directory and stop" >&2; exit 1; }
+  # A mount unit of systemd, or a dataset of ZFS, needs no line there.
+  findmnt -n --fstab --target "$place" > /dev/null || [ "$(findmnt -n -o FSTYPE --target "$place")" = zfs ] ||
+    systemctl is-enabled --quiet "$(systemd-escape -p --suffix=mount "$place")" || { echo "$place is mounted, and /etc/fstab does not know it: after a boot etcd would find an empty directory and stop" >&2; exit 1; }
 fi
 echo 'the file systems come back'
 COMMAND
@@ -299,7 +307,10 @@ present=$(crictl images -o json)
 fetch() { crictl pull "$1"; }
 missing=0
 while read -r image; do
-  case $image in *etcd:* | *coredns*) continue ;; esac
+  case $image in
+    *coredns*) continue ;;
+    *etcd:*) image=${image%/*}/etcd:${image##*:} ;;
+  esac
   grep -qF "\"$image\"" <<< "$present" || { fetch "$image" || { echo "cannot be had here: $image" >&2; missing=1; }; }
 done < <(kubeadm config images list --kubernetes-version v1.34.4 --image-repository registry.k8s.io)
 [ "$missing" = 0 ] && echo 'the images are here'
@@ -336,6 +347,7 @@ trouble 'A precondition reports something that is missing or in conflict' 'Fix i
 trouble 'The step was interrupted' 'Run it again from its preconditions.'
 trouble 'HAProxy serves more than the API (`has more than the API`)' 'Remove what is not needed, and reload HAProxy. To keep the rest, such as a statistics page or an ingress, give the sections for the API a file of their own in a directory that haproxy.service reads with a second `-f`. Set `configuration: included` and that file under `loadBalancer`, and compile again.'
 trouble 'HAProxy is missing or too old' 'Install the package `haproxy`. Debian 10, Ubuntu 18.04 and Enterprise Linux 8 have a recent enough version.'
+trouble '`the pod network of an older cluster is here`' 'A reset leaves it behind, and no pod would start on the node. Delete the files that the message names, reboot control-4, and run this step again.'
 trouble 'The host name of the API does not resolve to the virtual IP (`… resolves to …, not to …`)' 'kube-proxy connects to the API at `controlPlaneEndpoint`, api.shop.example, and would not find it from control-4. If today'\''s nodes have the name in /etc/hosts, add the same line on control-4: `10.40.0.100 api.shop.example`. Otherwise correct its DNS. Then run this step again.'
 trouble 'Leftovers of an older cluster are on the machine (`an older cluster is here`)' 'Make sure that nothing of that cluster is still needed. Then run on this machine: `kubeadm reset --skip-phases=remove-etcd-member --cert-dir="$(mktemp -d)"`, and run this step again. Never run `kubeadm reset` without these options on a machine with an etcd member: it deletes the data in /var/lib/etcd and the certificates in /etc/kubernetes/pki/etcd, even if another cluster uses them. A member that runs as a static pod is stopped in any case: remove it from its cluster first.'
 trouble 'A file is missing that the API server needs for etcd, or that the cluster'\''s configuration names (`missing: …`)' 'kubeadm uses the same paths on every control plane, but does not copy these files. Copy them from control-2 to the same paths on control-4, owned by root and with the same mode (`tar -cpf -` on control-2, `tar -xpf -` on control-4), and run this step again.'

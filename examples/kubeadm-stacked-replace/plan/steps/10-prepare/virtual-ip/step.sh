@@ -524,7 +524,7 @@ CANDIDATES
 echo "held by:$holders"
 COMMAND
 
-verify on=workstation expect='^ok' within=60 \
+verify on=workstation expect='^ok' within=60 every=5 \
   note='The API responds at the virtual IP' <<'COMMAND'
 set -euo pipefail
 kubectl --server=https://10.40.0.100:8443 --tls-server-name=api.shop.example --request-timeout=20s get --raw=/readyz

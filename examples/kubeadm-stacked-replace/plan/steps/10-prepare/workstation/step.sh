@@ -53,7 +53,7 @@ grep -v '^#' "$list" | xargs -P 8 -L 1 bash -c 'one "$@"' one
 echo "all $(grep -vc '^#' "$list") machines answer"
 COMMAND
 
-precondition on=workstation expect='all ready' within=60 \
+precondition on=workstation expect='all ready' within=60 every=5 \
   note='The nodes of the cluster are those in the spec, and all are Ready' <<'COMMAND'
 set -euo pipefail
 export LC_ALL=C
@@ -62,7 +62,7 @@ diff <(printf '%s\n' "$nodes") <(grep -v '^#' 'steps/10-prepare/workstation/node
 echo 'the nodes are 4, all ready'
 COMMAND
 
-precondition on=workstation expect='the configuration is the one in the spec' within=60 \
+precondition on=workstation expect='the configuration is the one in the spec' within=60 every=5 \
   note='The cluster'\''s configuration is the one in the spec' <<'COMMAND'
 set -euo pipefail
 plain() { sed -e '/^#/d' -e "s/[\"']//g" -e 's/^ *//' -e '/^$/d'; }
@@ -71,7 +71,7 @@ diff <(plain < 'steps/10-prepare/workstation/cluster-configuration.yaml') <(plai
 echo 'the configuration is the one in the spec'
 COMMAND
 
-precondition on=workstation expect='every node runs' within=60 \
+precondition on=workstation expect='every node runs' within=60 every=5 \
   note='All nodes run v1.34.4' <<'COMMAND'
 set -euo pipefail
 others=$(kubectl --server=https://10.40.0.12:6443 --request-timeout=20s get nodes --no-headers -o custom-columns=NAME:.metadata.name,VERSION:.status.nodeInfo.kubeletVersion | awk '$2 != "v1.34.4"')
@@ -196,7 +196,7 @@ if [ -n "$missing" ]; then printf 'the spec says this under `%s`, and %s does no
 echo 'the control plane of control-3 runs as the spec says'
 COMMAND
 
-precondition on=workstation expect='the endpoint is the one in the spec' within=60 \
+precondition on=workstation expect='the endpoint is the one in the spec' within=60 every=5 \
   note='The cluster sends new nodes to https://api.shop.example:8443' <<'COMMAND'
 set -euo pipefail
 server=$(kubectl --server=https://10.40.0.12:6443 --request-timeout=20s -n kube-public get configmap cluster-info -o jsonpath='{.data.kubeconfig}' | tr -d "\"'" | awk '$1 == "server:" { print $2 }')
@@ -467,7 +467,7 @@ done
 ETCDCTL_API=3 /opt/replank/bin/etcdctl version
 COMMAND
 
-verify on=workstation expect='^ok' within=60 \
+verify on=workstation expect='^ok' within=60 every=5 \
   note='The API responds' <<'COMMAND'
 set -euo pipefail
 kubectl --server=https://10.40.0.12:6443 --request-timeout=20s get --raw=/readyz

@@ -14,7 +14,7 @@ title 'Back up etcd'
 reach control-3 root@10.40.0.13 22
 reach control-2 root@10.40.0.12 22
 
-precondition on=control-3 expect='3 members, all voting and started' within=120 \
+precondition on=control-3 expect='3 members, all voting and started' within=120 every=5 \
   note='All members are voters and healthy' <<'COMMAND'
 set -euo pipefail
 etcdctl() { env -i ETCDCTL_API=3 /opt/replank/bin/etcdctl --command-timeout=10s --cacert=/etc/kubernetes/pki/etcd/ca.crt --cert=/etc/kubernetes/pki/etcd/healthcheck-client.crt --key=/etc/kubernetes/pki/etcd/healthcheck-client.key --endpoints='https://10.40.0.11:2379,https://10.40.0.12:2379,https://10.40.0.13:2379' "$@"; }
@@ -44,7 +44,7 @@ etcdctl endpoint hashkv --rev="$revision" |
   awk -F', ' '{ print; seen[$2] = 1; n++ } END { for (hash in seen) hashes++; print n + 0, "members,", hashes + 0, "hash"; exit n != 3 || hashes != 1 }'
 COMMAND
 
-precondition on=control-3 expect='as the spec says' within=120 \
+precondition on=control-3 expect='as the spec says' within=120 every=5 \
   note='The members are registered with the names and addresses from the spec' <<'COMMAND'
 set -euo pipefail
 etcdctl() { env -i ETCDCTL_API=3 /opt/replank/bin/etcdctl --command-timeout=10s --cacert=/etc/kubernetes/pki/etcd/ca.crt --cert=/etc/kubernetes/pki/etcd/healthcheck-client.crt --key=/etc/kubernetes/pki/etcd/healthcheck-client.key --endpoints='https://10.40.0.11:2379,https://10.40.0.12:2379,https://10.40.0.13:2379' "$@"; }

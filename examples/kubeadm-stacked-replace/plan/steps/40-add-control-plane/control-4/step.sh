@@ -54,7 +54,34 @@ ASK
 if [ "$attempt" != failed ]; then echo 'no attempt has failed'; exit 0; fi
 ready=$(kubectl --server=https://10.40.0.12:6443 --request-timeout=20s get node 'control-4' --ignore-not-found -o jsonpath='{.status.conditions[?(@.type=="Ready")].status}')
 if [ "$ready" = True ]; then
+  workloads="${REPLANK_RECORD:-$HOME/replank-backups}/replace-control-1/40-add-control-plane.control-4.workloads"
+  ready_pods() {
+    kubectl --server=https://10.40.0.12:6443 --request-timeout=20s get pods -A --no-headers -o custom-columns='NAMESPACE:.metadata.namespace,KIND:.metadata.ownerReferences[0].kind,OWNER:.metadata.ownerReferences[0].name,NODE:.spec.nodeName,DELETED:.metadata.deletionTimestamp,READY:.status.conditions[?(@.type=="Ready")].status' |
+      awk '$2 ~ /^(ReplicaSet|StatefulSet|ReplicationController)$/ { key = $1 " " $2 " " $3; ready[key] += $5 == "<none>" && $6 == "True"; on_node[key] += $4 == "control-4" }
+        END { for (key in ready) print key, ready[key], on_node[key] }'
+  }
+  if [ ! -e "$workloads" ]; then
+    mkdir -p "${workloads%/*}"
+    ready_pods | awk '$5 > 0 { print $1, $2, $3, $4 }' | sort > "$workloads.part"
+    mv -f "$workloads.part" "$workloads"
+  fi
   kubectl --server=https://10.40.0.12:6443 --request-timeout=0 drain 'control-4' --ignore-daemonsets --delete-emptydir-data --timeout=900s
+  deadline=$((SECONDS + 600))
+  shown=
+  while [ -s "$workloads" ]; do
+    if ready=$(ready_pods) && wanted=$(kubectl --server=https://10.40.0.12:6443 --request-timeout=20s get replicasets,statefulsets,replicationcontrollers -A -o jsonpath='{range .items[*]}{.metadata.namespace} {.kind} {.metadata.name} {.spec.replicas}{"\n"}{end}'); then
+      missing=$(awk '{ key = $1 " " $2 " " $3 } list == "ready" { ready[key] = $4 } list == "wanted" { wanted[key] = $4 }
+        list == "before" { least = wanted[key] + 0 < $4 ? wanted[key] + 0 : $4; if (ready[key] + 0 < least) print $2, $1 "/" $3 ":", ready[key] + 0, "of", least, "pods are Ready" }' \
+        list=ready <(echo "$ready") list=wanted <(echo "$wanted") list=before "$workloads")
+      [ -n "$missing" ] || break
+      [ "$missing" = "$shown" ] || echo "$missing"
+      shown=$missing
+    fi
+    [ "$SECONDS" -lt "$deadline" ] || { printf 'evicted workloads are not as ready as before the drain; the numbers from before are in %s\n%s\n' "$workloads" "$shown" >&2; exit 1; }
+    sleep 2
+  done
+  rm -f "$workloads"
+  echo 'the evicted workloads are as ready as before'
 fi
 ssh -o BatchMode=yes -o ConnectTimeout=10 -o ServerAliveInterval=15 -p 22 root@10.40.0.14 'bash -s' <<'STOP'
 set -euo pipefail
@@ -110,6 +137,25 @@ socket=$(cat "$noted" 2>/dev/null || true)
 empty=$(mktemp -d)
 kubeadm reset --force --skip-phases=remove-etcd-member --cert-dir="$empty" ${socket:+"--cri-socket=$socket"}
 rmdir "$empty"
+since=
+if [ -e /etc/kubernetes/replank/join.yaml ]; then since=/etc/kubernetes/replank/join.yaml; fi
+for file in /etc/cni/net.d/*; do
+  case ${file##*/} in '*' | *podman* | nerdctl* | *crio* | *loopback*) continue ;; esac
+  if [ -n "$since" ] && [ "$since" -nt "$file" ]; then continue; fi
+  mkdir -p /var/backups/replank/replace-control-1/cni
+  cp -a "$file" /var/backups/replank/replace-control-1/cni/
+  rm -rf -- /etc/cni/net.d/"${file##*/}"
+done
+for link in $(ip -o link show | awk -F '[:@] *' '$2 ~ /^(cni0|flannel[.]1|flannel-(v6[.]1|wg|wg-v6)|vxlan(-v6)?[.]calico|cilium_(host|vxlan)|weave|kube-(bridge|dummy-if|ipvs0))$/ { print $2 }'); do ip link delete "$link"; done
+# As kube-proxy does it: one transaction for each table, which leaves all other rules alone.
+for tables in iptables ip6tables; do
+  command -v "$tables-save" > /dev/null || continue
+  "$tables-save" | awk -v own='^(KUBE-|cali-|FLANNEL-|CILIUM_)' '
+    /^\*/ { print; chains = "" }
+    /^:/ && substr($1, 2) ~ own { print $1, "- [0:0]"; chains = chains "-X " substr($1, 2) "\n" }
+    $1 == "-A" && $2 !~ own && $(NF - 1) ~ /^-[jg]$/ && $NF ~ own { sub(/^-A/, "-D"); print }
+    /^COMMIT/ { print chains $0 }' | "$tables-restore" --noflush || echo "rules of the cluster are left in $tables: a reboot removes them" >&2
+done
 rm -f /etc/kubernetes/pki/ca.crt /etc/kubernetes/pki/ca.key /etc/kubernetes/pki/sa.key /etc/kubernetes/pki/sa.pub /etc/kubernetes/pki/front-proxy-ca.crt /etc/kubernetes/pki/front-proxy-ca.key /etc/kubernetes/pki/apiserver.crt /etc/kubernetes/pki/apiserver.key /etc/kubernetes/pki/apiserver-kubelet-client.crt /etc/kubernetes/pki/apiserver-kubelet-client.key /etc/kubernetes/pki/front-proxy-client.crt /etc/kubernetes/pki/front-proxy-client.key
 systemctl disable --now kubelet
 while IFS= read -r open; do
@@ -184,7 +230,9 @@ if [ "$runtimes" != 1 ] && [ -n "$socket" ]; then sed -i "/^ *criSocket:/d; s|^n
 rmdir '/var/lib/etcd/lost+found' 2> /dev/null || true
 systemctl stop kubelet
 systemctl enable kubelet
-kubeadm join --config /etc/kubernetes/replank/join.yaml </dev/null
+kubeadm join --config /etc/kubernetes/replank/join.yaml </dev/null 2>&1 |
+  # etcd refuses to promote the learner until it has all data, and kubeadm logs each try as a warning.
+  sed -u '/can only promote a learner member which is in sync with leader/d'
 touch /etc/kubernetes/replank/joined
 rm -f /etc/kubernetes/replank/discovery.conf
 JOIN
@@ -197,6 +245,17 @@ if [ -n "$id" ]; then etcdctl member remove "$id"; fi
 REMOVE
 echo 'kubeadm join has failed' >&2
 exit 1
+COMMAND
+
+run on=workstation within=60 every=5 \
+  note='Delete the token of the join' <<'COMMAND'
+set -euo pipefail
+description=$(printf %s 'replank replace-control-1 control-4' | base64 | tr -d '\n')
+tokens=$(kubectl --server=https://10.40.0.12:6443 --request-timeout=20s -n kube-system get secrets --field-selector type=bootstrap.kubernetes.io/token --no-headers -o custom-columns=NAME:.metadata.name,DESCRIPTION:.data.description)
+ids=$(awk -v description="$description" '$2 == description && sub(/^bootstrap-token-/, "") { print $1 }' <<< "$tokens")
+while read -r id; do
+  [ -z "$id" ] || kubectl --server=https://10.40.0.12:6443 --request-timeout=20s -n kube-system delete secret "bootstrap-token-$id" --ignore-not-found < /dev/null
+done <<< "$ids"
 COMMAND
 
 run on=control-4 expect='etcdctl version' within=120 every=5 \
@@ -229,13 +288,37 @@ COMMAND
 verify on=workstation expect='^ok' within=300 every=5 \
   note='Its own API server is ready' <<'COMMAND'
 set -euo pipefail
-kubectl --server=https://10.40.0.14:6443 --request-timeout=20s get --raw=/readyz
+kubectl --server=https://10.40.0.14:6443 --request-timeout=20s get --raw=/readyz 2>&1 |
+  sed 's/.*Forbidden.*/the API server is starting, and has not loaded its authorization rules yet/'
 COMMAND
 
-verify on=workstation expect='condition met' within=240 \
-  note='The node is Ready' <<'COMMAND'
+verify on=workstation expect='condition met' within=300 every=2 \
+  note='The node has registered, and is Ready' <<'COMMAND'
 set -euo pipefail
-kubectl --server=https://10.40.0.12:6443 --request-timeout=0 wait --for=condition=Ready 'node/control-4' --timeout=180s
+kubectl --server=https://10.40.0.12:6443 --request-timeout=0 wait --for=condition=Ready 'node/control-4' --timeout=60s
+COMMAND
+
+verify on=workstation expect='a pod has run' within=240 every=60 \
+  note='A pod with the pod network runs on it; the pod is deleted again' <<'COMMAND'
+set -euo pipefail
+pod=replank-probe-$(cksum <<< 'control-4' | cut -d ' ' -f 1)
+images=$(kubectl --server=https://10.40.0.12:6443 --request-timeout=20s get node 'control-4' -o jsonpath='{.status.images[*].names[*]}')
+image=$(tr ' ' '\n' <<< "$images" | awk '/pause:[^@]*$/ && !found { found = $0 } END { print found ? found : "registry.k8s.io/pause:3.10" }')
+kubectl --server=https://10.40.0.12:6443 --request-timeout=20s -n kube-system delete pod "$pod" --ignore-not-found
+kubectl --server=https://10.40.0.12:6443 --request-timeout=20s -n kube-system run "$pod" --image="$image" --image-pull-policy=Never --restart=Never --overrides='{"apiVersion": "v1", "spec": {"nodeName": "control-4", "tolerations": [{"operator": "Exists"}], "automountServiceAccountToken": false, "terminationGracePeriodSeconds": 0, "activeDeadlineSeconds": 300}}'
+result=failed
+deadline=$((SECONDS + 180))
+while [ "$SECONDS" -lt "$deadline" ]; do
+  state=$(kubectl --server=https://10.40.0.12:6443 --request-timeout=20s -n kube-system get pod "$pod" --no-headers -o custom-columns='IP:.status.podIP,PHASE:.status.phase,REASON:.status.containerStatuses[0].state.waiting.reason' || true)
+  case $state in '<none>'*) ;; *Running* | *Image*) result=started; break ;; esac
+  sleep 2
+done
+if [ "$result" = failed ]; then
+  kubectl --server=https://10.40.0.12:6443 --request-timeout=20s -n kube-system get events --field-selector "involvedObject.name=$pod" --no-headers -o custom-columns=REASON:.reason,MESSAGE:.message | tail -n 3 >&2 || true
+fi
+kubectl --server=https://10.40.0.12:6443 --request-timeout=20s -n kube-system delete pod "$pod" --ignore-not-found
+[ "$result" = started ] || { echo 'no pod with the pod network starts on control-4 within three minutes' >&2; exit 1; }
+echo "a pod has run on control-4, at ${state%% *}"
 COMMAND
 
 rollback on=workstation within=1800 \
@@ -252,7 +335,34 @@ ASK
 if [ "$attempt" = none ]; then echo 'nothing to take back: the step had not begun here'; exit 0; fi
 ready=$(kubectl --server=https://10.40.0.12:6443 --request-timeout=20s get node 'control-4' --ignore-not-found -o jsonpath='{.status.conditions[?(@.type=="Ready")].status}')
 if [ "$ready" = True ]; then
+  workloads="${REPLANK_RECORD:-$HOME/replank-backups}/replace-control-1/40-add-control-plane.control-4.workloads"
+  ready_pods() {
+    kubectl --server=https://10.40.0.12:6443 --request-timeout=20s get pods -A --no-headers -o custom-columns='NAMESPACE:.metadata.namespace,KIND:.metadata.ownerReferences[0].kind,OWNER:.metadata.ownerReferences[0].name,NODE:.spec.nodeName,DELETED:.metadata.deletionTimestamp,READY:.status.conditions[?(@.type=="Ready")].status' |
+      awk '$2 ~ /^(ReplicaSet|StatefulSet|ReplicationController)$/ { key = $1 " " $2 " " $3; ready[key] += $5 == "<none>" && $6 == "True"; on_node[key] += $4 == "control-4" }
+        END { for (key in ready) print key, ready[key], on_node[key] }'
+  }
+  if [ ! -e "$workloads" ]; then
+    mkdir -p "${workloads%/*}"
+    ready_pods | awk '$5 > 0 { print $1, $2, $3, $4 }' | sort > "$workloads.part"
+    mv -f "$workloads.part" "$workloads"
+  fi
   kubectl --server=https://10.40.0.12:6443 --request-timeout=0 drain 'control-4' --ignore-daemonsets --delete-emptydir-data --timeout=900s
+  deadline=$((SECONDS + 600))
+  shown=
+  while [ -s "$workloads" ]; do
+    if ready=$(ready_pods) && wanted=$(kubectl --server=https://10.40.0.12:6443 --request-timeout=20s get replicasets,statefulsets,replicationcontrollers -A -o jsonpath='{range .items[*]}{.metadata.namespace} {.kind} {.metadata.name} {.spec.replicas}{"\n"}{end}'); then
+      missing=$(awk '{ key = $1 " " $2 " " $3 } list == "ready" { ready[key] = $4 } list == "wanted" { wanted[key] = $4 }
+        list == "before" { least = wanted[key] + 0 < $4 ? wanted[key] + 0 : $4; if (ready[key] + 0 < least) print $2, $1 "/" $3 ":", ready[key] + 0, "of", least, "pods are Ready" }' \
+        list=ready <(echo "$ready") list=wanted <(echo "$wanted") list=before "$workloads")
+      [ -n "$missing" ] || break
+      [ "$missing" = "$shown" ] || echo "$missing"
+      shown=$missing
+    fi
+    [ "$SECONDS" -lt "$deadline" ] || { printf 'evicted workloads are not as ready as before the drain; the numbers from before are in %s\n%s\n' "$workloads" "$shown" >&2; exit 1; }
+    sleep 2
+  done
+  rm -f "$workloads"
+  echo 'the evicted workloads are as ready as before'
 fi
 ssh -o BatchMode=yes -o ConnectTimeout=10 -o ServerAliveInterval=15 -p 22 root@10.40.0.14 'bash -s' <<'STOP'
 set -euo pipefail
@@ -308,6 +418,25 @@ socket=$(cat "$noted" 2>/dev/null || true)
 empty=$(mktemp -d)
 kubeadm reset --force --skip-phases=remove-etcd-member --cert-dir="$empty" ${socket:+"--cri-socket=$socket"}
 rmdir "$empty"
+since=
+if [ -e /etc/kubernetes/replank/join.yaml ]; then since=/etc/kubernetes/replank/join.yaml; fi
+for file in /etc/cni/net.d/*; do
+  case ${file##*/} in '*' | *podman* | nerdctl* | *crio* | *loopback*) continue ;; esac
+  if [ -n "$since" ] && [ "$since" -nt "$file" ]; then continue; fi
+  mkdir -p /var/backups/replank/replace-control-1/cni
+  cp -a "$file" /var/backups/replank/replace-control-1/cni/
+  rm -rf -- /etc/cni/net.d/"${file##*/}"
+done
+for link in $(ip -o link show | awk -F '[:@] *' '$2 ~ /^(cni0|flannel[.]1|flannel-(v6[.]1|wg|wg-v6)|vxlan(-v6)?[.]calico|cilium_(host|vxlan)|weave|kube-(bridge|dummy-if|ipvs0))$/ { print $2 }'); do ip link delete "$link"; done
+# As kube-proxy does it: one transaction for each table, which leaves all other rules alone.
+for tables in iptables ip6tables; do
+  command -v "$tables-save" > /dev/null || continue
+  "$tables-save" | awk -v own='^(KUBE-|cali-|FLANNEL-|CILIUM_)' '
+    /^\*/ { print; chains = "" }
+    /^:/ && substr($1, 2) ~ own { print $1, "- [0:0]"; chains = chains "-X " substr($1, 2) "\n" }
+    $1 == "-A" && $2 !~ own && $(NF - 1) ~ /^-[jg]$/ && $NF ~ own { sub(/^-A/, "-D"); print }
+    /^COMMIT/ { print chains $0 }' | "$tables-restore" --noflush || echo "rules of the cluster are left in $tables: a reboot removes them" >&2
+done
 rm -f /etc/kubernetes/pki/ca.crt /etc/kubernetes/pki/ca.key /etc/kubernetes/pki/sa.key /etc/kubernetes/pki/sa.pub /etc/kubernetes/pki/front-proxy-ca.crt /etc/kubernetes/pki/front-proxy-ca.key /etc/kubernetes/pki/apiserver.crt /etc/kubernetes/pki/apiserver.key /etc/kubernetes/pki/apiserver-kubelet-client.crt /etc/kubernetes/pki/apiserver-kubelet-client.key /etc/kubernetes/pki/front-proxy-client.crt /etc/kubernetes/pki/front-proxy-client.key
 systemctl disable --now kubelet
 while IFS= read -r open; do
@@ -324,10 +453,22 @@ kubectl --server=https://10.40.0.12:6443 --request-timeout=20s delete node 'cont
 ssh -o BatchMode=yes -o ConnectTimeout=10 -o ServerAliveInterval=15 -p 22 root@10.40.0.14 'rm -rf -- /etc/kubernetes/replank' </dev/null
 COMMAND
 
+rollback on=workstation within=60 every=5 \
+  note='Delete the token of the join' <<'COMMAND'
+set -euo pipefail
+description=$(printf %s 'replank replace-control-1 control-4' | base64 | tr -d '\n')
+tokens=$(kubectl --server=https://10.40.0.12:6443 --request-timeout=20s -n kube-system get secrets --field-selector type=bootstrap.kubernetes.io/token --no-headers -o custom-columns=NAME:.metadata.name,DESCRIPTION:.data.description)
+ids=$(awk -v description="$description" '$2 == description && sub(/^bootstrap-token-/, "") { print $1 }' <<< "$tokens")
+while read -r id; do
+  [ -z "$id" ] || kubectl --server=https://10.40.0.12:6443 --request-timeout=20s -n kube-system delete secret "bootstrap-token-$id" --ignore-not-found < /dev/null
+done <<< "$ids"
+COMMAND
+
 trouble '`kubeadm join has failed`, or the step was interrupted' 'Read kubeadm'\''s output and, on control-4, `journalctl -u kubelet` and `crictl logs` of etcd. Fix the cause and run this step again: it first removes what the attempt has left. Never run `kubeadm reset` yourself: it can delete the data of a member that still counts.'
 trouble '`not a started voter`, or `etcd cluster is not healthy`' 'etcd lists a member that is down, or a learner of an earlier join. Repair its machine; if there is none any more, remove it with `etcdctl member remove` and the ID that was printed.'
 trouble 'The node does not become Ready' '`kubectl describe node control-4` shows the reason under Conditions, and lists the pods of the network plugin and kube-proxy. On control-4, read `journalctl -u kubelet`. Fix the cause and run this step again: it does not join twice.'
 trouble 'etcd has lost its quorum: etcdctl times out, and the API does not respond' 'Do not reset any machine. First try to start the members that are down: `crictl ps -a --name etcd` and `crictl logs` show why they are. If half of them or more are lost for good, restore the newest snapshot (`20-back-up/etcd` took one, later ones are in /var/backups/replank/replace-control-1 on the control planes) as etcd'\''s page on disaster recovery describes, and compile a new plan.'
+trouble '`no pod with the pod network starts on …`' 'The lines above it are the events of the pod. `failed to find plugin`: the container runtime on control-4 looks for CNI plugins in another directory than the one that has them (`bin_dir` of containerd). `already has an IP address`: the machine still has the bridge of an earlier cluster, so reboot it. Otherwise read the log of the network plugin'\''s pod on this node. Then run this step again.'
 }
 
 # From here on all step.sh are alike. Without arguments, this file prints its commands for people to copy. `step.sh run.2` runs the second command

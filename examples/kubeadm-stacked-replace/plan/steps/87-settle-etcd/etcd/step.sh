@@ -13,7 +13,7 @@ commands() {
 title 'Verify that all etcd members hold the same data'
 reach control-3 root@10.40.0.13 22
 
-precondition on=control-3 expect='3 members, all voting and started' within=120 \
+precondition on=control-3 expect='3 members, all voting and started' within=120 every=5 \
   note='All members are started voters' <<'COMMAND'
 set -euo pipefail
 etcdctl() { env -i ETCDCTL_API=3 /opt/replank/bin/etcdctl --command-timeout=10s --cacert=/etc/kubernetes/pki/etcd/ca.crt --cert=/etc/kubernetes/pki/etcd/healthcheck-client.crt --key=/etc/kubernetes/pki/etcd/healthcheck-client.key --endpoints='https://10.40.0.12:2379,https://10.40.0.13:2379,https://10.40.0.14:2379' "$@"; }

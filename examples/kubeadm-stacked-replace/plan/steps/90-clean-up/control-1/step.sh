@@ -14,7 +14,7 @@ title 'Clean up control-1'
 asks This step takes something away, and cannot be rolled back. 'What is deleted here is gone. control-1 can join again only as a new machine.'
 reach control-1 root@10.40.0.11 22
 
-precondition on=workstation expect='nodes called control-1: 0' within=60 \
+precondition on=workstation expect='nodes called control-1: 0' within=60 every=5 \
   note='The Node object is gone' <<'COMMAND'
 set -euo pipefail
 nodes=$(kubectl --server=https://10.40.0.12:6443 --request-timeout=20s get nodes --no-headers -o custom-columns=NAME:.metadata.name)
@@ -29,8 +29,32 @@ set -euo pipefail
 ip -o addr show to '10.40.0.11' | grep -q . || { echo 'stop: this machine is not control-1 (10.40.0.11)' >&2; exit 1; }
 if systemctl is-active --quiet kubelet; then echo 'the kubelet still runs' >&2; exit 1; fi
 rm -f /etc/kubernetes/pki/ca.crt /etc/kubernetes/pki/ca.key /etc/kubernetes/pki/sa.key /etc/kubernetes/pki/sa.pub /etc/kubernetes/pki/front-proxy-ca.crt /etc/kubernetes/pki/front-proxy-ca.key /etc/kubernetes/pki/apiserver.crt /etc/kubernetes/pki/apiserver.key /etc/kubernetes/pki/apiserver-kubelet-client.crt /etc/kubernetes/pki/apiserver-kubelet-client.key /etc/kubernetes/pki/front-proxy-client.crt /etc/kubernetes/pki/front-proxy-client.key /etc/kubernetes/pki/etcd/ca.crt /etc/kubernetes/pki/etcd/healthcheck-client.crt /etc/kubernetes/pki/etcd/healthcheck-client.key /etc/kubernetes/pki/etcd/server.crt /etc/kubernetes/pki/etcd/server.key
-rm -rf -- /etc/kubernetes /etc/cni/net.d/10-calico.conflist /etc/cni/net.d/calico-kubeconfig
+rm -rf -- /etc/kubernetes
 if grep -qs '^# Made by replank ' /etc/haproxy/haproxy.cfg; then rm -f /etc/haproxy/haproxy.cfg; fi
+COMMAND
+
+run on=workstation within=60 \
+  note='Move kubeconfigs of this cluster from the home directories to the backups' <<'COMMAND'
+set -euo pipefail
+record="${REPLANK_RECORD:-$HOME/replank-backups}/replace-control-1"
+if [ -n "$(ip -o addr show to '10.40.0.11' 2> /dev/null || true)" ]; then
+  echo "control-1 is the workstation: after the migration, delete ~/.kube/config, /var/backups/replank and $record, which hold keys of the cluster"
+  exit 0
+fi
+authority=$(kubectl config view --raw --minify --flatten -o jsonpath='{.clusters[0].cluster.certificate-authority-data}')
+[ -n "$authority" ] || { echo 'the kubeconfig of the workstation has no CA certificate to compare them with'; exit 0; }
+ssh -o BatchMode=yes -o ConnectTimeout=10 -o ServerAliveInterval=15 -p 22 root@10.40.0.11 "bash -s -- $authority" <<'MOVE'
+set -euo pipefail
+export PATH="$PATH:/usr/local/sbin:/usr/local/bin:/usr/sbin:/sbin"
+ip -o addr show to '10.40.0.11' | grep -q . || { echo 'stop: this machine is not control-1 (10.40.0.11)' >&2; exit 1; }
+for file in /root/.kube/config /home/*/.kube/config; do
+  if [ -L "$file" ] || ! grep -qsF -- "$1" "$file"; then continue; fi
+  if [ "$(grep -c 'server:' "$file")" != 1 ]; then echo "$file stays, because it has other clusters too: remove this one from it"; continue; fi
+  install -D -m 0600 "$file" "/var/backups/replank/replace-control-1/kubeconfigs$file"
+  rm -f -- "$file"
+  echo "moved: $file"
+done
+MOVE
 COMMAND
 
 run on=control-1 within=120 \
@@ -54,9 +78,30 @@ if grep -rqswF '10.40.0.100' /etc/keepalived; then
     rm -f "$conf" /etc/keepalived/auth.conf /etc/keepalived/check_apiserver.sh
   fi
 fi
+if ! { systemctl is-active --quiet keepalived || grep -qsx keepalived /proc/[0-9]*/comm; }; then rm -f -- '/etc/keepalived/vrrp-password'; fi
 awk '/^# replank shop: begin$/ { skip = 1 } !skip { print } /^# replank shop: end$/ { skip = 0 }' /etc/hosts > /etc/hosts.replank-new
 cat /etc/hosts.replank-new > /etc/hosts
 rm -f /etc/hosts.replank-new
+COMMAND
+
+run on=workstation within=900 \
+  note='Move the backups of all plans to the workstation, and delete the snapshots of etcd among them' <<'COMMAND'
+set -euo pipefail
+record="${REPLANK_RECORD:-$HOME/replank-backups}/replace-control-1"
+if [ -n "$(ip -o addr show to '10.40.0.11' 2> /dev/null || true)" ]; then
+  echo "control-1 is the workstation: after the migration, delete ~/.kube/config, /var/backups/replank and $record, which hold keys of the cluster"
+  exit 0
+fi
+umask 077
+mkdir -p "$record"
+archive="$record/90-clean-up.control-1.backups.tar.gz"
+if [ ! -e "$archive" ]; then
+  ssh -o BatchMode=yes -o ConnectTimeout=10 -o ServerAliveInterval=15 -p 22 root@10.40.0.11 "sh -c 'mkdir -p /var/backups/replank && tar -C /var/backups -czf - --exclude=*.db --exclude=*.db.part replank'" </dev/null > "$archive.part"
+  tar -tzf "$archive.part" > /dev/null
+  mv -f "$archive.part" "$archive"
+fi
+ssh -o BatchMode=yes -o ConnectTimeout=10 -o ServerAliveInterval=15 -p 22 root@10.40.0.11 'rm -rf -- /var/backups/replank' </dev/null
+echo "the backups of control-1 are in $archive"
 COMMAND
 
 verify on=control-1 expect='nothing of the cluster is left' within=120 \

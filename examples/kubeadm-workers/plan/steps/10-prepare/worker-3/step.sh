@@ -29,7 +29,7 @@ ip -o addr show to '10.40.0.23' | grep -q . || { echo 'stop: this machine is not
 echo 'this is worker-3'
 COMMAND
 
-precondition on=workstation expect='nodes called worker-3: 0' within=60 \
+precondition on=workstation expect='nodes called worker-3: 0' within=60 every=5 \
   note='The cluster has no node of this name' <<'COMMAND'
 set -euo pipefail
 nodes=$(kubectl --server=https://api.shop.example:6443 --request-timeout=20s get nodes --no-headers -o custom-columns=NAME:.metadata.name)
@@ -53,9 +53,15 @@ socket=$({ grep -oE -e '--container-runtime-endpoint=[^" ]+' /var/lib/kubelet/ku
 [ -n "$socket" ] || socket=$(sed -n 's/^runtime-endpoint: *//p' /etc/crictl.yaml 2>/dev/null | tr -d "\"'" || true)
 if [ -n "$socket" ]; then export CONTAINER_RUNTIME_ENDPOINT=$socket IMAGE_SERVICE_ENDPOINT=$socket; fi
 [ "$runtimes" -le 1 ] || [ -n "$socket" ] || { echo 'several container runtimes are here: name the one of the node in /etc/crictl.yaml, as `runtime-endpoint`, or in the spec, as `criSocket`' >&2; exit 1; }
-crictl info > /dev/null || { echo 'the container runtime does not answer to crictl' >&2; exit 1; }
+if command -v crictl > /dev/null; then
+  crictl info > /dev/null || { echo 'the container runtime does not answer to crictl' >&2; exit 1; }
+else
+  [ "$runtimes" != 0 ] || [ -S "${socket#unix://}" ] || { echo 'no container runtime is running: start containerd or CRI-O' >&2; exit 1; }
+fi
 found=$(ls -d /etc/kubernetes/manifests/* /etc/kubernetes/kubelet.conf /var/lib/kubelet/config.yaml 2>/dev/null || true)
 if [ -n "$found" ]; then printf 'an older cluster is here:\n%s\n' "$found" >&2; exit 1; fi
+found=$(ip -o link show | awk -F '[:@] *' '$2 ~ /^(cni0|flannel[.]1|flannel-(v6[.]1|wg|wg-v6)|vxlan(-v6)?[.]calico|cilium_(host|vxlan)|weave|kube-(bridge|dummy-if|ipvs0))$/ { print "the interface " $2 }'; ls -d /etc/cni/net.d/{10-flannel.conflist,10-calico.conflist,10-canal.conflist,05-cilium.conflist} 2>/dev/null || true)
+if [ -n "$found" ]; then printf 'the pod network of an older cluster is here:\n%s\n' "$found" >&2; exit 1; fi
 # What a copy of another machine's disk has brought along.
 given=$(cat /etc/default/kubelet /etc/sysconfig/kubelet {/etc,/run,/usr/local/lib,/usr/lib,/lib}/systemd/system/kubelet.service.d/*.conf 2>/dev/null | sed '/^ *#/d' | grep -oE -e '--(node-ip|hostname-override)[= ][^" ]+' || true)
 while IFS='= ' read -r flag value; do
@@ -114,6 +120,7 @@ COMMAND
 
 trouble 'A precondition reports something that is missing or in conflict' 'Fix it on worker-3 and check again. This machine is not in the cluster yet, so there is no hurry.'
 trouble 'The step was interrupted' 'Run it again from its preconditions.'
+trouble '`the pod network of an older cluster is here`' 'A reset leaves it behind, and no pod would start on the node. Delete the files that the message names, reboot worker-3, and run this step again.'
 trouble 'Leftovers of an older cluster are on the machine (`an older cluster is here`)' 'Make sure that nothing of that cluster is still needed. Then run on this machine: `kubeadm reset --skip-phases=remove-etcd-member --cert-dir="$(mktemp -d)"`, and run this step again. Never run `kubeadm reset` without these options on a machine with an etcd member: it deletes the data in /var/lib/etcd and the certificates in /etc/kubernetes/pki/etcd, even if another cluster uses them. A member that runs as a static pod is stopped in any case: remove it from its cluster first.'
 trouble 'It does not reach https://api.shop.example:6443' 'Give worker-3 what today'\''s workers have: the name in DNS or /etc/hosts, access through the firewall and the load balancer, or their local proxy.'
 }

@@ -50,7 +50,7 @@ grep -v '^#' "$list" | xargs -P 8 -L 1 bash -c 'one "$@"' one
 echo "all $(grep -vc '^#' "$list") machines answer"
 COMMAND
 
-precondition on=workstation expect='all ready' within=60 \
+precondition on=workstation expect='all ready' within=60 every=5 \
   note='The nodes of the cluster are those in the spec, and all are Ready' <<'COMMAND'
 set -euo pipefail
 export LC_ALL=C
@@ -59,7 +59,7 @@ diff <(printf '%s\n' "$nodes") <(grep -v '^#' 'steps/10-prepare/workstation/node
 echo 'the nodes are 5, all ready'
 COMMAND
 
-precondition on=workstation expect='the control planes are those in the spec' within=60 \
+precondition on=workstation expect='the control planes are those in the spec' within=60 every=5 \
   note='The control planes are those in the spec, and run v1.33.5' <<'COMMAND'
 set -euo pipefail
 export LC_ALL=C
@@ -69,7 +69,7 @@ diff <(printf '%s v1.33.5\n' 'control-1' 'control-2' 'control-3' | sort) <(awk N
 echo 'the control planes are those in the spec'
 COMMAND
 
-precondition on=workstation expect='the endpoint is the one in the spec' within=60 \
+precondition on=workstation expect='the endpoint is the one in the spec' within=60 every=5 \
   note='The cluster sends new nodes to https://api.shop.example:6443' <<'COMMAND'
 set -euo pipefail
 server=$(kubectl --server=https://api.shop.example:6443 --request-timeout=20s -n kube-public get configmap cluster-info -o jsonpath='{.data.kubeconfig}' | tr -d "\"'" | awk '$1 == "server:" { print $2 }')
@@ -77,7 +77,7 @@ server=$(kubectl --server=https://api.shop.example:6443 --request-timeout=20s -n
 echo 'the endpoint is the one in the spec'
 COMMAND
 
-precondition on=workstation expect='the configuration agrees with the spec' within=60 \
+precondition on=workstation expect='the configuration agrees with the spec' within=60 every=5 \
   note='The cluster'\''s configuration agrees with the spec on etcd and the directory of certificates' <<'COMMAND'
 set -euo pipefail
 own=$(kubectl --server=https://api.shop.example:6443 --request-timeout=20s -n kube-system get configmap kubeadm-config -o jsonpath='{.data.ClusterConfiguration}' | tr -d "\"'")
@@ -158,7 +158,7 @@ grep -v '^#' "$list" | xargs -P 8 -L 1 bash -c 'one "$@"' one
 echo "all $(grep -vc '^#' "$list") machines are ready"
 COMMAND
 
-verify on=workstation expect='^ok' within=60 \
+verify on=workstation expect='^ok' within=60 every=5 \
   note='The API responds' <<'COMMAND'
 set -euo pipefail
 kubectl --server=https://api.shop.example:6443 --request-timeout=20s get --raw=/readyz

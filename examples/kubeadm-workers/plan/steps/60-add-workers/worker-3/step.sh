@@ -64,10 +64,44 @@ ssh -o BatchMode=yes -o ConnectTimeout=10 -o ServerAliveInterval=15 -p 22 root@1
 echo 'it has joined'
 COMMAND
 
-verify on=workstation expect='condition met' within=240 \
-  note='The node is Ready' <<'COMMAND'
+run on=workstation within=60 every=5 \
+  note='Delete the token of the join' <<'COMMAND'
 set -euo pipefail
-kubectl --server=https://api.shop.example:6443 --request-timeout=0 wait --for=condition=Ready 'node/worker-3' --timeout=180s
+description=$(printf %s 'replank new-worker worker-3' | base64 | tr -d '\n')
+tokens=$(kubectl --server=https://api.shop.example:6443 --request-timeout=20s -n kube-system get secrets --field-selector type=bootstrap.kubernetes.io/token --no-headers -o custom-columns=NAME:.metadata.name,DESCRIPTION:.data.description)
+ids=$(awk -v description="$description" '$2 == description && sub(/^bootstrap-token-/, "") { print $1 }' <<< "$tokens")
+while read -r id; do
+  [ -z "$id" ] || kubectl --server=https://api.shop.example:6443 --request-timeout=20s -n kube-system delete secret "bootstrap-token-$id" --ignore-not-found < /dev/null
+done <<< "$ids"
+COMMAND
+
+verify on=workstation expect='condition met' within=300 every=2 \
+  note='The node has registered, and is Ready' <<'COMMAND'
+set -euo pipefail
+kubectl --server=https://api.shop.example:6443 --request-timeout=0 wait --for=condition=Ready 'node/worker-3' --timeout=60s
+COMMAND
+
+verify on=workstation expect='a pod has run' within=240 every=60 \
+  note='A pod with the pod network runs on it; the pod is deleted again' <<'COMMAND'
+set -euo pipefail
+pod=replank-probe-$(cksum <<< 'worker-3' | cut -d ' ' -f 1)
+images=$(kubectl --server=https://api.shop.example:6443 --request-timeout=20s get node 'worker-3' -o jsonpath='{.status.images[*].names[*]}')
+image=$(tr ' ' '\n' <<< "$images" | awk '/pause:[^@]*$/ && !found { found = $0 } END { print found ? found : "registry.k8s.io/pause:3.10" }')
+kubectl --server=https://api.shop.example:6443 --request-timeout=20s -n kube-system delete pod "$pod" --ignore-not-found
+kubectl --server=https://api.shop.example:6443 --request-timeout=20s -n kube-system run "$pod" --image="$image" --image-pull-policy=Never --restart=Never --overrides='{"apiVersion": "v1", "spec": {"nodeName": "worker-3", "tolerations": [{"operator": "Exists"}], "automountServiceAccountToken": false, "terminationGracePeriodSeconds": 0, "activeDeadlineSeconds": 300}}'
+result=failed
+deadline=$((SECONDS + 180))
+while [ "$SECONDS" -lt "$deadline" ]; do
+  state=$(kubectl --server=https://api.shop.example:6443 --request-timeout=20s -n kube-system get pod "$pod" --no-headers -o custom-columns='IP:.status.podIP,PHASE:.status.phase,REASON:.status.containerStatuses[0].state.waiting.reason' || true)
+  case $state in '<none>'*) ;; *Running* | *Image*) result=started; break ;; esac
+  sleep 2
+done
+if [ "$result" = failed ]; then
+  kubectl --server=https://api.shop.example:6443 --request-timeout=20s -n kube-system get events --field-selector "involvedObject.name=$pod" --no-headers -o custom-columns=REASON:.reason,MESSAGE:.message | tail -n 3 >&2 || true
+fi
+kubectl --server=https://api.shop.example:6443 --request-timeout=20s -n kube-system delete pod "$pod" --ignore-not-found
+[ "$result" = started ] || { echo 'no pod with the pod network starts on worker-3 within three minutes' >&2; exit 1; }
+echo "a pod has run on worker-3, at ${state%% *}"
 COMMAND
 
 rollback on=worker-3 within=300 \
@@ -84,6 +118,25 @@ if grep -qs '^# Made by replank .* for step 60-add-workers/worker-3\.$' /etc/kub
   empty=$(mktemp -d)
   kubeadm reset --force --skip-phases=remove-etcd-member --cert-dir="$empty" ${socket:+"--cri-socket=$socket"}
   rmdir "$empty"
+  since=
+  if [ -e /etc/kubernetes/replank/join.yaml ]; then since=/etc/kubernetes/replank/join.yaml; fi
+  for file in /etc/cni/net.d/*; do
+    case ${file##*/} in '*' | *podman* | nerdctl* | *crio* | *loopback*) continue ;; esac
+    if [ -n "$since" ] && [ "$since" -nt "$file" ]; then continue; fi
+    mkdir -p /var/backups/replank/new-worker/cni
+    cp -a "$file" /var/backups/replank/new-worker/cni/
+    rm -rf -- /etc/cni/net.d/"${file##*/}"
+  done
+  for link in $(ip -o link show | awk -F '[:@] *' '$2 ~ /^(cni0|flannel[.]1|flannel-(v6[.]1|wg|wg-v6)|vxlan(-v6)?[.]calico|cilium_(host|vxlan)|weave|kube-(bridge|dummy-if|ipvs0))$/ { print $2 }'); do ip link delete "$link"; done
+  # As kube-proxy does it: one transaction for each table, which leaves all other rules alone.
+  for tables in iptables ip6tables; do
+    command -v "$tables-save" > /dev/null || continue
+    "$tables-save" | awk -v own='^(KUBE-|cali-|FLANNEL-|CILIUM_)' '
+      /^\*/ { print; chains = "" }
+      /^:/ && substr($1, 2) ~ own { print $1, "- [0:0]"; chains = chains "-X " substr($1, 2) "\n" }
+      $1 == "-A" && $2 !~ own && $(NF - 1) ~ /^-[jg]$/ && $NF ~ own { sub(/^-A/, "-D"); print }
+      /^COMMIT/ { print chains $0 }' | "$tables-restore" --noflush || echo "rules of the cluster are left in $tables: a reboot removes them" >&2
+  done
   rm -f /etc/kubernetes/pki/ca.crt /etc/kubernetes/pki/ca.key /etc/kubernetes/pki/sa.key /etc/kubernetes/pki/sa.pub /etc/kubernetes/pki/front-proxy-ca.crt /etc/kubernetes/pki/front-proxy-ca.key /etc/kubernetes/pki/apiserver.crt /etc/kubernetes/pki/apiserver.key /etc/kubernetes/pki/apiserver-kubelet-client.crt /etc/kubernetes/pki/apiserver-kubelet-client.key /etc/kubernetes/pki/front-proxy-client.crt /etc/kubernetes/pki/front-proxy-client.key
   rm -rf -- /etc/kubernetes/replank
 else
@@ -91,14 +144,26 @@ else
 fi
 COMMAND
 
-rollback on=workstation within=120 \
+rollback on=workstation within=120 every=5 \
   note='Delete the Node object' <<'COMMAND'
 set -euo pipefail
 kubectl --server=https://api.shop.example:6443 --request-timeout=20s delete node 'worker-3' --ignore-not-found
 COMMAND
 
+rollback on=workstation within=60 every=5 \
+  note='Delete the token of the join' <<'COMMAND'
+set -euo pipefail
+description=$(printf %s 'replank new-worker worker-3' | base64 | tr -d '\n')
+tokens=$(kubectl --server=https://api.shop.example:6443 --request-timeout=20s -n kube-system get secrets --field-selector type=bootstrap.kubernetes.io/token --no-headers -o custom-columns=NAME:.metadata.name,DESCRIPTION:.data.description)
+ids=$(awk -v description="$description" '$2 == description && sub(/^bootstrap-token-/, "") { print $1 }' <<< "$tokens")
+while read -r id; do
+  [ -z "$id" ] || kubectl --server=https://api.shop.example:6443 --request-timeout=20s -n kube-system delete secret "bootstrap-token-$id" --ignore-not-found < /dev/null
+done <<< "$ids"
+COMMAND
+
 trouble 'The step was interrupted' 'Run this step again from its preconditions. If `kubeadm join` itself was interrupted, run the rollback first.'
 trouble 'The node does not become Ready' '`kubectl describe node worker-3` shows the reason under Conditions, and lists the pods of the network plugin and kube-proxy. On worker-3, read `journalctl -u kubelet`. Fix the cause and run this step again: it does not join twice.'
+trouble '`no pod with the pod network starts on …`' 'The lines above it are the events of the pod. `failed to find plugin`: the container runtime on worker-3 looks for CNI plugins in another directory than the one that has them (`bin_dir` of containerd). `already has an IP address`: the machine still has the bridge of an earlier cluster, so reboot it. Otherwise read the log of the network plugin'\''s pod on this node. Then run this step again.'
 }
 
 # From here on all step.sh are alike. Without arguments, this file prints its commands for people to copy. `step.sh run.2` runs the second command

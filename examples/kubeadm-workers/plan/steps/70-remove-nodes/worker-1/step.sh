@@ -20,7 +20,7 @@ set -euo pipefail
 kubectl --server=https://api.shop.example:6443 --request-timeout=20s get --raw=/readyz
 COMMAND
 
-precondition on=workstation expect='pods move, and find room' within=60 \
+precondition on=workstation expect='pods move, and find room' within=60 every=5 \
   note='The other nodes have room for its pods' <<'COMMAND'
 set -euo pipefail
 moving=$(kubectl --server=https://api.shop.example:6443 --request-timeout=20s get pods -A --field-selector=spec.nodeName=worker-1,status.phase=Running --no-headers -o custom-columns=KIND:.metadata.ownerReferences[0].kind | awk 'NF && $1 != "DaemonSet" && $1 != "Node" { n++ } END { print n + 0 }')
@@ -37,7 +37,7 @@ room=$({ awk -v own="$own " '$1 != "worker-1" && $3 != "true" {
 echo "$moving pods move, and find room: $room"
 COMMAND
 
-precondition on=workstation expect='no volume is bound to it' within=60 \
+precondition on=workstation expect='no volume is bound to it' within=60 every=5 \
   note='No volume is bound to it' <<'COMMAND'
 set -euo pipefail
 bound=$(kubectl --server=https://api.shop.example:6443 --request-timeout=20s get pv -o jsonpath='{range .items[*]}{.metadata.name}{" "}{.spec.nodeAffinity.required.nodeSelectorTerms[*].matchExpressions[*].values[*]}{"\n"}{end}' |
@@ -62,7 +62,7 @@ done
 echo 'it is only a worker'
 COMMAND
 
-run on=workstation expect='are cordoned' within=300 \
+run on=workstation expect='are cordoned' within=300 every=5 \
   note='Cordon the nodes that leave' <<'COMMAND'
 set -euo pipefail
 takes_pods=$(kubectl --server=https://api.shop.example:6443 --request-timeout=20s get nodes --no-headers -o custom-columns=NAME:.metadata.name,CLOSED:.spec.unschedulable | awk '$2 != "true" { print $1 }')
@@ -78,6 +78,22 @@ done <<< "$closing"
 echo 'the nodes that leave are cordoned'
 COMMAND
 
+run on=workstation within=120 every=5 \
+  note='Save how many Ready pods its workloads have' <<'COMMAND'
+set -euo pipefail
+workloads="${REPLANK_RECORD:-$HOME/replank-backups}/new-worker/70-remove-nodes.worker-1.workloads"
+ready_pods() {
+  kubectl --server=https://api.shop.example:6443 --request-timeout=20s get pods -A --no-headers -o custom-columns='NAMESPACE:.metadata.namespace,KIND:.metadata.ownerReferences[0].kind,OWNER:.metadata.ownerReferences[0].name,NODE:.spec.nodeName,DELETED:.metadata.deletionTimestamp,READY:.status.conditions[?(@.type=="Ready")].status' |
+    awk '$2 ~ /^(ReplicaSet|StatefulSet|ReplicationController)$/ { key = $1 " " $2 " " $3; ready[key] += $5 == "<none>" && $6 == "True"; on_node[key] += $4 == "worker-1" }
+      END { for (key in ready) print key, ready[key], on_node[key] }'
+}
+if [ ! -e "$workloads" ]; then
+  mkdir -p "${workloads%/*}"
+  ready_pods | awk '$5 > 0 { print $1, $2, $3, $4 }' | sort > "$workloads.part"
+  mv -f "$workloads.part" "$workloads"
+fi
+COMMAND
+
 run on=workstation expect=drained within=960 \
   note='Drain the node' <<'COMMAND'
 set -euo pipefail
@@ -85,6 +101,33 @@ node=$(kubectl --server=https://api.shop.example:6443 --request-timeout=20s get 
 if [ -z "$node" ]; then echo 'drained: the node is gone already'; exit 0; fi
 kubectl --server=https://api.shop.example:6443 --request-timeout=0 drain 'worker-1' --ignore-daemonsets --delete-emptydir-data --timeout=900s
 echo 'worker-1 is drained'
+COMMAND
+
+run on=workstation expect='as ready as before' within=700 \
+  note='Wait until the evicted workloads are as ready as before' <<'COMMAND'
+set -euo pipefail
+workloads="${REPLANK_RECORD:-$HOME/replank-backups}/new-worker/70-remove-nodes.worker-1.workloads"
+ready_pods() {
+  kubectl --server=https://api.shop.example:6443 --request-timeout=20s get pods -A --no-headers -o custom-columns='NAMESPACE:.metadata.namespace,KIND:.metadata.ownerReferences[0].kind,OWNER:.metadata.ownerReferences[0].name,NODE:.spec.nodeName,DELETED:.metadata.deletionTimestamp,READY:.status.conditions[?(@.type=="Ready")].status' |
+    awk '$2 ~ /^(ReplicaSet|StatefulSet|ReplicationController)$/ { key = $1 " " $2 " " $3; ready[key] += $5 == "<none>" && $6 == "True"; on_node[key] += $4 == "worker-1" }
+      END { for (key in ready) print key, ready[key], on_node[key] }'
+}
+deadline=$((SECONDS + 600))
+shown=
+while [ -s "$workloads" ]; do
+  if ready=$(ready_pods) && wanted=$(kubectl --server=https://api.shop.example:6443 --request-timeout=20s get replicasets,statefulsets,replicationcontrollers -A -o jsonpath='{range .items[*]}{.metadata.namespace} {.kind} {.metadata.name} {.spec.replicas}{"\n"}{end}'); then
+    missing=$(awk '{ key = $1 " " $2 " " $3 } list == "ready" { ready[key] = $4 } list == "wanted" { wanted[key] = $4 }
+      list == "before" { least = wanted[key] + 0 < $4 ? wanted[key] + 0 : $4; if (ready[key] + 0 < least) print $2, $1 "/" $3 ":", ready[key] + 0, "of", least, "pods are Ready" }' \
+      list=ready <(echo "$ready") list=wanted <(echo "$wanted") list=before "$workloads")
+    [ -n "$missing" ] || break
+    [ "$missing" = "$shown" ] || echo "$missing"
+    shown=$missing
+  fi
+  [ "$SECONDS" -lt "$deadline" ] || { printf 'evicted workloads are not as ready as before the drain; the numbers from before are in %s\n%s\n' "$workloads" "$shown" >&2; exit 1; }
+  sleep 2
+done
+rm -f "$workloads"
+echo 'the evicted workloads are as ready as before'
 COMMAND
 
 run on=worker-1 expect='has taken everything away' within=600 \
@@ -100,18 +143,37 @@ socket=$(cat "$noted" 2>/dev/null || true)
 empty=$(mktemp -d)
 kubeadm reset --force --skip-phases=remove-etcd-member --cert-dir="$empty" ${socket:+"--cri-socket=$socket"}
 rmdir "$empty"
+since=
+if [ -e /etc/kubernetes/replank/join.yaml ]; then since=/etc/kubernetes/replank/join.yaml; fi
+for file in /etc/cni/net.d/*; do
+  case ${file##*/} in '*' | *podman* | nerdctl* | *crio* | *loopback*) continue ;; esac
+  if [ -n "$since" ] && [ "$since" -nt "$file" ]; then continue; fi
+  mkdir -p /var/backups/replank/new-worker/cni
+  cp -a "$file" /var/backups/replank/new-worker/cni/
+  rm -rf -- /etc/cni/net.d/"${file##*/}"
+done
+for link in $(ip -o link show | awk -F '[:@] *' '$2 ~ /^(cni0|flannel[.]1|flannel-(v6[.]1|wg|wg-v6)|vxlan(-v6)?[.]calico|cilium_(host|vxlan)|weave|kube-(bridge|dummy-if|ipvs0))$/ { print $2 }'); do ip link delete "$link"; done
+# As kube-proxy does it: one transaction for each table, which leaves all other rules alone.
+for tables in iptables ip6tables; do
+  command -v "$tables-save" > /dev/null || continue
+  "$tables-save" | awk -v own='^(KUBE-|cali-|FLANNEL-|CILIUM_)' '
+    /^\*/ { print; chains = "" }
+    /^:/ && substr($1, 2) ~ own { print $1, "- [0:0]"; chains = chains "-X " substr($1, 2) "\n" }
+    $1 == "-A" && $2 !~ own && $(NF - 1) ~ /^-[jg]$/ && $NF ~ own { sub(/^-A/, "-D"); print }
+    /^COMMIT/ { print chains $0 }' | "$tables-restore" --noflush || echo "rules of the cluster are left in $tables: a reboot removes them" >&2
+done
 rm -f /etc/kubernetes/pki/ca.crt /etc/kubernetes/pki/ca.key /etc/kubernetes/pki/sa.key /etc/kubernetes/pki/sa.pub /etc/kubernetes/pki/front-proxy-ca.crt /etc/kubernetes/pki/front-proxy-ca.key /etc/kubernetes/pki/apiserver.crt /etc/kubernetes/pki/apiserver.key /etc/kubernetes/pki/apiserver-kubelet-client.crt /etc/kubernetes/pki/apiserver-kubelet-client.key /etc/kubernetes/pki/front-proxy-client.crt /etc/kubernetes/pki/front-proxy-client.key
 systemctl disable --now kubelet
 echo 'kubeadm has taken everything away'
 COMMAND
 
-run on=workstation within=120 \
+run on=workstation within=120 every=5 \
   note='Delete the Node object' <<'COMMAND'
 set -euo pipefail
 kubectl --server=https://api.shop.example:6443 --request-timeout=20s delete node 'worker-1' --ignore-not-found
 COMMAND
 
-verify on=workstation expect='nodes called worker-1: 0' within=60 \
+verify on=workstation expect='nodes called worker-1: 0' within=60 every=5 \
   note='The Node object is gone and does not come back' <<'COMMAND'
 set -euo pipefail
 sleep 10
@@ -125,6 +187,7 @@ trouble 'Volumes are bound to the node (`these volumes lie on …`)' 'A drain do
 trouble 'The drain does not finish, or fails because of a pod without a controller' 'A PodDisruptionBudget or a bare pod (a pod without a controller) blocks the drain. Solve this for that pod; `--force` would delete a bare pod for good. To stop here instead, uncordon the node.'
 trouble 'The step was interrupted' 'Run this step again: what is already done is skipped.'
 trouble '`it is more than a worker`' 'The cluster may depend on what the message names. Move it to a machine that stays, remove it from worker-1, and run this step again.'
+trouble 'The drain repeats `Cannot evict pod`, or `evicted workloads are not as ready as before`' 'The replacements of evicted pods do not become Ready. worker-1 still runs, and `kubectl uncordon worker-1` lets pods return to it. `kubectl get pods -A -o wide` shows the replacements and their nodes, and `kubectl describe pod` the cause. If a workload may have fewer pods from now on, scale it down, or delete its line from the file that the message names. Then run this step again.'
 }
 
 # From here on all step.sh are alike. Without arguments, this file prints its commands for people to copy. `step.sh run.2` runs the second command

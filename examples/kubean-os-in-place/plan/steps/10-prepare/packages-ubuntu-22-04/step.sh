@@ -12,7 +12,7 @@ migration=centos-to-ubuntu
 commands() {
 title 'Import the packages of ubuntu-22.04 into http://10.6.0.5:9000'
 
-precondition on=workstation expect='everything to import is there' within=300 \
+precondition on=workstation expect='everything to import is there' within=300 every=5 \
   note='The files to import and the import program are there' <<'COMMAND'
 set -euo pipefail
 curl --globoff -fsS -o /dev/null --max-time 20 'http://10.6.0.5:9000/minio/health/live' || echo 'http://10.6.0.5:9000 does not answer as MinIO does: whether it serves packages is seen at the end' >&2

@@ -50,7 +50,7 @@ grep -v '^#' "$list" | xargs -P 8 -L 1 bash -c 'one "$@"' one
 echo "all $(grep -vc '^#' "$list") machines answer"
 COMMAND
 
-precondition on=workstation expect='all ready' within=60 \
+precondition on=workstation expect='all ready' within=60 every=5 \
   note='The nodes of the cluster are those in the spec, and all are Ready' <<'COMMAND'
 set -euo pipefail
 export LC_ALL=C
@@ -59,7 +59,7 @@ diff <(printf '%s\n' "$nodes") <(grep -v '^#' 'steps/10-prepare/workstation/node
 echo 'the nodes are 5, all ready'
 COMMAND
 
-precondition on=workstation expect='two clusters' within=60 \
+precondition on=workstation expect='two clusters' within=60 every=5 \
   note='The operator does not run in the cluster that is migrated' <<'COMMAND'
 set -euo pipefail
 theirs=$(kubectl --kubeconfig=/root/.kube/management.yaml --request-timeout=20s get namespace kube-system -o jsonpath='{.metadata.uid}')
@@ -69,7 +69,7 @@ if [ -z "$theirs" ] || [ -z "$ours" ]; then echo 'a cluster does not say who it 
 echo 'two clusters'
 COMMAND
 
-precondition on=workstation expect='the objects are those of the spec' within=60 \
+precondition on=workstation expect='the objects are those of the spec' within=60 every=5 \
   note='The operator'\''s objects for this cluster are those of the spec' <<'COMMAND'
 set -euo pipefail
 found=$(kubectl --kubeconfig=/root/.kube/management.yaml --request-timeout=20s get clusters.kubean.io 'centos' -o jsonpath='{.spec.hostsConfRef.namespace}/{.spec.hostsConfRef.name} {.spec.varsConfRef.namespace}/{.spec.varsConfRef.name} {.spec.sshAuthRef.namespace}/{.spec.sshAuthRef.name}')
@@ -81,7 +81,7 @@ size=$(kubectl --kubeconfig=/root/.kube/management.yaml --request-timeout=20s -n
 echo 'the objects are those of the spec'
 COMMAND
 
-precondition on=workstation expect='the operator is' within=60 \
+precondition on=workstation expect='the operator is' within=60 every=5 \
   note='The version of the operator is v0.12.2' <<'COMMAND'
 set -euo pipefail
 images=$(kubectl --kubeconfig=/root/.kube/management.yaml --request-timeout=20s -n kubean-system get deployments -o jsonpath='{range .items[*]}{.spec.template.spec.containers[*].image}{"\n"}{end}')
@@ -93,7 +93,7 @@ case $found in
 esac
 COMMAND
 
-precondition on=workstation expect='^all run' within=60 \
+precondition on=workstation expect='^all run' within=60 every=5 \
   note='The API server and all kubelets run v1.27.5' <<'COMMAND'
 set -euo pipefail
 server=$(kubectl --server=https://10.6.1.11:6443 --request-timeout=20s get --raw=/version | tr -d ' ' | sed -n 's/^"gitVersion":"\([^"]*\)".*/\1/p')
@@ -102,7 +102,7 @@ kubelets=$(kubectl --server=https://10.6.1.11:6443 --request-timeout=20s get nod
   awk '{ version = $2; sub(/\+.*/, "", version) } version != "v1.27.5" { bad = 1; print $1 " runs " $2 } END { print (bad ? "not " : "") "all run v1.27.5"; exit bad }'
 COMMAND
 
-precondition on=workstation expect='no operation is under way' within=60 \
+precondition on=workstation expect='no operation is under way' within=60 every=5 \
   note='The last operation used the same image, and no operation is running' <<'COMMAND'
 set -euo pipefail
 operations=$(kubectl --kubeconfig=/root/.kube/management.yaml --request-timeout=20s get clusteroperations.kubean.io -o jsonpath='{range .items[*]}{.metadata.name} {.spec.cluster} {.status.status}{"\n"}{end}')
@@ -118,7 +118,7 @@ esac
 echo 'no operation is under way'
 COMMAND
 
-precondition on=workstation expect='nothing is deleted too early' within=60 \
+precondition on=workstation expect='nothing is deleted too early' within=60 every=5 \
   note='The operator keeps at least as many operations as this plan needs' <<'COMMAND'
 set -euo pipefail
 limit=$(kubectl --kubeconfig=/root/.kube/management.yaml --request-timeout=20s -n kubean-system get configmap kubean-config --ignore-not-found -o jsonpath='{.data.CLUSTER_OPERATIONS_BACKEND_LIMIT}')
@@ -203,7 +203,7 @@ grep -v '^#' "$list" | xargs -P 8 -L 1 bash -c 'one "$@"' one
 echo "all $(grep -vc '^#' "$list") machines are ready"
 COMMAND
 
-verify on=workstation expect='^ok' within=60 \
+verify on=workstation expect='^ok' within=60 every=5 \
   note='The API responds' <<'COMMAND'
 set -euo pipefail
 kubectl --server=https://10.6.1.11:6443 --request-timeout=20s get --raw=/readyz

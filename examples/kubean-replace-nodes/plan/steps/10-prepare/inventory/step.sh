@@ -12,7 +12,7 @@ migration=new-racks
 commands() {
 title 'Give the operator the inventory and variables of this plan'
 
-precondition on=workstation expect='no operation is under way' within=60 \
+precondition on=workstation expect='no operation is under way' within=60 every=5 \
   note='No operation is running' <<'COMMAND'
 set -euo pipefail
 operations=$(kubectl --kubeconfig=/root/.kube/management.yaml --request-timeout=20s get clusteroperations.kubean.io -o jsonpath='{range .items[*]}{.metadata.name} {.spec.cluster} {.status.status}{"\n"}{end}')
@@ -189,7 +189,7 @@ compare "$variables" "$variables_of_plan" group_vars.yml
 echo 'nothing gets lost'
 COMMAND
 
-precondition on=workstation expect='the DNS is as it was applied' within=120 \
+precondition on=workstation expect='the DNS is as it was applied' within=120 every=5 \
   note='The cluster'\''s DNS was not changed by hand: kubespray would revert the changes' <<'COMMAND'
 set -euo pipefail
 corefile() { kubectl --server=https://10.8.0.13:6443 --request-timeout=20s -n kube-system get configmap "$1" --ignore-not-found -o jsonpath="$2"; }
@@ -332,7 +332,7 @@ mv "$notes/hosts.yml.part" "$notes/hosts.yml"
 echo 'the operator works with the inventory and variables of this plan'
 COMMAND
 
-verify on=workstation expect='it reads what was reviewed' within=60 \
+verify on=workstation expect='it reads what was reviewed' within=60 every=5 \
   note='The operator has the reviewed inventory and variables' <<'COMMAND'
 set -euo pipefail
 live() { kubectl --kubeconfig=/root/.kube/management.yaml --request-timeout=20s -n kubean-system get configmap "$1" -o jsonpath="{.data.$2}"; }

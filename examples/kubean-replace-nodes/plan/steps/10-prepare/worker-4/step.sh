@@ -34,7 +34,7 @@ fi
 cat "$note"
 COMMAND
 
-verify on=workstation expect='nobody knows it' within=60 \
+verify on=workstation expect='nobody knows it' within=60 every=5 \
   note='The cluster has no node with its name or address' <<'COMMAND'
 set -euo pipefail
 nodes=$(kubectl --server=https://10.8.0.13:6443 --request-timeout=20s get nodes --no-headers -o custom-columns=NAME:.metadata.name)

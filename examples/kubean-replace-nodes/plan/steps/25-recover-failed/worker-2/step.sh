@@ -13,8 +13,11 @@ commands() {
 title 'Remove worker-2 from the cluster'
 asks This step takes something away, and cannot be rolled back. 'To bring worker-2 back, add it as a new machine: compile a plan whose target lists it.'
 reach etcd-3 root@10.8.0.23 22
+reach master-1 root@10.8.0.11 22
+reach master-2 root@10.8.0.12 22
+reach master-3 root@10.8.0.13 22
 
-precondition on=workstation expect='no other operation is under way' within=60 \
+precondition on=workstation expect='no other operation is under way' within=60 every=5 \
   note='No other operation is running, and the inventory is unchanged since the plan wrote it' <<'COMMAND'
 set -euo pipefail
 operations=$(kubectl --kubeconfig=/root/.kube/management.yaml --request-timeout=20s get clusteroperations.kubean.io -o jsonpath='{range .items[*]}{.metadata.name} {.spec.cluster} {.status.status}{"\n"}{end}')
@@ -99,7 +102,7 @@ if [ -e "$notes/pending" ]; then before=$(cat "$notes/pending"); fi
 echo "$count pods wait for a place, no more than before"
 COMMAND
 
-precondition on=workstation expect='is off$' within=120 \
+precondition on=workstation expect='is off$' within=120 every=5 \
   note='It is off: nothing responds at its address, and its node is not Ready' <<'COMMAND'
 set -euo pipefail
 # All ports at once: each that is silent takes five seconds.
@@ -111,13 +114,79 @@ ready=$(kubectl --server=https://10.8.0.13:6443 --request-timeout=20s get node '
 echo 'worker-2 is off'
 COMMAND
 
-precondition on=workstation expect='no volume is bound to it' within=60 \
+precondition on=workstation expect='no volume is bound to it' within=60 every=5 \
   note='No volume is bound to it' <<'COMMAND'
 set -euo pipefail
 bound=$(kubectl --server=https://10.8.0.13:6443 --request-timeout=20s get pv -o jsonpath='{range .items[*]}{.metadata.name}{" "}{.spec.nodeAffinity.required.nodeSelectorTerms[*].matchExpressions[*].values[*]}{"\n"}{end}' |
   awk '{ for (i = 2; i <= NF; i++) if ($i == "worker-2") print $1 }')
 if [ -n "$bound" ]; then printf 'these volumes lie on worker-2 and would be lost:\n%s\n' "$bound" >&2; exit 1; fi
 echo 'no volume is bound to it'
+COMMAND
+
+run on=master-1 expect='ok$' within=120 every=5 \
+  note='Point the kubeconfigs on master-1 at its own API server, if they name another machine' <<'COMMAND'
+set -euo pipefail
+ip -o addr show to '10.8.0.11' | grep -q . || { echo 'stop: this machine is not master-1 (10.8.0.11)' >&2; exit 1; }
+umask 077
+for file in /etc/kubernetes/admin.conf /etc/kubernetes/super-admin.conf /root/.kube/config; do
+  [ -f "$file" ] || continue
+  awk -v others=' https://10.8.0.12:6443 https://10.8.0.13:6443 https://10.8.0.14:6443 https://10.8.0.15:6443 ' -v own='https://10.8.0.11:6443' '
+    { url = $2; gsub(/["\047]/, "", url) }
+    $1 == "server:" && index(others, " " url " ") { sub(/server:.*/, "server: " own) }
+    { print }' "$file" > "$file.replank-new"
+  if [ "$(cat "$file.replank-new")" != "$(cat "$file")" ]; then
+    kubectl --kubeconfig="$file.replank-new" --request-timeout=20s get --raw=/readyz > /dev/null
+    install -D -m 0600 "$file" "/var/backups/replank/new-racks/25-recover-failed.worker-2$file"
+    cat "$file.replank-new" > "$file"
+    echo "$file now names https://10.8.0.11:6443"
+  fi
+  rm -f -- "$file.replank-new"
+done
+kubectl --kubeconfig=/etc/kubernetes/admin.conf --request-timeout=20s get --raw=/readyz
+COMMAND
+
+run on=master-2 expect='ok$' within=120 every=5 \
+  note='Point the kubeconfigs on master-2 at its own API server, if they name another machine' <<'COMMAND'
+set -euo pipefail
+ip -o addr show to '10.8.0.12' | grep -q . || { echo 'stop: this machine is not master-2 (10.8.0.12)' >&2; exit 1; }
+umask 077
+for file in /etc/kubernetes/admin.conf /etc/kubernetes/super-admin.conf /root/.kube/config; do
+  [ -f "$file" ] || continue
+  awk -v others=' https://10.8.0.11:6443 https://10.8.0.13:6443 https://10.8.0.14:6443 https://10.8.0.15:6443 ' -v own='https://10.8.0.12:6443' '
+    { url = $2; gsub(/["\047]/, "", url) }
+    $1 == "server:" && index(others, " " url " ") { sub(/server:.*/, "server: " own) }
+    { print }' "$file" > "$file.replank-new"
+  if [ "$(cat "$file.replank-new")" != "$(cat "$file")" ]; then
+    kubectl --kubeconfig="$file.replank-new" --request-timeout=20s get --raw=/readyz > /dev/null
+    install -D -m 0600 "$file" "/var/backups/replank/new-racks/25-recover-failed.worker-2$file"
+    cat "$file.replank-new" > "$file"
+    echo "$file now names https://10.8.0.12:6443"
+  fi
+  rm -f -- "$file.replank-new"
+done
+kubectl --kubeconfig=/etc/kubernetes/admin.conf --request-timeout=20s get --raw=/readyz
+COMMAND
+
+run on=master-3 expect='ok$' within=120 every=5 \
+  note='Point the kubeconfigs on master-3 at its own API server, if they name another machine' <<'COMMAND'
+set -euo pipefail
+ip -o addr show to '10.8.0.13' | grep -q . || { echo 'stop: this machine is not master-3 (10.8.0.13)' >&2; exit 1; }
+umask 077
+for file in /etc/kubernetes/admin.conf /etc/kubernetes/super-admin.conf /root/.kube/config; do
+  [ -f "$file" ] || continue
+  awk -v others=' https://10.8.0.11:6443 https://10.8.0.12:6443 https://10.8.0.14:6443 https://10.8.0.15:6443 ' -v own='https://10.8.0.13:6443' '
+    { url = $2; gsub(/["\047]/, "", url) }
+    $1 == "server:" && index(others, " " url " ") { sub(/server:.*/, "server: " own) }
+    { print }' "$file" > "$file.replank-new"
+  if [ "$(cat "$file.replank-new")" != "$(cat "$file")" ]; then
+    kubectl --kubeconfig="$file.replank-new" --request-timeout=20s get --raw=/readyz > /dev/null
+    install -D -m 0600 "$file" "/var/backups/replank/new-racks/25-recover-failed.worker-2$file"
+    cat "$file.replank-new" > "$file"
+    echo "$file now names https://10.8.0.13:6443"
+  fi
+  rm -f -- "$file.replank-new"
+done
+kubectl --kubeconfig=/etc/kubernetes/admin.conf --request-timeout=20s get --raw=/readyz
 COMMAND
 
 run on=workstation expect='before the first removal' within=60 \
@@ -156,23 +225,51 @@ else
   attempt='new-racks-25-worker-2'
   if [ "$last" -gt 1 ]; then attempt="$attempt-0$last"; fi
 fi
+log_command() { echo "kubectl --kubeconfig=/root/.kube/management.yaml --request-timeout=20s -n kubean-system logs job/kubean-$attempt-job"; }
+job_log() { kubectl --kubeconfig=/root/.kube/management.yaml --request-timeout=20s -n kubean-system logs "job/kubean-$attempt-job" "$@" || true; }
+job_pods() {
+  kubectl --kubeconfig=/root/.kube/management.yaml --request-timeout=20s -n kubean-system get pods -l "job-name=kubean-$attempt-job" -o jsonpath='{range .items[*]}{.status.phase} {.status.containerStatuses[*].state.waiting.reason} {.status.conditions[*].message}{"\n"}{end}'
+}
+next_report=60
+show_progress() {
+  local pods task
+  [ "$SECONDS" -ge "$next_report" ] && pods=$(job_pods) || return 0
+  next_report=$((SECONDS + 60))
+  case $pods in
+    *Running* | *Succeeded* | *Failed*)
+      task=$(job_log --tail=500 2> /dev/null | awk 'match($0, /(TASK|PLAY) \[.*\]/) { last = substr($0, RSTART, RLENGTH) } END { print last }')
+      echo "minute $((SECONDS / 60)): ${task:-running}" ;;
+    *)
+      echo "minute $((SECONDS / 60)): the pod of $attempt does not run: ${pods:-the Job has no pod}"
+      [ "$SECONDS" -lt 300 ] || { echo "the pod of $attempt has not started within five minutes: remove the cause, and run this step again to go on waiting" >&2; exit 1; } ;;
+  esac
+}
+show_failure() {
+  local pods log fatal
+  if pods=$(job_pods) && [ -z "$pods" ]; then
+    echo "$attempt has failed, and has no pod. Either the operator rejected it (see the operator's log), or the pod was deleted and the playbook stopped at an unknown task"
+    return
+  fi
+  log=$(job_log --tail=5000)
+  fatal=$(awk '/TASK \[/ { task = $0 } /(fatal|failed): \[/ { if (task != "") print task; task = ""; print substr($0, 1, 2000) } /\.\.\.ignoring/' <<< "$log" | tail -n 20)
+  if [ -n "$fatal" ]; then echo "$fatal"; else tail -n 60 <<< "$log"; fi
+  echo "$attempt has failed; all of its log: $(log_command)"
+}
+echo "to follow its log: $(log_command) -f"
 SECONDS=0
 while [ "$SECONDS" -lt 5400 ]; do
-  # Nothing is concluded from a question that is not answered: it is asked again.
+  # A request that fails is repeated; nothing is concluded from it.
   if answer=$(kubectl --kubeconfig=/root/.kube/management.yaml --request-timeout=20s get clusteroperations.kubean.io "$attempt" --ignore-not-found -o jsonpath='{.metadata.name} {.status.status}'); then
     case $answer in
       *' Succeeded') echo "$attempt has succeeded"; exit 0 ;;
-      *' Failed')
-        kubectl --kubeconfig=/root/.kube/management.yaml --request-timeout=20s -n kubean-system logs "job/kubean-$attempt-job" --tail=60 >&2 || true
-        echo "$attempt has failed; all of its log: kubectl --kubeconfig=/root/.kube/management.yaml --request-timeout=20s -n kubean-system logs job/kubean-$attempt-job" >&2
-        exit 1 ;;
+      *' Failed') show_failure >&2; exit 1 ;;
       '') echo "somebody has deleted $attempt: whether it ended is not known" >&2; exit 1 ;;
       *' ')
         if [ "$SECONDS" -ge 300 ]; then
           echo "the operator has not taken up $attempt within five minutes: it does not run, or it misses something that the operation names; see its log, and kubectl --kubeconfig=/root/.kube/management.yaml --request-timeout=20s describe clusteroperations.kubean.io $attempt" >&2
           exit 1
         fi ;;
-      *) ;;
+      *) show_progress ;;
     esac
   fi
   sleep 10
@@ -206,7 +303,7 @@ mv "$notes/hosts.yml.part" "$notes/hosts.yml"
 echo 'the operator works with the inventory of this step'
 COMMAND
 
-verify on=workstation expect='nodes called worker-2: 0' within=60 \
+verify on=workstation expect='nodes called worker-2: 0' within=60 every=5 \
   note='The Node object is gone and does not come back' <<'COMMAND'
 set -euo pipefail
 sleep 10
@@ -220,6 +317,7 @@ trouble 'The operation failed' 'Read its log from the first `fatal:` on and fix 
 trouble 'The step was interrupted' 'The operation continues without the workstation. Run this step again: it waits for the operation that is running and does not start another one.'
 trouble 'The operation succeeded, but the node still exists' 'The operation is left over from an earlier run, or its inventory did not list the machine. Compare the operation'\''s inventory with that of the plan, delete the operation by its name, and run this step again.'
 trouble 'Volumes are bound to the node (`these volumes lie on …`), or a bare pod runs on it (`kubespray drains with --force …`)' 'The data is on a machine that does not respond. Restore it elsewhere from its own backup. If the data is not needed any more, delete its PVC and PV and run this step again.'
+trouble 'kubectl on a control plane does not reach the API' 'kubespray needs /etc/kubernetes/admin.conf on the control planes that stay. Check that the API server of that machine runs, and that `server:` in the file is its address or that of the load balancer. Then run this step again. The files from before this step are in /var/backups/replank/new-racks.'
 }
 
 # From here on all step.sh are alike. Without arguments, this file prints its commands for people to copy. `step.sh run.2` runs the second command

@@ -15,7 +15,7 @@ asks This step takes something away, and cannot be rolled back. 'The identity an
 reach etcd-3 root@10.8.0.23 22
 reach etcd-2 root@10.8.0.22 22
 
-precondition on=workstation expect='no other operation is under way' within=60 \
+precondition on=workstation expect='no other operation is under way' within=60 every=5 \
   note='No other operation is running, and the inventory is unchanged since the plan wrote it' <<'COMMAND'
 set -euo pipefail
 operations=$(kubectl --kubeconfig=/root/.kube/management.yaml --request-timeout=20s get clusteroperations.kubean.io -o jsonpath='{range .items[*]}{.metadata.name} {.spec.cluster} {.status.status}{"\n"}{end}')
@@ -138,23 +138,51 @@ else
   attempt='new-racks-75-etcd-2'
   if [ "$last" -gt 1 ]; then attempt="$attempt-0$last"; fi
 fi
+log_command() { echo "kubectl --kubeconfig=/root/.kube/management.yaml --request-timeout=20s -n kubean-system logs job/kubean-$attempt-job"; }
+job_log() { kubectl --kubeconfig=/root/.kube/management.yaml --request-timeout=20s -n kubean-system logs "job/kubean-$attempt-job" "$@" || true; }
+job_pods() {
+  kubectl --kubeconfig=/root/.kube/management.yaml --request-timeout=20s -n kubean-system get pods -l "job-name=kubean-$attempt-job" -o jsonpath='{range .items[*]}{.status.phase} {.status.containerStatuses[*].state.waiting.reason} {.status.conditions[*].message}{"\n"}{end}'
+}
+next_report=60
+show_progress() {
+  local pods task
+  [ "$SECONDS" -ge "$next_report" ] && pods=$(job_pods) || return 0
+  next_report=$((SECONDS + 60))
+  case $pods in
+    *Running* | *Succeeded* | *Failed*)
+      task=$(job_log --tail=500 2> /dev/null | awk 'match($0, /(TASK|PLAY) \[.*\]/) { last = substr($0, RSTART, RLENGTH) } END { print last }')
+      echo "minute $((SECONDS / 60)): ${task:-running}" ;;
+    *)
+      echo "minute $((SECONDS / 60)): the pod of $attempt does not run: ${pods:-the Job has no pod}"
+      [ "$SECONDS" -lt 300 ] || { echo "the pod of $attempt has not started within five minutes: remove the cause, and run this step again to go on waiting" >&2; exit 1; } ;;
+  esac
+}
+show_failure() {
+  local pods log fatal
+  if pods=$(job_pods) && [ -z "$pods" ]; then
+    echo "$attempt has failed, and has no pod. Either the operator rejected it (see the operator's log), or the pod was deleted and the playbook stopped at an unknown task"
+    return
+  fi
+  log=$(job_log --tail=5000)
+  fatal=$(awk '/TASK \[/ { task = $0 } /(fatal|failed): \[/ { if (task != "") print task; task = ""; print substr($0, 1, 2000) } /\.\.\.ignoring/' <<< "$log" | tail -n 20)
+  if [ -n "$fatal" ]; then echo "$fatal"; else tail -n 60 <<< "$log"; fi
+  echo "$attempt has failed; all of its log: $(log_command)"
+}
+echo "to follow its log: $(log_command) -f"
 SECONDS=0
 while [ "$SECONDS" -lt 7200 ]; do
-  # Nothing is concluded from a question that is not answered: it is asked again.
+  # A request that fails is repeated; nothing is concluded from it.
   if answer=$(kubectl --kubeconfig=/root/.kube/management.yaml --request-timeout=20s get clusteroperations.kubean.io "$attempt" --ignore-not-found -o jsonpath='{.metadata.name} {.status.status}'); then
     case $answer in
       *' Succeeded') echo "$attempt has succeeded"; exit 0 ;;
-      *' Failed')
-        kubectl --kubeconfig=/root/.kube/management.yaml --request-timeout=20s -n kubean-system logs "job/kubean-$attempt-job" --tail=60 >&2 || true
-        echo "$attempt has failed; all of its log: kubectl --kubeconfig=/root/.kube/management.yaml --request-timeout=20s -n kubean-system logs job/kubean-$attempt-job" >&2
-        exit 1 ;;
+      *' Failed') show_failure >&2; exit 1 ;;
       '') echo "somebody has deleted $attempt: whether it ended is not known" >&2; exit 1 ;;
       *' ')
         if [ "$SECONDS" -ge 300 ]; then
           echo "the operator has not taken up $attempt within five minutes: it does not run, or it misses something that the operation names; see its log, and kubectl --kubeconfig=/root/.kube/management.yaml --request-timeout=20s describe clusteroperations.kubean.io $attempt" >&2
           exit 1
         fi ;;
-      *) ;;
+      *) show_progress ;;
     esac
   fi
   sleep 10

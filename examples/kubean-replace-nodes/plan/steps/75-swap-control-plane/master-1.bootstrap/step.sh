@@ -18,7 +18,7 @@ set -euo pipefail
 kubectl --server=https://10.8.0.13:6443 --request-timeout=20s get --raw=/readyz
 COMMAND
 
-precondition on=workstation expect='one certificate authority' within=60 \
+precondition on=workstation expect='one certificate authority' within=60 every=5 \
   note='`cluster-info` contains the CA certificate of the cluster' <<'COMMAND'
 set -euo pipefail
 theirs=$(kubectl --server=https://10.8.0.13:6443 --request-timeout=20s -n kube-public get configmap cluster-info -o jsonpath='{.data.kubeconfig}' | sed -n 's/^ *certificate-authority-data: *//p' | base64 -d)
@@ -64,7 +64,7 @@ change kube-system kubeadm-config ClusterConfiguration controlPlaneEndpoint '75-
 echo 'both are as they must be'
 COMMAND
 
-verify on=workstation expect='are sent to one that is there' within=60 \
+verify on=workstation expect='are sent to one that is there' within=60 every=5 \
   note='Neither ConfigMap points to another machine of this plan' <<'COMMAND'
 set -euo pipefail
 text() { kubectl --server=https://10.8.0.13:6443 --request-timeout=20s -n "$1" get configmap "$2" -o jsonpath="{.data.$3}"; }

@@ -14,7 +14,7 @@ title 'Clean up etcd-2'
 asks This step takes something away, and cannot be rolled back. 'etcd-2 can join again only as a new machine.'
 reach etcd-2 root@10.8.0.22 22
 
-precondition on=workstation expect='nodes called etcd-2: 0' within=60 \
+precondition on=workstation expect='nodes called etcd-2: 0' within=60 every=5 \
   note='The Node object is gone' <<'COMMAND'
 set -euo pipefail
 nodes=$(kubectl --server=https://10.8.0.13:6443 --request-timeout=20s get nodes --no-headers -o custom-columns=NAME:.metadata.name)
@@ -35,6 +35,26 @@ for process in /proc/[0-9]*; do
   if grep -qs kubepods "$process/cgroup"; then kill -9 "${process##*/}" 2>/dev/null || true; fi
 done
 echo 'nothing of a pod runs here'
+COMMAND
+
+run on=workstation within=900 \
+  note='Move the backups of all plans to the workstation, and delete the snapshots of etcd among them' <<'COMMAND'
+set -euo pipefail
+record="${REPLANK_RECORD:-$HOME/replank-backups}/new-racks"
+if [ -n "$(ip -o addr show to '10.8.0.22' 2> /dev/null || true)" ]; then
+  echo "etcd-2 is the workstation: after the migration, delete ~/.kube/config, /var/backups/replank and $record, which hold keys of the cluster"
+  exit 0
+fi
+umask 077
+mkdir -p "$record"
+archive="$record/90-clean-up.etcd-2.backups.tar.gz"
+if [ ! -e "$archive" ]; then
+  ssh -o BatchMode=yes -o ConnectTimeout=10 -o ServerAliveInterval=15 -p 22 root@10.8.0.22 "sh -c 'mkdir -p /var/backups/replank && tar -C /var/backups -czf - --exclude=*.db --exclude=*.db.part replank'" </dev/null > "$archive.part"
+  tar -tzf "$archive.part" > /dev/null
+  mv -f "$archive.part" "$archive"
+fi
+ssh -o BatchMode=yes -o ConnectTimeout=10 -o ServerAliveInterval=15 -p 22 root@10.8.0.22 'rm -rf -- /var/backups/replank' </dev/null
+echo "the backups of etcd-2 are in $archive"
 COMMAND
 
 verify on=etcd-2 expect='nothing of the cluster is left' within=60 every=5 \

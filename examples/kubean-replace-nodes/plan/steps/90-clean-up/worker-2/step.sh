@@ -13,7 +13,7 @@ commands() {
 title 'Clean up worker-2'
 asks This step takes something away, and cannot be rolled back. 'worker-2 can join again only as a new machine.'
 
-precondition on=workstation expect='nodes called worker-2: 0' within=60 \
+precondition on=workstation expect='nodes called worker-2: 0' within=60 every=5 \
   note='The Node object is gone' <<'COMMAND'
 set -euo pipefail
 nodes=$(kubectl --server=https://10.8.0.13:6443 --request-timeout=20s get nodes --no-headers -o custom-columns=NAME:.metadata.name)
@@ -32,7 +32,7 @@ if command -v ping > /dev/null && ping -c 2 -W 2 '10.8.0.32' > /dev/null 2>&1; t
 echo 'worker-2 is off; wipe its disk before it is used again'
 COMMAND
 
-verify on=workstation expect='nodes called worker-2: 0' within=60 \
+verify on=workstation expect='nodes called worker-2: 0' within=60 every=5 \
   note='The cluster has no node of this name' <<'COMMAND'
 set -euo pipefail
 nodes=$(kubectl --server=https://10.8.0.13:6443 --request-timeout=20s get nodes --no-headers -o custom-columns=NAME:.metadata.name)

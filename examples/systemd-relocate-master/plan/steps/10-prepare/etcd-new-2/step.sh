@@ -30,7 +30,7 @@ ip -o addr show to '10.17.33.22' | grep -q . || { echo 'stop: this machine is no
 echo 'this is etcd-new-2'
 COMMAND
 
-precondition on=etcd-old-1 expect='no member' within=120 \
+precondition on=etcd-old-1 expect='no member' within=120 every=5 \
   note='etcd-new-2 is not an etcd member' <<'COMMAND'
 set -euo pipefail
 members=$(timeout 30 env -i ETCDCTL_API=2 /usr/sbin/domeos/etcd/current/etcdctl --peers='http://10.17.33.31:4012,http://10.17.33.32:4012,http://10.17.33.33:4012' member list)
@@ -138,7 +138,7 @@ getent ahosts 'etcd-new-2' | awk '$1 == "10.17.33.22" { found = 1 } END { exit !
 echo 'etcd-new-2 is 10.17.33.22'
 COMMAND
 
-verify on=workstation expect='both run etcd' within=120 \
+verify on=workstation expect='both run etcd' within=120 every=5 \
   note='The version is the same as the cluster'\''s' <<'COMMAND'
 set -euo pipefail
 theirs=$(ssh -o BatchMode=yes -o ConnectTimeout=10 -o ServerAliveInterval=15 -p 22 root@10.17.33.31 '/usr/sbin/domeos/etcd/current/etcd --version' </dev/null | sed -n 1p)

@@ -289,7 +289,7 @@ done
 echo 'no other unit requires it'
 COMMAND
 
-precondition on=master-new expect='reaches etcd' within=120 \
+precondition on=master-new expect='reaches etcd' within=120 every=5 \
   note='It can reach etcd' <<'COMMAND'
 set -euo pipefail
 ip -o addr show to '10.17.33.20' | grep -q . || { echo 'stop: this machine is not master-new (10.17.33.20)' >&2; exit 1; }

@@ -34,7 +34,7 @@ grep -v '^#' "$list" | xargs -P 8 -L 1 bash -c 'one "$@"' one
 echo "all $(grep -vc '^#' "$list") machines answer"
 COMMAND
 
-precondition on=workstation expect='all ready' within=60 \
+precondition on=workstation expect='all ready' within=60 every=5 \
   note='The nodes of the cluster are those in the spec, and all are Ready' <<'COMMAND'
 set -euo pipefail
 export LC_ALL=C
@@ -59,7 +59,7 @@ fi
 echo "the context is $context"
 COMMAND
 
-precondition on=workstation expect='the one of the spec' within=300 \
+precondition on=workstation expect='the one of the spec' within=300 every=5 \
   note='The cluster DNS matches the spec' <<'COMMAND'
 set -euo pipefail
 image=$(timeout 60 kubectl --server=http://10.17.33.30:8080 --namespace default get rc kube2sky -o jsonpath='{.spec.template.spec.containers[*].image}')
@@ -150,7 +150,7 @@ grep -v '^#' "$list" | xargs -P 8 -L 1 bash -c 'one "$@"' one
 echo "all $(grep -vc '^#' "$list") machines are ready"
 COMMAND
 
-verify on=workstation expect='^ok' within=60 \
+verify on=workstation expect='^ok' within=60 every=5 \
   note='The API responds' <<'COMMAND'
 set -euo pipefail
 curl --globoff --silent --show-error --fail --max-time 20 --write-out '\n' http://10.17.33.30:8080/healthz

@@ -12,7 +12,7 @@ migration=relocate-master
 commands() {
 title 'Back up the units and files of the control plane'
 
-precondition on=workstation expect='^ok' within=60 \
+precondition on=workstation expect='^ok' within=60 every=5 \
   note='The API responds' <<'COMMAND'
 set -euo pipefail
 curl --globoff --silent --show-error --fail --max-time 20 --write-out '\n' http://10.17.33.30:8080/healthz

@@ -15,7 +15,7 @@ reach etcd-old-2 root@10.17.33.32 22
 reach etcd-old-1 root@10.17.33.31 22
 reach etcd-old-3 root@10.17.33.33 22
 
-precondition on=etcd-old-2 expect='3 members, all voting and started' within=120 \
+precondition on=etcd-old-2 expect='3 members, all voting and started' within=120 every=5 \
   note='All members are voters and healthy' <<'COMMAND'
 set -euo pipefail
 etcdctl() { timeout 30 env -i ETCDCTL_API=2 /usr/sbin/domeos/etcd/current/etcdctl --peers='http://10.17.33.31:4012,http://10.17.33.32:4012,http://10.17.33.33:4012' "$@"; }
@@ -28,7 +28,7 @@ grep -qx 'cluster is healthy' <<< "$health" || { echo "$health" >&2; exit 1; }
 echo 'the cluster is healthy'
 COMMAND
 
-precondition on=etcd-old-2 expect='as the spec says' within=120 \
+precondition on=etcd-old-2 expect='as the spec says' within=120 every=5 \
   note='The members are registered with the names and addresses from the spec' <<'COMMAND'
 set -euo pipefail
 etcdctl() { timeout 30 env -i ETCDCTL_API=2 /usr/sbin/domeos/etcd/current/etcdctl --peers='http://10.17.33.31:4012,http://10.17.33.32:4012,http://10.17.33.33:4012' "$@"; }

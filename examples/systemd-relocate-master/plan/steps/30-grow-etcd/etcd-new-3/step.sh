@@ -119,7 +119,7 @@ grep -qx 'cluster is healthy' <<< "$health" || { echo "$health" >&2; exit 1; }
 echo 'the cluster is healthy'
 COMMAND
 
-verify on=etcd-new-1 expect='has the last write' within=240 \
+verify on=etcd-new-1 expect='has the last write' within=240 every=5 \
   note='The cluster accepts a write, and the new member has received it' <<'COMMAND'
 set -euo pipefail
 etcdctl() { timeout 30 env -i ETCDCTL_API=2 /usr/sbin/domeos/etcd/current/etcdctl --peers='http://10.17.33.31:4012,http://10.17.33.32:4012,http://10.17.33.33:4012,http://10.17.33.21:4012,http://10.17.33.22:4012,http://10.17.33.23:4012' "$@"; }

@@ -15,7 +15,7 @@ asks 'This step takes something away. It can be rolled back until the next step 
 reach master-new root@10.17.33.20 22
 reach master-old root@10.17.33.30 22
 
-precondition on=workstation expect='the old API serves|begun before' within=60 \
+precondition on=workstation expect='the old API serves|begun before' within=60 every=5 \
   note='The old API server responds, or this step was started before' <<'COMMAND'
 set -euo pipefail
 if [ "$(curl --globoff --silent --show-error --fail --max-time 20 --write-out '\n' http://10.17.33.30:8080/healthz 2>/dev/null || true)" = ok ]; then echo 'the old API serves'; exit 0; fi
@@ -27,7 +27,7 @@ ssh -o BatchMode=yes -o ConnectTimeout=10 -o ServerAliveInterval=15 -p 22 root@1
 echo 'begun before'
 COMMAND
 
-precondition on=master-new expect='^ready$' within=180 \
+precondition on=master-new expect='^ready$' within=180 every=5 \
   note='The new control plane is installed and can reach etcd' <<'COMMAND'
 set -euo pipefail
 ip -o addr show to '10.17.33.20' | grep -q . || { echo 'stop: this machine is not master-new (10.17.33.20)' >&2; exit 1; }

@@ -12,7 +12,7 @@ migration=relocate-master
 commands() {
 title 'Switch the cluster DNS to the new addresses by a rolling update'
 
-precondition on=workstation expect='controllers are there' within=120 \
+precondition on=workstation expect='controllers are there' within=120 every=5 \
   note='The old replication controllers exist, or this step was started before' <<'COMMAND'
 set -euo pipefail
 controllers=$(timeout 60 kubectl --server=http://10.17.33.20:8080 --namespace default get rc -o jsonpath='{range .items[*]}{.metadata.name}{"\n"}{end}')

@@ -14,7 +14,7 @@ title 'Write the final etcd unit on etcd-new-1'
 reach etcd-new-2 root@10.17.33.22 22
 reach etcd-new-1 root@10.17.33.21 22
 
-precondition on=etcd-new-2 expect='as described' within=120 \
+precondition on=etcd-new-2 expect='as described' within=120 every=5 \
   note='The member is registered with the name and addresses that the new unit has' <<'COMMAND'
 set -euo pipefail
 etcdctl() { timeout 30 env -i ETCDCTL_API=2 /usr/sbin/domeos/etcd/current/etcdctl --peers='http://10.17.33.21:4012,http://10.17.33.22:4012,http://10.17.33.23:4012' "$@"; }

@@ -13,7 +13,7 @@ commands() {
 title 'Verify that all etcd members hold the same data'
 reach etcd-new-2 root@10.17.33.22 22
 
-precondition on=etcd-new-2 expect='3 members, all voting and started' within=60 \
+precondition on=etcd-new-2 expect='3 members, all voting and started' within=60 every=5 \
   note='All members are started voters' <<'COMMAND'
 set -euo pipefail
 etcdctl() { timeout 30 env -i ETCDCTL_API=2 /usr/sbin/domeos/etcd/current/etcdctl --peers='http://10.17.33.21:4012,http://10.17.33.22:4012,http://10.17.33.23:4012' "$@"; }

@@ -23,6 +23,26 @@ cat /etc/hosts.replank-new > /etc/hosts
 rm -f /etc/hosts.replank-new
 COMMAND
 
+run on=workstation within=900 \
+  note='Move the backups of all plans to the workstation, and delete the snapshots of etcd among them' <<'COMMAND'
+set -euo pipefail
+record="${REPLANK_RECORD:-$HOME/replank-backups}/relocate-master"
+if [ -n "$(ip -o addr show to '10.17.33.31' 2> /dev/null || true)" ]; then
+  echo "etcd-old-1 is the workstation: after the migration, delete ~/.kube/config, /var/backups/replank and $record, which hold keys of the cluster"
+  exit 0
+fi
+umask 077
+mkdir -p "$record"
+archive="$record/90-clean-up.etcd-old-1.backups.tar.gz"
+if [ ! -e "$archive" ]; then
+  ssh -o BatchMode=yes -o ConnectTimeout=10 -o ServerAliveInterval=15 -p 22 root@10.17.33.31 "sh -c 'mkdir -p /var/backups/replank && tar -C /var/backups -czf - --exclude=*.db --exclude=*.db.part replank'" </dev/null > "$archive.part"
+  tar -tzf "$archive.part" > /dev/null
+  mv -f "$archive.part" "$archive"
+fi
+ssh -o BatchMode=yes -o ConnectTimeout=10 -o ServerAliveInterval=15 -p 22 root@10.17.33.31 'rm -rf -- /var/backups/replank' </dev/null
+echo "the backups of etcd-old-1 are in $archive"
+COMMAND
+
 verify on=etcd-old-1 expect='nothing of the cluster is left' within=120 \
   note='The ports of the cluster are free' <<'COMMAND'
 set -euo pipefail

@@ -13,7 +13,7 @@ commands() {
 title 'Recreate PVC export-minio-1 of minio on lzx-test-add-node'
 asks This step cannot be rolled back whole. 'Once the PVC is deleted, the data on the old volume is gone; the application still has the data on its other volumes. The rollback only uncordons the nodes; the step must then be repeated.'
 
-precondition on=workstation expect='the step (begins|has begun before)' within=60 \
+precondition on=workstation expect='the step (begins|has begun before)' within=60 every=5 \
   note='The volume of the PVC is on the machine that the plan names' <<'COMMAND'
 set -euo pipefail
 if [ -e "${REPLANK_RECORD:-$HOME/replank-backups}/replace-dead-server/61-recover-volumes.minio.export-minio-1.volume" ]; then echo 'the step has begun before: it is gone on with'; exit 0; fi
@@ -29,7 +29,7 @@ esac
 echo 'the step begins: the claim lies on lzx-ha-env'
 COMMAND
 
-precondition on=workstation expect='the spec declares every claim' within=60 \
+precondition on=workstation expect='the spec declares every claim' within=60 every=5 \
   note='The StatefulSet has as many replicas as the spec declares' <<'COMMAND'
 set -euo pipefail
 replicas=$(kubectl --server=https://192.168.0.244:6443 --request-timeout=20s -n 'onecloud-minio' get statefulset 'minio' -o jsonpath='{.spec.replicas}')
@@ -48,7 +48,7 @@ case "$found " in
 esac
 COMMAND
 
-precondition on=workstation expect='nothing else keeps the pod off lzx-test-add-node' within=120 \
+precondition on=workstation expect='nothing else keeps the pod off lzx-test-add-node' within=120 every=5 \
   note='No other PVC binds the pod to another machine' <<'COMMAND'
 set -euo pipefail
 lies_on() { kubectl --server=https://192.168.0.244:6443 --request-timeout=20s get pv "$1" --ignore-not-found -o jsonpath='{.spec.nodeAffinity.required.nodeSelectorTerms[*].matchExpressions[*].values[*]}'; }

@@ -13,7 +13,7 @@ commands() {
 title 'Recreate PVC default-victoria-metrics of victoria-metrics on lzx-test-add-node'
 asks This step cannot be rolled back whole. 'Once the PVC is deleted, the data on the old volume is gone, as the spec permits. The rollback only uncordons the nodes; the step must then be repeated.'
 
-precondition on=workstation expect='the step (begins|has begun before)' within=60 \
+precondition on=workstation expect='the step (begins|has begun before)' within=60 every=5 \
   note='The volume of the PVC is on the machine that the plan names' <<'COMMAND'
 set -euo pipefail
 if [ -e "${REPLANK_RECORD:-$HOME/replank-backups}/replace-dead-server/61-recover-volumes.victoria-metrics.default-victoria-metrics.volume" ]; then echo 'the step has begun before: it is gone on with'; exit 0; fi
@@ -48,7 +48,7 @@ case "$found " in
 esac
 COMMAND
 
-precondition on=workstation expect='nothing else keeps the pod off lzx-test-add-node' within=120 \
+precondition on=workstation expect='nothing else keeps the pod off lzx-test-add-node' within=120 every=5 \
   note='No other PVC binds the pod to another machine' <<'COMMAND'
 set -euo pipefail
 lies_on() { kubectl --server=https://192.168.0.244:6443 --request-timeout=20s get pv "$1" --ignore-not-found -o jsonpath='{.spec.nodeAffinity.required.nodeSelectorTerms[*].matchExpressions[*].values[*]}'; }

@@ -14,8 +14,9 @@ title 'Remove centos-master1 from the cluster'
 asks This step takes something away, and cannot be rolled back. 'The identity and the data of a removed etcd member cannot be used again. centos-master1 joins again in the next steps, as a new machine.'
 reach centos-master2 root@10.6.1.12 22
 reach centos-master1 root@10.6.1.11 22
+reach centos-master3 root@10.6.1.13 22
 
-precondition on=workstation expect='no other operation is under way' within=60 \
+precondition on=workstation expect='no other operation is under way' within=60 every=5 \
   note='No other operation is running, and the inventory is unchanged since the plan wrote it' <<'COMMAND'
 set -euo pipefail
 operations=$(kubectl --kubeconfig=/root/.kube/management.yaml --request-timeout=20s get clusteroperations.kubean.io -o jsonpath='{range .items[*]}{.metadata.name} {.spec.cluster} {.status.status}{"\n"}{end}')
@@ -116,21 +117,24 @@ if [ -e "$notes/pending" ]; then before=$(cat "$notes/pending"); fi
 echo "$count pods wait for a place, no more than before"
 COMMAND
 
-precondition on=workstation expect='pods move, and find room' within=60 \
+precondition on=workstation expect='pods move, and find room' within=60 every=5 \
   note='The other nodes have room for its pods' <<'COMMAND'
 set -euo pipefail
-here=$(kubectl --server=https://10.6.1.12:6443 --request-timeout=20s get pods -A --field-selector=spec.nodeName=centos-master1,status.phase=Running --no-headers -o custom-columns=KIND:.metadata.ownerReferences[0].kind)
-moving=$(awk 'NF && $1 != "DaemonSet" && $1 != "Node" { n++ } END { print n + 0 }' <<< "$here")
-nodes=$(kubectl --server=https://10.6.1.12:6443 --request-timeout=20s get nodes -o jsonpath='{range .items[*]}{.metadata.name} {.status.allocatable.pods} {.spec.unschedulable} {.spec.taints[*].effect}{"\n"}{end}')
+moving=$(kubectl --server=https://10.6.1.12:6443 --request-timeout=20s get pods -A --field-selector=spec.nodeName=centos-master1,status.phase=Running --no-headers -o custom-columns=KIND:.metadata.ownerReferences[0].kind | awk 'NF && $1 != "DaemonSet" && $1 != "Node" { n++ } END { print n + 0 }')
+nodes=$(kubectl --server=https://10.6.1.12:6443 --request-timeout=20s get nodes -o jsonpath='{range .items[*]}{.metadata.name} {.status.allocatable.pods} {.spec.unschedulable}{range .spec.taints[*]} {.key}:{.effect}{end}{"\n"}{end}')
 pods=$(kubectl --server=https://10.6.1.12:6443 --request-timeout=20s get pods -A --field-selector=status.phase=Running --no-headers -o custom-columns=NODE:.spec.nodeName)
-# A node that is closed, or tainted against pods, has no room for any.
-room=$({ awk '$1 != "centos-master1" && !/ (true|NoSchedule|NoExecute)( |$)/ { print "node", $1, $2 }' <<< "$nodes"; awk '{ print "pod", $1 }' <<< "$pods"; } |
+# A node has no room if it is cordoned, or has a taint that this node lacks. The pods here tolerate the taints of this node.
+own=$(awk '$1 == "centos-master1"' <<< "$nodes")
+room=$({ awk -v own="$own " '$1 != "centos-master1" && $3 != "true" {
+    for (i = 3; i <= NF; i++) if ($i ~ /:(NoSchedule|NoExecute)$/ && !index(own, " " $i " ")) next
+    print "node", $1, $2
+  }' <<< "$nodes"; awk '{ print "pod", $1 }' <<< "$pods"; } |
   awk '$1 == "node" { room[$2] = $3 } $1 == "pod" && ($2 in room) { room[$2]-- } END { for (name in room) if (room[name] > 0) sum += room[name]; print sum + 0 }')
 [ "$moving" -le "$room" ] || { echo "$moving pods would move, and there is room for $room" >&2; exit 1; }
 echo "$moving pods move, and find room: $room"
 COMMAND
 
-precondition on=workstation expect='every pod has somebody who makes it anew' within=60 \
+precondition on=workstation expect='every pod has somebody who makes it anew' within=60 every=5 \
   note='It runs no bare pods (pods without a controller): kubespray would delete them for good' <<'COMMAND'
 set -euo pipefail
 pods=$(kubectl --server=https://10.6.1.12:6443 --request-timeout=20s get pods -A --field-selector=spec.nodeName=centos-master1 --no-headers -o custom-columns=KIND:.metadata.ownerReferences[0].kind,PHASE:.status.phase,NAMESPACE:.metadata.namespace,NAME:.metadata.name)
@@ -139,7 +143,7 @@ if [ -n "$bare" ]; then printf 'kubespray drains with --force, which deletes the
 echo 'every pod has somebody who makes it anew'
 COMMAND
 
-precondition on=workstation expect='no volume is bound to it' within=60 \
+precondition on=workstation expect='no volume is bound to it' within=60 every=5 \
   note='No volume is bound to it' <<'COMMAND'
 set -euo pipefail
 bound=$(kubectl --server=https://10.6.1.12:6443 --request-timeout=20s get pv -o jsonpath='{range .items[*]}{.metadata.name}{" "}{.spec.nodeAffinity.required.nodeSelectorTerms[*].matchExpressions[*].values[*]}{"\n"}{end}' |
@@ -158,6 +162,50 @@ if command -v docker > /dev/null && all=$(docker ps -aq --filter name=. 2>/dev/n
 fi
 if systemctl is-active --quiet nginx; then echo 'an nginx runs here as a service, and /etc/nginx would be deleted' >&2; exit 1; fi
 echo 'nobody else loses anything here'
+COMMAND
+
+run on=centos-master2 expect='ok$' within=120 every=5 \
+  note='Point the kubeconfigs on centos-master2 at its own API server, if they name another machine' <<'COMMAND'
+set -euo pipefail
+ip -o addr show to '10.6.1.12' | grep -q . || { echo 'stop: this machine is not centos-master2 (10.6.1.12)' >&2; exit 1; }
+umask 077
+for file in /etc/kubernetes/admin.conf /etc/kubernetes/super-admin.conf /root/.kube/config; do
+  [ -f "$file" ] || continue
+  awk -v others=' https://10.6.1.11:6443 https://10.6.1.13:6443 ' -v own='https://10.6.1.12:6443' '
+    { url = $2; gsub(/["\047]/, "", url) }
+    $1 == "server:" && index(others, " " url " ") { sub(/server:.*/, "server: " own) }
+    { print }' "$file" > "$file.replank-new"
+  if [ "$(cat "$file.replank-new")" != "$(cat "$file")" ]; then
+    kubectl --kubeconfig="$file.replank-new" --request-timeout=20s get --raw=/readyz > /dev/null
+    install -D -m 0600 "$file" "/var/backups/replank/centos-to-ubuntu/68-rebuild-control-plane.centos-master1.remove$file"
+    cat "$file.replank-new" > "$file"
+    echo "$file now names https://10.6.1.12:6443"
+  fi
+  rm -f -- "$file.replank-new"
+done
+kubectl --kubeconfig=/etc/kubernetes/admin.conf --request-timeout=20s get --raw=/readyz
+COMMAND
+
+run on=centos-master3 expect='ok$' within=120 every=5 \
+  note='Point the kubeconfigs on centos-master3 at its own API server, if they name another machine' <<'COMMAND'
+set -euo pipefail
+ip -o addr show to '10.6.1.13' | grep -q . || { echo 'stop: this machine is not centos-master3 (10.6.1.13)' >&2; exit 1; }
+umask 077
+for file in /etc/kubernetes/admin.conf /etc/kubernetes/super-admin.conf /root/.kube/config; do
+  [ -f "$file" ] || continue
+  awk -v others=' https://10.6.1.11:6443 https://10.6.1.12:6443 ' -v own='https://10.6.1.13:6443' '
+    { url = $2; gsub(/["\047]/, "", url) }
+    $1 == "server:" && index(others, " " url " ") { sub(/server:.*/, "server: " own) }
+    { print }' "$file" > "$file.replank-new"
+  if [ "$(cat "$file.replank-new")" != "$(cat "$file")" ]; then
+    kubectl --kubeconfig="$file.replank-new" --request-timeout=20s get --raw=/readyz > /dev/null
+    install -D -m 0600 "$file" "/var/backups/replank/centos-to-ubuntu/68-rebuild-control-plane.centos-master1.remove$file"
+    cat "$file.replank-new" > "$file"
+    echo "$file now names https://10.6.1.13:6443"
+  fi
+  rm -f -- "$file.replank-new"
+done
+kubectl --kubeconfig=/etc/kubernetes/admin.conf --request-timeout=20s get --raw=/readyz
 COMMAND
 
 run on=workstation expect='before the first removal' within=60 \
@@ -192,6 +240,58 @@ printf '%s\n' "$taints" > "$notes/centos-master1.taints.part"
 mv "$notes/centos-master1.labels.part" "$notes/centos-master1.labels"
 mv "$notes/centos-master1.taints.part" "$notes/centos-master1.taints"
 echo 'its labels and taints are kept'
+COMMAND
+
+run on=workstation within=120 every=5 \
+  note='Save how many Ready pods its workloads have' <<'COMMAND'
+set -euo pipefail
+workloads="${REPLANK_RECORD:-$HOME/replank-backups}/centos-to-ubuntu/68-rebuild-control-plane.centos-master1.remove.workloads"
+ready_pods() {
+  kubectl --server=https://10.6.1.12:6443 --request-timeout=20s get pods -A --no-headers -o custom-columns='NAMESPACE:.metadata.namespace,KIND:.metadata.ownerReferences[0].kind,OWNER:.metadata.ownerReferences[0].name,NODE:.spec.nodeName,DELETED:.metadata.deletionTimestamp,READY:.status.conditions[?(@.type=="Ready")].status' |
+    awk '$2 ~ /^(ReplicaSet|StatefulSet|ReplicationController)$/ { key = $1 " " $2 " " $3; ready[key] += $5 == "<none>" && $6 == "True"; on_node[key] += $4 == "centos-master1" }
+      END { for (key in ready) print key, ready[key], on_node[key] }'
+}
+if [ ! -e "$workloads" ]; then
+  mkdir -p "${workloads%/*}"
+  ready_pods | awk '$5 > 0 { print $1, $2, $3, $4 }' | sort > "$workloads.part"
+  mv -f "$workloads.part" "$workloads"
+fi
+COMMAND
+
+run on=workstation expect=drained within=960 \
+  note='Drain the node' <<'COMMAND'
+set -euo pipefail
+node=$(kubectl --server=https://10.6.1.12:6443 --request-timeout=20s get node 'centos-master1' --ignore-not-found -o name)
+if [ -z "$node" ]; then echo 'drained: the node is gone already'; exit 0; fi
+kubectl --server=https://10.6.1.12:6443 --request-timeout=0 drain 'centos-master1' --ignore-daemonsets --delete-emptydir-data --timeout=900s
+echo 'centos-master1 is drained'
+COMMAND
+
+run on=workstation expect='as ready as before' within=700 \
+  note='Wait until the evicted workloads are as ready as before' <<'COMMAND'
+set -euo pipefail
+workloads="${REPLANK_RECORD:-$HOME/replank-backups}/centos-to-ubuntu/68-rebuild-control-plane.centos-master1.remove.workloads"
+ready_pods() {
+  kubectl --server=https://10.6.1.12:6443 --request-timeout=20s get pods -A --no-headers -o custom-columns='NAMESPACE:.metadata.namespace,KIND:.metadata.ownerReferences[0].kind,OWNER:.metadata.ownerReferences[0].name,NODE:.spec.nodeName,DELETED:.metadata.deletionTimestamp,READY:.status.conditions[?(@.type=="Ready")].status' |
+    awk '$2 ~ /^(ReplicaSet|StatefulSet|ReplicationController)$/ { key = $1 " " $2 " " $3; ready[key] += $5 == "<none>" && $6 == "True"; on_node[key] += $4 == "centos-master1" }
+      END { for (key in ready) print key, ready[key], on_node[key] }'
+}
+deadline=$((SECONDS + 600))
+shown=
+while [ -s "$workloads" ]; do
+  if ready=$(ready_pods) && wanted=$(kubectl --server=https://10.6.1.12:6443 --request-timeout=20s get replicasets,statefulsets,replicationcontrollers -A -o jsonpath='{range .items[*]}{.metadata.namespace} {.kind} {.metadata.name} {.spec.replicas}{"\n"}{end}'); then
+    missing=$(awk '{ key = $1 " " $2 " " $3 } list == "ready" { ready[key] = $4 } list == "wanted" { wanted[key] = $4 }
+      list == "before" { least = wanted[key] + 0 < $4 ? wanted[key] + 0 : $4; if (ready[key] + 0 < least) print $2, $1 "/" $3 ":", ready[key] + 0, "of", least, "pods are Ready" }' \
+      list=ready <(echo "$ready") list=wanted <(echo "$wanted") list=before "$workloads")
+    [ -n "$missing" ] || break
+    [ "$missing" = "$shown" ] || echo "$missing"
+    shown=$missing
+  fi
+  [ "$SECONDS" -lt "$deadline" ] || { printf 'evicted workloads are not as ready as before the drain; the numbers from before are in %s\n%s\n' "$workloads" "$shown" >&2; exit 1; }
+  sleep 2
+done
+rm -f "$workloads"
+echo 'the evicted workloads are as ready as before'
 COMMAND
 
 run on=centos-master2 expect='the leader is' within=240 \
@@ -234,23 +334,51 @@ else
   attempt='centos-to-ubuntu-68-centos-master1-remove'
   if [ "$last" -gt 1 ]; then attempt="$attempt-0$last"; fi
 fi
+log_command() { echo "kubectl --kubeconfig=/root/.kube/management.yaml --request-timeout=20s -n kubean-system logs job/kubean-$attempt-job"; }
+job_log() { kubectl --kubeconfig=/root/.kube/management.yaml --request-timeout=20s -n kubean-system logs "job/kubean-$attempt-job" "$@" || true; }
+job_pods() {
+  kubectl --kubeconfig=/root/.kube/management.yaml --request-timeout=20s -n kubean-system get pods -l "job-name=kubean-$attempt-job" -o jsonpath='{range .items[*]}{.status.phase} {.status.containerStatuses[*].state.waiting.reason} {.status.conditions[*].message}{"\n"}{end}'
+}
+next_report=60
+show_progress() {
+  local pods task
+  [ "$SECONDS" -ge "$next_report" ] && pods=$(job_pods) || return 0
+  next_report=$((SECONDS + 60))
+  case $pods in
+    *Running* | *Succeeded* | *Failed*)
+      task=$(job_log --tail=500 2> /dev/null | awk 'match($0, /(TASK|PLAY) \[.*\]/) { last = substr($0, RSTART, RLENGTH) } END { print last }')
+      echo "minute $((SECONDS / 60)): ${task:-running}" ;;
+    *)
+      echo "minute $((SECONDS / 60)): the pod of $attempt does not run: ${pods:-the Job has no pod}"
+      [ "$SECONDS" -lt 300 ] || { echo "the pod of $attempt has not started within five minutes: remove the cause, and run this step again to go on waiting" >&2; exit 1; } ;;
+  esac
+}
+show_failure() {
+  local pods log fatal
+  if pods=$(job_pods) && [ -z "$pods" ]; then
+    echo "$attempt has failed, and has no pod. Either the operator rejected it (see the operator's log), or the pod was deleted and the playbook stopped at an unknown task"
+    return
+  fi
+  log=$(job_log --tail=5000)
+  fatal=$(awk '/TASK \[/ { task = $0 } /(fatal|failed): \[/ { if (task != "") print task; task = ""; print substr($0, 1, 2000) } /\.\.\.ignoring/' <<< "$log" | tail -n 20)
+  if [ -n "$fatal" ]; then echo "$fatal"; else tail -n 60 <<< "$log"; fi
+  echo "$attempt has failed; all of its log: $(log_command)"
+}
+echo "to follow its log: $(log_command) -f"
 SECONDS=0
 while [ "$SECONDS" -lt 7200 ]; do
-  # Nothing is concluded from a question that is not answered: it is asked again.
+  # A request that fails is repeated; nothing is concluded from it.
   if answer=$(kubectl --kubeconfig=/root/.kube/management.yaml --request-timeout=20s get clusteroperations.kubean.io "$attempt" --ignore-not-found -o jsonpath='{.metadata.name} {.status.status}'); then
     case $answer in
       *' Succeeded') echo "$attempt has succeeded"; exit 0 ;;
-      *' Failed')
-        kubectl --kubeconfig=/root/.kube/management.yaml --request-timeout=20s -n kubean-system logs "job/kubean-$attempt-job" --tail=60 >&2 || true
-        echo "$attempt has failed; all of its log: kubectl --kubeconfig=/root/.kube/management.yaml --request-timeout=20s -n kubean-system logs job/kubean-$attempt-job" >&2
-        exit 1 ;;
+      *' Failed') show_failure >&2; exit 1 ;;
       '') echo "somebody has deleted $attempt: whether it ended is not known" >&2; exit 1 ;;
       *' ')
         if [ "$SECONDS" -ge 300 ]; then
           echo "the operator has not taken up $attempt within five minutes: it does not run, or it misses something that the operation names; see its log, and kubectl --kubeconfig=/root/.kube/management.yaml --request-timeout=20s describe clusteroperations.kubean.io $attempt" >&2
           exit 1
         fi ;;
-      *) ;;
+      *) show_progress ;;
     esac
   fi
   sleep 10
@@ -259,7 +387,7 @@ echo "$attempt has not ended within 7200 s; run this step again to go on waiting
 exit 1
 COMMAND
 
-verify on=workstation expect='nodes called centos-master1: 0' within=60 \
+verify on=workstation expect='nodes called centos-master1: 0' within=60 every=5 \
   note='The Node object is gone and does not come back' <<'COMMAND'
 set -euo pipefail
 sleep 10
@@ -317,6 +445,8 @@ trouble 'The operation succeeded, but the node still exists' 'The operation is l
 trouble 'Volumes are bound to the node (`these volumes lie on …`), or a bare pod runs on it (`kubespray drains with --force …`)' 'A drain does not move them. Move the data with the application'\''s own tools, or delete the pod yourself if it is not needed any more, and run this step again.'
 trouble 'Containers outside Kubernetes, or an nginx service, run on centos-master1' 'Nothing has been deleted. The reset deletes all Docker containers with their volumes, /var/lib/docker and /etc/nginx, no matter what they belong to. Move them to another machine, or remove them yourself if they are not needed any more, and run this step again.'
 trouble 'A process still listens on port 2379 or 6443 there' 'Some releases of kubespray from v2.21 to v2.26 leave static pods running and remove the container runtime. These pods must not be used any more: end their processes on that machine (`pkill -x kube-apiserver`; likewise the others that `ss -ltnp` shows), then run the verification again.'
+trouble 'kubectl on a control plane does not reach the API' 'kubespray needs /etc/kubernetes/admin.conf on the control planes that stay. Check that the API server of that machine runs, and that `server:` in the file is its address or that of the load balancer. Then run this step again. The files from before this step are in /var/backups/replank/centos-to-ubuntu.'
+trouble 'The drain repeats `Cannot evict pod`, or `evicted workloads are not as ready as before`' 'The replacements of evicted pods do not become Ready. centos-master1 still runs, and `kubectl uncordon centos-master1` lets pods return to it. `kubectl get pods -A -o wide` shows the replacements and their nodes, and `kubectl describe pod` the cause. If a workload may have fewer pods from now on, scale it down, or delete its line from the file that the message names. Then run this step again.'
 }
 
 # From here on all step.sh are alike. Without arguments, this file prints its commands for people to copy. `step.sh run.2` runs the second command

@@ -15,7 +15,7 @@ asks This step cannot be rolled back whole. 'To undo this step, remove centos-ma
 reach centos-master1 root@10.6.1.11 22
 reach centos-master2 root@10.6.1.12 22
 
-precondition on=workstation expect='no other operation is under way' within=60 \
+precondition on=workstation expect='no other operation is under way' within=60 every=5 \
   note='No other operation is running, and the inventory is unchanged since the plan wrote it' <<'COMMAND'
 set -euo pipefail
 operations=$(kubectl --kubeconfig=/root/.kube/management.yaml --request-timeout=20s get clusteroperations.kubean.io -o jsonpath='{range .items[*]}{.metadata.name} {.spec.cluster} {.status.status}{"\n"}{end}')
@@ -47,7 +47,7 @@ if [ "$last" -gt 0 ]; then echo "this step was begun before: attempt $last, ${st
 echo 'no other operation is under way'
 COMMAND
 
-precondition on=workstation expect='nobody (asks|knows it)' within=60 \
+precondition on=workstation expect='nobody (asks|knows it)' within=60 every=5 \
   note='The machine is not yet registered in the cluster or in etcd' <<'COMMAND'
 set -euo pipefail
 operations=$(kubectl --kubeconfig=/root/.kube/management.yaml --request-timeout=20s get clusteroperations.kubean.io -o jsonpath='{range .items[*]}{.metadata.name} {.spec.cluster} {.status.status}{"\n"}{end}')
@@ -208,23 +208,51 @@ else
   attempt='centos-to-ubuntu-68-centos-master2-add'
   if [ "$last" -gt 1 ]; then attempt="$attempt-0$last"; fi
 fi
+log_command() { echo "kubectl --kubeconfig=/root/.kube/management.yaml --request-timeout=20s -n kubean-system logs job/kubean-$attempt-job"; }
+job_log() { kubectl --kubeconfig=/root/.kube/management.yaml --request-timeout=20s -n kubean-system logs "job/kubean-$attempt-job" "$@" || true; }
+job_pods() {
+  kubectl --kubeconfig=/root/.kube/management.yaml --request-timeout=20s -n kubean-system get pods -l "job-name=kubean-$attempt-job" -o jsonpath='{range .items[*]}{.status.phase} {.status.containerStatuses[*].state.waiting.reason} {.status.conditions[*].message}{"\n"}{end}'
+}
+next_report=60
+show_progress() {
+  local pods task
+  [ "$SECONDS" -ge "$next_report" ] && pods=$(job_pods) || return 0
+  next_report=$((SECONDS + 60))
+  case $pods in
+    *Running* | *Succeeded* | *Failed*)
+      task=$(job_log --tail=500 2> /dev/null | awk 'match($0, /(TASK|PLAY) \[.*\]/) { last = substr($0, RSTART, RLENGTH) } END { print last }')
+      echo "minute $((SECONDS / 60)): ${task:-running}" ;;
+    *)
+      echo "minute $((SECONDS / 60)): the pod of $attempt does not run: ${pods:-the Job has no pod}"
+      [ "$SECONDS" -lt 300 ] || { echo "the pod of $attempt has not started within five minutes: remove the cause, and run this step again to go on waiting" >&2; exit 1; } ;;
+  esac
+}
+show_failure() {
+  local pods log fatal
+  if pods=$(job_pods) && [ -z "$pods" ]; then
+    echo "$attempt has failed, and has no pod. Either the operator rejected it (see the operator's log), or the pod was deleted and the playbook stopped at an unknown task"
+    return
+  fi
+  log=$(job_log --tail=5000)
+  fatal=$(awk '/TASK \[/ { task = $0 } /(fatal|failed): \[/ { if (task != "") print task; task = ""; print substr($0, 1, 2000) } /\.\.\.ignoring/' <<< "$log" | tail -n 20)
+  if [ -n "$fatal" ]; then echo "$fatal"; else tail -n 60 <<< "$log"; fi
+  echo "$attempt has failed; all of its log: $(log_command)"
+}
+echo "to follow its log: $(log_command) -f"
 SECONDS=0
 while [ "$SECONDS" -lt 7200 ]; do
-  # Nothing is concluded from a question that is not answered: it is asked again.
+  # A request that fails is repeated; nothing is concluded from it.
   if answer=$(kubectl --kubeconfig=/root/.kube/management.yaml --request-timeout=20s get clusteroperations.kubean.io "$attempt" --ignore-not-found -o jsonpath='{.metadata.name} {.status.status}'); then
     case $answer in
       *' Succeeded') echo "$attempt has succeeded"; exit 0 ;;
-      *' Failed')
-        kubectl --kubeconfig=/root/.kube/management.yaml --request-timeout=20s -n kubean-system logs "job/kubean-$attempt-job" --tail=60 >&2 || true
-        echo "$attempt has failed; all of its log: kubectl --kubeconfig=/root/.kube/management.yaml --request-timeout=20s -n kubean-system logs job/kubean-$attempt-job" >&2
-        exit 1 ;;
+      *' Failed') show_failure >&2; exit 1 ;;
       '') echo "somebody has deleted $attempt: whether it ended is not known" >&2; exit 1 ;;
       *' ')
         if [ "$SECONDS" -ge 300 ]; then
           echo "the operator has not taken up $attempt within five minutes: it does not run, or it misses something that the operation names; see its log, and kubectl --kubeconfig=/root/.kube/management.yaml --request-timeout=20s describe clusteroperations.kubean.io $attempt" >&2
           exit 1
         fi ;;
-      *) ;;
+      *) show_progress ;;
     esac
   fi
   sleep 10
@@ -253,7 +281,29 @@ done <<< "$taints"
 echo 'it has its labels and taints again'
 COMMAND
 
-verify on=workstation expect='centos-master2 is ready, on' within=300 \
+run on=centos-master2 expect='ok$' within=120 every=5 \
+  note='Point the kubeconfigs on centos-master2 at its own API server, if they name another machine' <<'COMMAND'
+set -euo pipefail
+ip -o addr show to '10.6.1.12' | grep -q . || { echo 'stop: this machine is not centos-master2 (10.6.1.12)' >&2; exit 1; }
+umask 077
+for file in /etc/kubernetes/admin.conf /etc/kubernetes/super-admin.conf /root/.kube/config; do
+  [ -f "$file" ] || continue
+  awk -v others=' https://10.6.1.11:6443 https://10.6.1.13:6443 ' -v own='https://10.6.1.12:6443' '
+    { url = $2; gsub(/["\047]/, "", url) }
+    $1 == "server:" && index(others, " " url " ") { sub(/server:.*/, "server: " own) }
+    { print }' "$file" > "$file.replank-new"
+  if [ "$(cat "$file.replank-new")" != "$(cat "$file")" ]; then
+    kubectl --kubeconfig="$file.replank-new" --request-timeout=20s get --raw=/readyz > /dev/null
+    install -D -m 0600 "$file" "/var/backups/replank/centos-to-ubuntu/68-rebuild-control-plane.centos-master2.add$file"
+    cat "$file.replank-new" > "$file"
+    echo "$file now names https://10.6.1.12:6443"
+  fi
+  rm -f -- "$file.replank-new"
+done
+kubectl --kubeconfig=/etc/kubernetes/admin.conf --request-timeout=20s get --raw=/readyz
+COMMAND
+
+verify on=workstation expect='centos-master2 is ready, on' within=300 every=5 \
   note='The node is Ready and schedulable, and runs the cluster'\''s Kubernetes release' <<'COMMAND'
 set -euo pipefail
 kubectl --server=https://10.6.1.11:6443 --request-timeout=0 wait --for=condition=Ready 'node/centos-master2' --timeout=240s
@@ -270,7 +320,7 @@ ours=$(ssh -o BatchMode=yes -o ConnectTimeout=10 -o ServerAliveInterval=15 -p 22
 echo "centos-master2 is ready, on $ours"
 COMMAND
 
-verify on=workstation expect='no label and no taint is missing' within=120 \
+verify on=workstation expect='no label and no taint is missing' within=120 every=5 \
   note='It has all the labels and taints that it had before' <<'COMMAND'
 set -euo pipefail
 notes="${REPLANK_RECORD:-$HOME/replank-backups}/centos-to-ubuntu/kubean"
@@ -290,6 +340,35 @@ verify on=workstation expect='pods of DaemonSets, all ready' within=900 every=15
 set -euo pipefail
 pods=$(kubectl --server=https://10.6.1.11:6443 --request-timeout=20s -n kube-system get pods --field-selector=spec.nodeName=centos-master2 -o jsonpath='{range .items[*]}{.metadata.ownerReferences[0].kind} {.metadata.name} {.status.conditions[?(@.type=="Ready")].status}{"\n"}{end}')
 awk '$1 == "DaemonSet" { n++; if ($3 != "True") { bad = 1; print $2 " is not ready" } } END { print n + 0, "pods of DaemonSets" (bad ? "" : ", all ready"); exit bad }' <<< "$pods"
+COMMAND
+
+verify on=workstation expect='condition met' within=300 every=2 \
+  note='The node has registered, and is Ready' <<'COMMAND'
+set -euo pipefail
+kubectl --server=https://10.6.1.11:6443 --request-timeout=0 wait --for=condition=Ready 'node/centos-master2' --timeout=60s
+COMMAND
+
+verify on=workstation expect='a pod has run' within=240 every=60 \
+  note='A pod with the pod network runs on it; the pod is deleted again' <<'COMMAND'
+set -euo pipefail
+pod=replank-probe-$(cksum <<< 'centos-master2' | cut -d ' ' -f 1)
+images=$(kubectl --server=https://10.6.1.11:6443 --request-timeout=20s get node 'centos-master2' -o jsonpath='{.status.images[*].names[*]}')
+image=$(tr ' ' '\n' <<< "$images" | awk '/pause:[^@]*$/ && !found { found = $0 } END { print found ? found : "registry.k8s.io/pause:3.10" }')
+kubectl --server=https://10.6.1.11:6443 --request-timeout=20s -n kube-system delete pod "$pod" --ignore-not-found
+kubectl --server=https://10.6.1.11:6443 --request-timeout=20s -n kube-system run "$pod" --image="$image" --image-pull-policy=Never --restart=Never --overrides='{"apiVersion": "v1", "spec": {"nodeName": "centos-master2", "tolerations": [{"operator": "Exists"}], "automountServiceAccountToken": false, "terminationGracePeriodSeconds": 0, "activeDeadlineSeconds": 300}}'
+result=failed
+deadline=$((SECONDS + 180))
+while [ "$SECONDS" -lt "$deadline" ]; do
+  state=$(kubectl --server=https://10.6.1.11:6443 --request-timeout=20s -n kube-system get pod "$pod" --no-headers -o custom-columns='IP:.status.podIP,PHASE:.status.phase,REASON:.status.containerStatuses[0].state.waiting.reason' || true)
+  case $state in '<none>'*) ;; *Running* | *Image*) result=started; break ;; esac
+  sleep 2
+done
+if [ "$result" = failed ]; then
+  kubectl --server=https://10.6.1.11:6443 --request-timeout=20s -n kube-system get events --field-selector "involvedObject.name=$pod" --no-headers -o custom-columns=REASON:.reason,MESSAGE:.message | tail -n 3 >&2 || true
+fi
+kubectl --server=https://10.6.1.11:6443 --request-timeout=20s -n kube-system delete pod "$pod" --ignore-not-found
+[ "$result" = started ] || { echo 'no pod with the pod network starts on centos-master2 within three minutes' >&2; exit 1; }
+echo "a pod has run on centos-master2, at ${state%% *}"
 COMMAND
 
 verify on=centos-master1 expect='3 members, all voting and started' within=180 every=5 \
@@ -341,6 +420,8 @@ trouble 'etcd on centos-master2 does not start: `member count is unequal`' 'The 
 trouble '`the data of its member is gone`' 'kubespray from June 2026 on, which the image of kubean v0.37.0 contains, runs `kubeadm reset` after a failed join. That deletes the data of a member that is running. The member responds until its next restart, so remove it now: on centos-master1, find its ID with `member list` and remove it with `member remove`; on centos-master2, stop etcd and delete /var/lib/etcd/member. Then continue as for “The operation succeeded, but the verification fails”.'
 trouble '`kubeadm join` waits for an address that does not respond' '`cluster-info` in kube-public or `kubeadm-config` in kube-system names a machine that has been removed. Look at both: `kubectl --server=https://10.6.1.11:6443 --request-timeout=20s -n kube-public get configmap cluster-info -o yaml` (`server`) and `kubectl --server=https://10.6.1.11:6443 --request-timeout=20s -n kube-system get configmap kubeadm-config -o yaml` (`controlPlaneEndpoint`). If one of them contains an address that does not respond, replace it with `kubectl edit` by one that does, and run this step again.'
 trouble 'Packages cannot be found' 'The machine installs its packages from http://10.6.0.5:9000. With apt, the source list is written once and not changed afterwards: if /etc/apt/sources.list.d/extension.list on centos-master2 is wrong, delete it and run this step again.'
+trouble 'kubectl on a control plane does not reach the API' 'kubespray needs /etc/kubernetes/admin.conf on the control planes that stay. Check that the API server of that machine runs, and that `server:` in the file is its address or that of the load balancer. Then run this step again. The files from before this step are in /var/backups/replank/centos-to-ubuntu.'
+trouble '`no pod with the pod network starts on …`' 'The lines above it are the events of the pod. `failed to find plugin`: the container runtime on centos-master2 looks for CNI plugins in another directory than the one that has them (`bin_dir` of containerd). `already has an IP address`: the machine still has the bridge of an earlier cluster, so reboot it. Otherwise read the log of the network plugin'\''s pod on this node. Then run this step again.'
 }
 
 # From here on all step.sh are alike. Without arguments, this file prints its commands for people to copy. `step.sh run.2` runs the second command

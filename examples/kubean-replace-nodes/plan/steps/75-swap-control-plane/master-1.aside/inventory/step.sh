@@ -12,7 +12,7 @@ migration=new-racks
 commands() {
 title 'Change the order of the inventory'
 
-precondition on=workstation expect='no operation is under way' within=60 \
+precondition on=workstation expect='no operation is under way' within=60 every=5 \
   note='No other operation is running, and the inventory is unchanged since the plan wrote it' <<'COMMAND'
 set -euo pipefail
 operations=$(kubectl --kubeconfig=/root/.kube/management.yaml --request-timeout=20s get clusteroperations.kubean.io -o jsonpath='{range .items[*]}{.metadata.name} {.spec.cluster} {.status.status}{"\n"}{end}')
@@ -62,7 +62,7 @@ mv "$notes/hosts.yml.part" "$notes/hosts.yml"
 echo 'the operator works with the inventory of this step'
 COMMAND
 
-verify on=workstation expect='the order is that of the plan' within=60 \
+verify on=workstation expect='the order is that of the plan' within=60 every=5 \
   note='The new order is in effect' <<'COMMAND'
 set -euo pipefail
 live() { kubectl --kubeconfig=/root/.kube/management.yaml --request-timeout=20s -n kubean-system get configmap "$1" -o jsonpath="{.data.$2}"; }

@@ -34,13 +34,13 @@ name=$(kubectl config view -o jsonpath="{.contexts[?(@.name==\"$context\")].cont
 kubectl config set-cluster "$name" --server=https://10.8.0.13:6443
 COMMAND
 
-verify on=workstation expect='^https://10.8.0.13:6443$' within=120 \
+verify on=workstation expect='^https://10.8.0.13:6443$' within=120 every=5 \
   note='The kubeconfig names the new address' <<'COMMAND'
 set -euo pipefail
 kubectl config view --minify -o jsonpath='{.clusters[0].cluster.server}{"\n"}'
 COMMAND
 
-verify on=workstation expect='points to the API' within=90 \
+verify on=workstation expect='points to the API' within=90 every=5 \
   note='The API responds through this kubeconfig' <<'COMMAND'
 set -euo pipefail
 timeout 60 kubectl get nodes > /dev/null
