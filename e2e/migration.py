@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import json
 import os
+import re
 import time
 from dataclasses import dataclass, field
 from pathlib import Path
@@ -21,7 +22,8 @@ Spec = dict[str, Any]
 
 
 def load(path: Path) -> Spec:
-    return dict(yaml.safe_load(path.read_text()))
+    """PyYAML reads YAML 1.1, in which the key `on` of a hook is a Boolean unless it is quoted."""
+    return dict(yaml.safe_load(re.sub(r"\bon: ", '"on": ', path.read_text())))
 
 
 def own_spec(name: str) -> Spec:

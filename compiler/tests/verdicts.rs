@@ -41,7 +41,7 @@ fn compiled(spec: &str) -> Compiled {
 /// The errors, each as its code and its step.
 #[track_caller]
 fn errors(spec: &str) -> Vec<String> {
-    let findings = attempt(spec).err().expect("a refusal");
+    let findings = attempt(spec).expect_err("a refusal");
     let errors = findings.iter().filter(|finding| finding.code.severity() == replank::diag::Severity::Error);
     errors.map(|finding| format!("{} {}", finding.code.name(), finding.step.as_deref().unwrap_or_default()).trim().to_owned()).collect()
 }

@@ -97,7 +97,7 @@ def external_etcd(lab: Lab) -> Figures:
     datastore = etcd.Etcd({f"etcd-node-{number}": machine for number, machine in enumerate(old, 1)}, "/mnt/disks/etcd", "etcd-cluster-token-e3b0c44298fc")
     datastore.start()
     endpoint.keepalived_without_check(old, "10.20.0.100", "LAN1", 224)
-    migration = Migration(k3s.external(version, datastore, "--https-listen-port 10443", "https://10.20.0.100:10443"))
+    migration = Migration(k3s.external(version, datastore, "--https-listen-port 10443 --tls-san 10.20.0.100", "https://10.20.0.100:10443"))
     _deploy_backup_tool(lab)
     migration.compile(spec).carry_out()
     return migration.check_end(spec, removed=[machine.name for machine in old])

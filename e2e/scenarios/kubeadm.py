@@ -5,7 +5,7 @@ from __future__ import annotations
 import yaml
 
 from .. import checks
-from ..clusters import endpoint, etcd, kubeadm
+from ..clusters import endpoint, kubeadm
 from ..clusters.kubeadm_image import Release, release
 from ..lab.machines import Lab, require
 from ..migration import Figures, Migration, Spec, example_spec, own_spec
@@ -116,7 +116,6 @@ def external_etcd(lab: Lab) -> Figures:
     # kubeadm 1.34.3 refuses an external etcd before 3.5.24, and Debian's is older.
     version = release(RECENT)
     add_control_plane_machines(lab, version, "nginx", "control-4")
-    etcd.install_programs(lab["control-4"])
     migration = Migration(kubeadm.external(lab, version, [lab["control-4"]]))
     spec = described(own_spec("kubeadm-external-etcd"), lab, version)
     migration.compile(spec).carry_out()
