@@ -42,5 +42,6 @@ fn curl_never_takes_a_url_for_a_pattern() {
     let found = grep.args(["-rnoE", "curl -[-a-zA-Z]+", "templates", "compiler/lower"]).current_dir(crate::house::root()).output().unwrap();
     let calls = String::from_utf8(found.stdout).unwrap();
     assert!(!calls.is_empty());
-    assert_eq!(calls.lines().find(|call| !call.ends_with("curl --globoff")), None);
+    let mut with_a_url = calls.lines().filter(|call| !call.ends_with("curl --version"));
+    assert_eq!(with_a_url.find(|call| !call.ends_with("curl --globoff")), None);
 }
