@@ -81,8 +81,8 @@ backend apiserverbackend
         machine.run("systemctl enable -q --now haproxy")
 
 
-def nginx(servers: Sequence[Machine], port: int) -> None:
-    upstreams = " ".join(f"server {server.address}:6443;" for server in servers)
+def nginx(servers: Sequence[Machine], port: int, behind: Sequence[Machine]) -> None:
+    upstreams = " ".join(f"server {server.address}:6443;" for server in behind)
     configuration = f"""\
 include /etc/nginx/modules-enabled/*.conf;
 pid /run/nginx.pid;
@@ -98,7 +98,7 @@ stream {{
 """
     for machine in servers:
         machine.write("/etc/nginx/nginx.conf", configuration)
-        machine.run("systemctl enable -q --now nginx")
+        machine.run("systemctl enable -q nginx; systemctl restart nginx")
 
 
 def install_packages(machine: Machine, *services: str) -> None:

@@ -47,11 +47,14 @@ def external(lab: Lab, release: Release, spare: Sequence[Machine]) -> Cluster:
     etcd.issue_certificates(lab.workstation, [*servers, *spare])
     datastore = etcd.Etcd({server.name: server for server in servers}, has_tls=True)
     datastore.start()
-    endpoint.nginx(servers, 8443)
+    # nginx has no health check, so it lists the other API servers only when they run.
+    endpoint.nginx(servers, 8443, behind=servers[:1])
     endpoint.keepalived(servers, VIRTUAL_IP, 8443)
     files = {"caFile": f"{etcd.PKI}/ca.crt", "certFile": f"{etcd.PKI}/member.crt", "keyFile": f"{etcd.PKI}/member.key"}
     configuration = {"controlPlaneEndpoint": f"{VIRTUAL_IP}:8443", "etcd": {"external": {"endpoints": datastore.client_urls, **files}}}
-    return _install(release, servers, [worker], configuration, datastore.etcdctl_options)
+    cluster = _install(release, servers, [worker], configuration, datastore.etcdctl_options)
+    endpoint.nginx(servers, 8443, behind=servers)
+    return cluster
 
 
 def _documents(release: Release, configuration: dict[str, Any]) -> str:
@@ -72,7 +75,7 @@ def _copy_authorities(first: Machine, server: Machine) -> None:
 
 
 def _wait_until_ready(server: Machine) -> None:
-    """nginx sends the next join to this API server, which denies requests while it starts."""
+    """An API server denies requests while it starts."""
     eventually(lambda: server.run(f"curl -ksSf --max-time 5 https://{server.address}:6443/readyz"))
 
 
@@ -82,10 +85,11 @@ def _install(release: Release, servers: Sequence[Machine], workers: Sequence[Mac
     first.run("kubeadm init --config /root/kubeadm.yaml")
     first.run("install -D -m 0600 /etc/kubernetes/admin.conf /root/.kube/config")
     lab.workstation.write("/root/.kube/config", first.run("cat /etc/kubernetes/admin.conf"), "0600")
-    join = first.run("kubeadm token create --print-join-command").strip()
-    lab.kubectl("apply -f /opt/lab/network.yaml")
+    # The virtual IP moves when the first health check passes, which ends the open connections.
+    join = eventually(lambda: first.run("kubeadm token create --print-join-command")).strip()
+    eventually(lambda: lab.kubectl("apply -f /opt/lab/network.yaml"))
     # CoreDNS 1.8 does not know `disable`, and there is no name server to forward to.
-    lab.kubectl("-n kube-system get configmap coredns -o yaml | sed '/disable /d; /forward /,/}/d' | kubectl replace -f -")
+    eventually(lambda: lab.kubectl("-n kube-system get configmap coredns -o yaml | sed '/disable /d; /forward /,/}/d' | kubectl replace -f -"))
     for server in servers[1:]:
         _copy_authorities(first, server)
         server.run(f"{join} --control-plane")
