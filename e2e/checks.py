@@ -64,7 +64,7 @@ def check_nodes(lab: Lab, topology: Topology) -> None:
 def check_etcd(cluster: Cluster, topology: Topology) -> None:
     member = cluster.lab[topology.members[0]]
     scheme = "https" if cluster.etcdctl_options else "http"
-    etcdctl = f"/opt/etcd/etcdctl {cluster.etcdctl_options} --endpoints {scheme}://{member.address}:2379"
+    etcdctl = f"{cluster.etcdctl} {cluster.etcdctl_options} --endpoints {scheme}://{member.address}:2379"
     members = json.loads(member.run(f"{etcdctl} member list -w json"))["members"]
     require_equal("etcd members", sorted(urlsplit(entry["peerURLs"][0]).hostname for entry in members), _addresses(cluster.lab, topology.members))
     require(not any(entry.get("isLearner") for entry in members), "etcd has a learner")

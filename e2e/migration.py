@@ -52,7 +52,7 @@ class Migration:
     periods: list[tuple[float, float]] = field(default_factory=list)
 
     def __post_init__(self) -> None:
-        writes.start(self.cluster.lab)
+        writes.start(self.cluster.lab, self.cluster.client_kubeconfig)
 
     def compile(self, spec: Spec) -> Plan:
         directory = self.cluster.lab.results / spec["metadata"]["name"]

@@ -28,8 +28,8 @@ def read(results: Path) -> list[Attempt]:
     return [Attempt(float(time), name, result) for time, name, result in lines]
 
 
-def start(lab: Lab) -> None:
-    lab.workstation.run(f"systemd-run -q --collect --unit client python3 -B /opt/lab/client.py /plans/{LOG} /root/.kube/config")
+def start(lab: Lab, kubeconfig: str) -> None:
+    lab.workstation.run(f"systemd-run -q --collect --unit client python3 -B /opt/lab/client.py /plans/{LOG} {kubeconfig}")
     eventually(lambda: require(any(attempt.is_acknowledged for attempt in read(lab.results)), "the client cannot write"))
 
 

@@ -16,6 +16,9 @@ class Cluster:
     key_lines: list[str]
     # kubectl with each kubeconfig that the installer has written on a control plane.
     local_kubectls: list[str]
+    etcdctl: str = "/opt/etcd/etcdctl"
+    # On the workstation, for the client that writes.
+    client_kubeconfig: str = "/root/.kube/config"
 
 
 def key_lines(*pems: str) -> list[str]:

@@ -79,11 +79,15 @@ def _wait_until_ready(server: Machine) -> None:
     eventually(lambda: server.run(f"curl -ksSf --max-time 5 https://{server.address}:6443/readyz"))
 
 
+def init(release: Release, machine: Machine, configuration: dict[str, Any], options: str = "") -> None:
+    machine.write("/root/kubeadm.yaml", _documents(release, configuration))
+    machine.run(f"kubeadm init --config /root/kubeadm.yaml {options}")
+    machine.run("install -D -m 0600 /etc/kubernetes/admin.conf /root/.kube/config")
+
+
 def _install(release: Release, servers: Sequence[Machine], workers: Sequence[Machine], configuration: dict[str, Any], etcdctl_options: str) -> Cluster:
     first, lab = servers[0], servers[0].lab
-    first.write("/root/kubeadm.yaml", _documents(release, configuration))
-    first.run("kubeadm init --config /root/kubeadm.yaml")
-    first.run("install -D -m 0600 /etc/kubernetes/admin.conf /root/.kube/config")
+    init(release, first, configuration)
     lab.workstation.write("/root/.kube/config", first.run("cat /etc/kubernetes/admin.conf"), "0600")
     # The virtual IP moves when the first health check passes, which ends the open connections.
     join = eventually(lambda: first.run("kubeadm token create --print-join-command")).strip()

@@ -72,7 +72,7 @@ def release(version: str) -> Release:
     return Release(version, image, registry, etcd_tag)
 
 
-def _addons() -> Path:
+def addons() -> Path:
     return programs.conda("cni-plugins=1.3.0", "coredns=1.8.4")
 
 
@@ -80,7 +80,7 @@ def _install(root: Path, binaries: Path, pause: str) -> None:
     for name in ("kubeadm", "kubelet", "kubectl"):
         programs.install(root, f"/usr/bin/{name}", binaries / name)
     for name in ("bridge", "host-local", "loopback", "portmap"):
-        programs.install(root, f"/opt/cni/bin/{name}", _addons() / "lib/cni" / name)
+        programs.install(root, f"/opt/cni/bin/{name}", addons() / "lib/cni" / name)
     (root / "etc/kubernetes/manifests").mkdir(parents=True)
     programs.write(root, "/etc/sysctl.d/k8s.conf", "net.ipv4.ip_forward = 1\n")
     programs.write(root, "/usr/lib/systemd/system/kubelet.service", KUBELET_UNIT)
@@ -105,6 +105,6 @@ def _push(registry: Path, root: Path, binaries: Path, wanted: dict[str, str]) ->
     for name in ("etcd", "etcdctl", "etcdutl"):
         etcd.with_go_program(root / "opt/etcd" / name, f"/usr/local/bin/{name}")
     Image(wanted["etcd"], etcd).push(registry)
-    Image(wanted["coredns"], Layer(root).with_go_program(_addons() / "bin/coredns", "/coredns"), ["/coredns"]).push(registry)
+    Image(wanted["coredns"], Layer(root).with_go_program(addons() / "bin/coredns", "/coredns"), ["/coredns"]).push(registry)
     containers.pause(root, wanted["pause"]).push(registry)
     containers.tools(root).push(registry)

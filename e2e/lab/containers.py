@@ -16,6 +16,7 @@ from typing import Any
 
 MULTIARCH = f"{os.uname().machine}-linux-gnu"
 ARCHITECTURE = {"x86_64": "amd64", "aarch64": "arm64"}[os.uname().machine]
+PATH = "PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin"
 MEDIA_TYPE = "application/vnd.oci.image."
 
 
@@ -70,6 +71,16 @@ class Layer:
         return data.getvalue()
 
 
+@dataclass
+class Tree:
+    """A layer that is a whole directory."""
+
+    root: Path
+
+    def archive(self) -> bytes:
+        return subprocess.run(["tar", "-c", "-C", self.root, "."], capture_output=True, check=True).stdout
+
+
 def _add(tar: tarfile.TarFile, path: str, kind: bytes, data: bytes = b"", *, mode: int = 0o755, target: str = "") -> None:
     entry = tarfile.TarInfo(path.lstrip("/"))
     entry.type, entry.mode, entry.size, entry.linkname = kind, mode, len(data), target
@@ -79,14 +90,14 @@ def _add(tar: tarfile.TarFile, path: str, kind: bytes, data: bytes = b"", *, mod
 class Image:
     """`name` has a registry and a tag: registry.k8s.io/pause:3.10."""
 
-    def __init__(self, name: str, layer: Layer, entrypoint: Sequence[str] = ()) -> None:
+    def __init__(self, name: str, layer: Layer | Tree, entrypoint: Sequence[str] = (), *, environment: Sequence[str] = (), directory: str = "/") -> None:
         self.name = name
         self.blobs: dict[str, bytes] = {}
         files = self._blob("layer.v1.tar", layer.archive())
         config = {
             "architecture": ARCHITECTURE,
             "os": "linux",
-            "config": {"Env": ["PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin"], "Entrypoint": list(entrypoint)},
+            "config": {"Env": [PATH, *environment], "Entrypoint": list(entrypoint), "WorkingDir": directory},
             "rootfs": {"type": "layers", "diff_ids": [files["digest"]]},
         }
         self.config = self._blob("config.v1+json", json.dumps(config).encode())

@@ -88,6 +88,14 @@ class Machine:
         self.lab.hosts("on", self.name)
         self.is_on = True
 
+    def reinstall(self, image: Path) -> None:
+        """An empty disk and a new ssh host key."""
+        self.lab.hosts("reinstall", self.name, image)
+        self.add_names()
+
+    def add_names(self) -> None:
+        self.run("cat >> /etc/hosts", stdin="".join(f"{line}\n" for line in self.lab.names).encode())
+
 
 class Lab:
     """`directory` holds the disks, and is removed by `close`. The workstation sees `results` as /plans."""
@@ -122,7 +130,7 @@ class Lab:
     def _boot(self, name: str, address: str, image: Path, interface: str, shares: list[str]) -> Machine:
         self.hosts("up", name, address, image, interface, f"{GUEST}:/opt/lab", *shares)
         machine = self.machines[name] = Machine(self, name, address)
-        machine.run("cat >> /etc/hosts", stdin="".join(f"{line}\n" for line in self.names).encode())
+        machine.add_names()
         return machine
 
     def kubectl(self, arguments: str, stdin: bytes = b"") -> str:

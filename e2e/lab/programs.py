@@ -40,9 +40,14 @@ def cached(name: str, build: Callable[[Path], object]) -> Path:
     return path
 
 
+def bootstrap(suite: str, root: Path, *packages: str) -> None:
+    execute(Path(__file__).with_name("debian-image"), suite, root, *packages)
+
+
 def debian() -> Path:
-    """The root file system of a machine with Debian 13."""
-    return cached("images/debian-trixie", lambda root: execute(Path(__file__).with_name("debian-image"), "trixie", root))
+    """The root file system of a machine with Debian 13, and with all programs of a cluster that Debian has."""
+    packages = "containerd runc busybox-static etcd-server etcd-client keepalived haproxy nginx libnginx-mod-stream ansible-core".split()
+    return cached("images/debian-trixie", lambda root: bootstrap("trixie", root, *packages))
 
 
 def derived(name: str, install: Callable[[Path], object]) -> Path:

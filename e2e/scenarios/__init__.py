@@ -6,7 +6,7 @@ from collections.abc import Callable
 
 from ..lab.machines import Lab
 from ..migration import Figures
-from . import k3s, kubeadm
+from . import k3s, kubeadm, kubean
 
 Scenario = Callable[[Lab], Figures]
 
@@ -21,4 +21,6 @@ SCENARIOS: dict[str, Scenario] = {
     "k3s-embedded-replace": k3s.embedded_replace,
     "k3s-dead-server": k3s.dead_server,
     "k3s-external-etcd": k3s.external_etcd,
+    "kubean-first-in-place": kubean.first_in_place,
+    "kubean-replace-nodes": kubean.replace_nodes,
 }
