@@ -19,7 +19,7 @@ pub(super) fn visible(text: &str) -> Cow<'_, str> {
 }
 
 fn is_hidden(character: char) -> bool {
-    !matches!(character, '\n' | '\t') && filters::is_hidden(character)
+    !matches!(character, ' '..='~' | '\n' | '\t') && filters::is_hidden(character)
 }
 
 #[cfg(test)]

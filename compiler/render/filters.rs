@@ -36,7 +36,12 @@ pub fn fence(text: &str) -> String {
 }
 
 fn longest_row_of_backticks(text: &str) -> usize {
-    text.split(|character| character != '`').map(str::len).max().unwrap_or(0)
+    let (mut longest, mut rest) = (0, text);
+    while let Some((_, row)) = rest.split_once('`') {
+        rest = row.trim_start_matches('`');
+        longest = longest.max(1 + row.len() - rest.len());
+    }
+    longest
 }
 
 /// Text in a regular expression of `expect`, such as an IPv6 address in brackets. Dots stay, which match themselves as well: an address with a backslash before
