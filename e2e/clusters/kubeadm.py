@@ -94,6 +94,10 @@ def _install(release: Release, servers: Sequence[Machine], workers: Sequence[Mac
     eventually(lambda: lab.kubectl("apply -f /opt/lab/network.yaml"))
     # CoreDNS 1.8 does not know `disable`, and there is no name server to forward to.
     eventually(lambda: lab.kubectl("-n kube-system get configmap coredns -o yaml | sed '/disable /d; /forward /,/}/d' | kubectl replace -f -"))
+    if release.minor < 22:
+        # CoreDNS 1.8.4 reads EndpointSlices, which these releases do not allow it.
+        lab.kubectl("create clusterrole slices --verb list,watch --resource endpointslices.discovery.k8s.io")
+        lab.kubectl("create clusterrolebinding slices --clusterrole slices --serviceaccount kube-system:coredns")
     for server in servers[1:]:
         _copy_authorities(first, server)
         server.run(f"{join} --control-plane")

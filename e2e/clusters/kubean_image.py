@@ -133,7 +133,7 @@ def _pack_files(registry: Path, etcd: str, crictl: Path) -> None:
 
 def _downloads(registry: Path) -> dict[str, Any]:
     """In place of kubespray's `downloads` (roles/kubespray_defaults/defaults/main/download.yml). The roles of the others download their own files."""
-    groups = {"cni": "k8s_cluster", "kubeadm": "k8s_cluster", "kubelet": "k8s_cluster", "kubectl": "kube_control_plane"}
+    groups = {"cni": "k8s_cluster", "kubeadm": "k8s_cluster", "kubelet": "k8s_cluster", "kubectl": "kube_control_plane", "etcd": "etcd"}
     return {
         name: {
             "enabled": name in groups,
@@ -142,7 +142,7 @@ def _downloads(registry: Path) -> dict[str, Any]:
             "url": f"http://registry.test:5000/v2/files/blobs/{file.name}",
             "checksum": f"sha256:{hashlib.sha256(file.read_bytes()).hexdigest()}",
             "dest": f"/var/tmp/releases/{file.name}",
-            "unarchive": name in ("crictl", "nerdctl"),
+            "unarchive": name in ("crictl", "etcd", "nerdctl"),
             "owner": "root",
             "mode": "0755",
         }

@@ -131,7 +131,8 @@ def saved(images: Sequence[Image]) -> bytes:
 
 
 def pause(root: Path, name: str) -> Image:
-    return Image(name, Layer(root).with_busybox(), ["sh", "-c", "trap exit TERM INT; sleep 2147483647 & wait"])
+    """`kubeadm upgrade` runs it with `-v` as a Job, and waits for its end (cmd/kubeadm/app/phases/upgrade/health.go)."""
+    return Image(name, Layer(root).with_busybox(), ["sh", "-c", '[ "$1" != -v ] || exit 0; trap exit TERM INT; sleep 2147483647 & wait', "pause"])
 
 
 def tools(root: Path) -> Image:
