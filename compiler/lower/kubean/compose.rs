@@ -122,7 +122,8 @@ fn leave(site: Site<'_>, machine: &MachineName) -> Operation {
         composer.own(LineMoment::Before, own_playbook::gather_services(), "services", &node);
     }
     if is_failed {
-        let arguments = format!("{node} -e reset_nodes=false -e allow_ungraceful_removal=true");
+        // No pod of a dead node ends, so the drain always waits for its limit, by default six minutes (`roles/remove_node/pre_remove`).
+        let arguments = format!("{node} -e reset_nodes=false -e allow_ungraceful_removal=true -e drain_timeout=20s");
         composer.main(REMOVE_NODE, &words([Some(arguments), own_member(site, machine)]), &[]);
     } else {
         // The reset would end by restarting the network, which fails on Enterprise Linux 7 after everything is wiped. As JSON: before
@@ -339,7 +340,7 @@ mod tests {
             calls(IN_PLACE, "62-rebuild-workers/worker/remove"),
             ["Before gather-services.yml -e node=worker", "Main remove-node.yml -e node=worker -e '{\"reset_restart_network\": false}'",]
         );
-        let failed = "-e reset_nodes=false -e allow_ungraceful_removal=true";
+        let failed = "-e reset_nodes=false -e allow_ungraceful_removal=true -e drain_timeout=20s";
         assert_eq!(calls(REPLACED, "25-recover-failed/worker-2"), [format!("Main remove-node.yml -e node=worker-2 {failed}")]);
         let member =
             REPLACED.replace("10.8.0.22}", "10.8.0.22, state: failed}").replace("[etcd-2, etcd-3, etcd-4]", "[etcd-1, etcd-3, etcd-4]");

@@ -5,6 +5,7 @@
 
 mod api;
 mod arguments;
+mod attach;
 mod compose;
 mod examine;
 mod holdings;
@@ -31,6 +32,7 @@ use crate::model::{
 pub use examine::examine;
 pub use holdings::Machines;
 
+use attach::{with_list, with_operation};
 use compose::Site;
 
 /// One step. `None` for what kubespray only does as part of something else.
@@ -100,40 +102,6 @@ fn prepare_installer(moment: &Moment<'_>, kubean: &Kubean) -> Sheet {
     let sheet = with_list(Sheet::new("kubean/prepare-installer", context), moment, kubean, &moment.step.standing.inventory);
     let sheet = sheet.with(inventory::vars_conf(kubean));
     if machines.is_empty() { sheet } else { sheet.with(shared::workstation::machines(machines)) }
-}
-
-/// The machines as they are listed from this step on.
-fn with_list(mut sheet: Sheet, moment: &Moment<'_>, kubean: &Kubean, list: &Inventory) -> Sheet {
-    sheet.context.insert("hosts_conf_file".into(), json!(inventory::HOSTS_FILE));
-    sheet.with(inventory::hosts_conf(moment.migration, kubean, list))
-}
-
-/// The step's operation: its files, its lines, and what its words must know of it.
-fn with_operation(mut sheet: Sheet, moment: &Moment<'_>, kubean: &Kubean) -> Sheet {
-    let site = Site { migration: moment.migration, kubean, step: moment.step };
-    let Some(operation) = site.operation() else { return sheet };
-    let standing = &moment.step.standing.inventory;
-    let (joins_unlisted, unlisted) = match &moment.step.action {
-        Action::JoinCluster { machine, roles, .. } => (!standing.lists_as(machine, roles), &[] as &[MachineName]),
-        Action::LeaveCluster { unlisted, .. } => (false, unlisted.as_slice()),
-        _ => (false, &[] as &[MachineName]),
-    };
-    if joins_unlisted {
-        sheet = with_list(sheet, moment, kubean, &operation.inventory);
-    } else if !unlisted.is_empty() {
-        let mut rest = standing.clone();
-        unlisted.iter().for_each(|name| rest.unlist(name));
-        sheet = with_list(sheet, moment, kubean, &rest);
-    }
-    let files: Vec<&str> = operation.own.iter().map(|own| own.file).collect();
-    let value = json!({
-        "name": operation.name, "config_maps": files,
-        "changes_inventory_before": joins_unlisted, "changes_inventory_after": !unlisted.is_empty(),
-    });
-    sheet.context.insert("operation".into(), value);
-    sheet.artifacts.extend(operation.artifacts(kubean));
-    sheet.operation = Some(operation.lines(kubean));
-    sheet
 }
 
 fn import_packages(moment: &Moment<'_>, kubean: &Kubean, os: &OperatingSystem) -> Sheet {

@@ -3,12 +3,14 @@
 //! Responsible for: turning it into objects, and into the lines that the operator's shell will run (kubean, `pkg/util/entrypoint`).
 //! Does not know why a call is there.
 
+use std::collections::BTreeSet;
+
 use serde_json::{Value, json};
 
 use super::api::{Call, ClusterOperation, OperationSpec};
 use super::arguments::{Arguments, limited, matching};
 use super::inventory::config_map;
-use super::playbook::{self, Effect, Hosts, REMOVE_NODE};
+use super::playbook::{self, Effect, Hosts, REMOVE_NODE, UPGRADE_CLUSTER};
 use crate::ir::Inventory;
 use crate::lower::artifact::{Artifact, ArtifactKind, Body, Destination};
 use crate::lower::sheet;
@@ -65,6 +67,12 @@ impl Operation {
             post_hook: calls(LineMoment::After).collect(),
         };
         ClusterOperation::new(&self.name, spec)
+    }
+
+    /// The machines that the plan's own `upgrade-cluster.yml` cordons, one at a time, if they are nodes.
+    pub fn cordons(&self) -> BTreeSet<&MachineName> {
+        let upgrades = self.parts.iter().any(|part| matches!(part.origin, Origin::Plan) && part.call.action == UPGRADE_CLUSTER);
+        self.inventory.control_plane.iter().chain(&self.inventory.etcd).filter(|_| upgrades).collect()
     }
 
     /// The operation's files: its playbooks first, which must be there when it starts.

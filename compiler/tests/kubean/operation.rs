@@ -33,7 +33,7 @@ fn wait(pods: &str, log: &str, end: &str) -> (bool, String) {
 }
 
 #[test]
-fn the_command_for_the_log_comes_first_and_then_the_current_task_each_minute() {
+fn the_command_for_the_log_comes_first_and_then_the_last_task_each_minute() {
     let (succeeded, output) = wait("Running", "PLAY [all] ****\n\u{1b}[0mTASK [etcd : Install etcd] ****\nok: [a]\n", "Succeeded");
     assert!(succeeded && output.starts_with("to follow its log: kubectl "), "{output}");
     assert_eq!(output.matches(": TASK [etcd : Install etcd]\n").count(), 9, "{output}");
@@ -51,4 +51,41 @@ fn a_failure_shows_its_task_however_long_the_recap_is() {
     let (succeeded, output) = wait("Failed", &log, "Failed");
     assert!(!succeeded && output.contains("TASK [Delete node] ****\nfatal: [m1]: FAILED! => refused\n"), "{output}");
     assert!(!output.contains("ok=1"), "{output}");
+}
+
+#[test]
+fn a_failure_that_the_playbook_ignores_is_not_shown() {
+    let ignored = "TASK [Get the version] ****\nfatal: [e4]: FAILED! => no such file\n...ignoring\n";
+    let (_, output) = wait("Failed", &format!("{ignored}TASK [Upgrade] ****\nfatal: [m1]: FAILED! => refused\n"), "Failed");
+    assert!(output.contains("TASK [Upgrade] ****\nfatal: [m1]: FAILED! => refused\n") && !output.contains("[e4]"), "{output}");
+}
+
+#[test]
+fn a_control_plane_that_a_failed_attempt_has_cordoned_is_uncordoned_and_one_that_was_cordoned_before_is_not() {
+    let spec = include_str!("../../../examples/kubean-replace-nodes/migration.yaml");
+    let plan = document(&compile(&SourceFile::new("migration.yaml", spec), &[]).unwrap());
+    let step = plan.steps.iter().find(|step| step.id == "30-grow-etcd/etcd-4").unwrap();
+    let shell = &step.run.iter().find(|command| command.shell.contains(" uncordon ")).unwrap().shell;
+    let workstation = Machine::new();
+    workstation.write("/nodes", "master-1 Ready\nmaster-2 Ready,SchedulingDisabled\nmaster-3 Ready\nworker-1 Ready\n");
+    let kubectl =
+        r#"case $* in *'get nodes'*) cat "$root/nodes" ;; *uncordon*) echo "uncordoned ${*: -1}" ;; *) cat "$root/attempts" ;; esac"#;
+    workstation.program("kubectl", kubectl);
+    let run_after = |attempts: &str| {
+        workstation.write("/attempts", attempts);
+        let ran = workstation.run(&format!("REPLANK_RECORD=$PWD/record\n{shell}"));
+        assert!(ran.status.success(), "{ran:?}");
+        String::from_utf8(ran.stdout).unwrap()
+    };
+    assert_eq!(run_after(""), "");
+    workstation.write("/nodes", "master-1 Ready,SchedulingDisabled\nmaster-2 Ready,SchedulingDisabled\nmaster-3 Ready\nworker-1 Ready\n");
+    assert!(!run_after("new-racks-30-etcd-4 billing Running\n").contains("uncordoned"));
+    assert_eq!(run_after("new-racks-30-etcd-4 billing Failed\n"), "uncordoned master-1\nuncordoned master-3\n");
+}
+
+#[test]
+fn a_result_of_several_lines_is_shown_whole() {
+    let failure = "TASK [Stop if even] ****\nfatal: [m1]: FAILED! => {\n    \"msg\": \"Assertion failed\"\n}\n";
+    let (_, output) = wait("Failed", &format!("{failure}\nPLAY RECAP\n"), "Failed");
+    assert!(output.contains(failure) && !output.contains("RECAP"), "{output}");
 }

@@ -100,7 +100,7 @@ preconditions:
         test -s "$file" || { echo "missing: $file" >&2; exit 1; }
       done
       openssl verify -CAfile '{{ certificates.ca }}' '{{ certificates.certificate }}' '{{ certificates.client_certificate }}'
-      openssl x509 -noout -checkend 2592000 -in '{{ certificates.certificate }}'
+      openssl x509 -noout -checkend 2592000 -in '{{ certificates.certificate }}' || { echo '{{ certificates.certificate }} expires within 30 days: issue a new one' >&2; exit 1; }
       openssl x509 -noout -checkip '{{ here.address }}' -in '{{ certificates.certificate }}'
       purpose=$(openssl x509 -noout -purpose -in '{{ certificates.certificate }}')
       grep -q 'SSL client : Yes' <<< "$purpose" || { echo 'the member certificate is no client certificate: peers will refuse it' >&2; exit 1; }

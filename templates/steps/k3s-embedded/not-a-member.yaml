@@ -10,7 +10,8 @@ preconditions:
       else
         # Before the first step has copied etcdctl. etcd lists its members on the peer port too (server/etcdserver/api/etcdhttp/peer.go).
         tls=/var/lib/rancher/k3s/server/tls/etcd
-        # The peer port of etcd offers HTTP/2 and does not speak it. A curl without HTTP/2 may not know the option.
+        # The peer port of etcd offers HTTP/2 (client/pkg/transport/listener.go, `ServerConfig`) and serves only HTTP/1.1.
+        # A curl without HTTP/2 may not know the option.
         http1=
         case $(curl --version) in *HTTP2*) http1=--http1.1 ;; esac
         members=$(curl --globoff ${http1:+"$http1"} --silent --show-error --fail --noproxy '*' --max-time 10 --cacert $tls/peer-ca.crt --cert $tls/peer-server-client.crt --key $tls/peer-server-client.key https://{{ etcd.witness.host }}:{{ etcd.peer_port }}/members)

@@ -131,6 +131,7 @@ run:
       {{ installer.put_inventory(kubean, migration, step) }}
     expect: the operator works with the inventory of this step
     timeoutSeconds: 120
+  - {when: operation.cordons, include: kubean/undo-cordon}
   - note: {en: "Run the operation that adds it, and wait until it finishes", zh: "由 operator 执行加入操作，并等待其完成"}
     on: workstation
     shell: |

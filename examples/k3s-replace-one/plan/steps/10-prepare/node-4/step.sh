@@ -103,7 +103,7 @@ for file in '/etc/etcd/pki/ca.crt' '/etc/etcd/pki/member.crt' '/etc/etcd/pki/mem
   test -s "$file" || { echo "missing: $file" >&2; exit 1; }
 done
 openssl verify -CAfile '/etc/etcd/pki/ca.crt' '/etc/etcd/pki/member.crt' '/etc/etcd/pki/client.crt'
-openssl x509 -noout -checkend 2592000 -in '/etc/etcd/pki/member.crt'
+openssl x509 -noout -checkend 2592000 -in '/etc/etcd/pki/member.crt' || { echo '/etc/etcd/pki/member.crt expires within 30 days: issue a new one' >&2; exit 1; }
 openssl x509 -noout -checkip '192.168.40.14' -in '/etc/etcd/pki/member.crt'
 purpose=$(openssl x509 -noout -purpose -in '/etc/etcd/pki/member.crt')
 grep -q 'SSL client : Yes' <<< "$purpose" || { echo 'the member certificate is no client certificate: peers will refuse it' >&2; exit 1; }

@@ -201,6 +201,30 @@ mv "$notes/hosts.yml.part" "$notes/hosts.yml"
 echo 'the operator works with the inventory of this step'
 COMMAND
 
+run on=workstation within=120 every=5 \
+  note='Record which control planes are schedulable; after a failed attempt, uncordon them' <<'COMMAND'
+set -euo pipefail
+operations=$(kubectl --kubeconfig=/root/.kube/management.yaml --request-timeout=20s get clusteroperations.kubean.io -o jsonpath='{range .items[*]}{.metadata.name} {.spec.cluster} {.status.status}{"\n"}{end}')
+others=$(awk '$2 == "billing" && $3 != "Succeeded" && $3 != "Failed" && $1 !~ /^new-racks-30-etcd-5(-0[2-9])?$/ { print $1 }' <<< "$operations")
+read -r last status <<< "$(awk '
+  $2 == "billing" && $1 ~ /^new-racks-30-etcd-5(-0[2-9])?$/ {
+    number = $1 == "new-racks-30-etcd-5" ? 1 : substr($1, length($1)) + 0
+    if (number > last) { last = number; status = $3 }
+  }
+  END { print last + 0, status }' <<< "$operations")"
+if [ -n "$others" ]; then echo "operations of billing that have not finished: ${others//$'\n'/, }" >&2; exit 1; fi
+if [ "$last" -gt 0 ] && [ "$status" != Failed ]; then echo "nothing is touched: attempt $last, ${status:-not taken up yet}"; exit 0; fi
+notes="${REPLANK_RECORD:-$HOME/replank-backups}/new-racks/kubean"
+file="$notes/new-racks-30-etcd-5.schedulable"
+if [ "$last" = 0 ]; then
+  mkdir -p "$notes"
+  nodes=$(kubectl --server=https://10.8.0.13:6443 --request-timeout=20s get nodes --no-headers)
+  awk 'index(" etcd-1 etcd-2 etcd-3 etcd-4 etcd-5 master-1 master-2 master-3 ", " " $1 " ") && $2 !~ /SchedulingDisabled/ { print $1 }' <<< "$nodes" > "$file"
+elif [ -e "$file" ]; then
+  while read -r name; do kubectl --server=https://10.8.0.13:6443 --request-timeout=20s uncordon "$name" </dev/null; done < "$file"
+fi
+COMMAND
+
 run on=workstation expect='has succeeded' within=7320 \
   note='Run the operation that adds it, and wait until it finishes' <<'COMMAND'
 set -euo pipefail
@@ -236,7 +260,7 @@ show_progress() {
   case $pods in
     *Running* | *Succeeded* | *Failed*)
       task=$(job_log --tail=500 2> /dev/null | awk 'match($0, /(TASK|PLAY) \[.*\]/) { last = substr($0, RSTART, RLENGTH) } END { print last }')
-      echo "minute $((SECONDS / 60)): ${task:-running}" ;;
+      echo "minute $((SECONDS / 60)), last in its log: ${task:-no task yet}" ;;
     *)
       echo "minute $((SECONDS / 60)): the pod of $attempt does not run: ${pods:-the Job has no pod}"
       [ "$SECONDS" -lt 300 ] || { echo "the pod of $attempt has not started within five minutes: remove the cause, and run this step again to go on waiting" >&2; exit 1; } ;;
@@ -249,7 +273,9 @@ show_failure() {
     return
   fi
   log=$(job_log --tail=5000)
-  fatal=$(awk '/TASK \[/ { task = $0 } /(fatal|failed): \[/ { if (task != "") print task; task = ""; print substr($0, 1, 2000) } /\.\.\.ignoring/' <<< "$log" | tail -n 20)
+  fatal=$(awk '/TASK \[/ { printf "%s", found; found = ""; task = $0 "\n" } /(fatal|failed): \[/ || is_open { found = found task substr($0, 1, 4000) "\n"; task = "" }
+    /(fatal|failed): \[.*[{]$/ { is_open = 1 } /^[}]/ { is_open = 0 }
+    /\.\.\.ignoring/ { found = "" } END { printf "%s", found }' <<< "$log" | tail -n 40)
   if [ -n "$fatal" ]; then echo "$fatal"; else tail -n 60 <<< "$log"; fi
   echo "$attempt has failed; all of its log: $(log_command)"
 }

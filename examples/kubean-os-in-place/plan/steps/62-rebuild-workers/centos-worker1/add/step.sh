@@ -176,7 +176,7 @@ show_progress() {
   case $pods in
     *Running* | *Succeeded* | *Failed*)
       task=$(job_log --tail=500 2> /dev/null | awk 'match($0, /(TASK|PLAY) \[.*\]/) { last = substr($0, RSTART, RLENGTH) } END { print last }')
-      echo "minute $((SECONDS / 60)): ${task:-running}" ;;
+      echo "minute $((SECONDS / 60)), last in its log: ${task:-no task yet}" ;;
     *)
       echo "minute $((SECONDS / 60)): the pod of $attempt does not run: ${pods:-the Job has no pod}"
       [ "$SECONDS" -lt 300 ] || { echo "the pod of $attempt has not started within five minutes: remove the cause, and run this step again to go on waiting" >&2; exit 1; } ;;
@@ -189,7 +189,9 @@ show_failure() {
     return
   fi
   log=$(job_log --tail=5000)
-  fatal=$(awk '/TASK \[/ { task = $0 } /(fatal|failed): \[/ { if (task != "") print task; task = ""; print substr($0, 1, 2000) } /\.\.\.ignoring/' <<< "$log" | tail -n 20)
+  fatal=$(awk '/TASK \[/ { printf "%s", found; found = ""; task = $0 "\n" } /(fatal|failed): \[/ || is_open { found = found task substr($0, 1, 4000) "\n"; task = "" }
+    /(fatal|failed): \[.*[{]$/ { is_open = 1 } /^[}]/ { is_open = 0 }
+    /\.\.\.ignoring/ { found = "" } END { printf "%s", found }' <<< "$log" | tail -n 40)
   if [ -n "$fatal" ]; then echo "$fatal"; else tail -n 60 <<< "$log"; fi
   echo "$attempt has failed; all of its log: $(log_command)"
 }
