@@ -246,6 +246,12 @@ pub enum HookScope {
 }
 
 impl Kubean {
+    /// The directory in which kubespray saves snapshots of etcd (`roles/etcd_defaults`). Only Ansible can evaluate a template: that gives the default.
+    pub fn etcd_backup_prefix(&self) -> &str {
+        let given = self.variables.get("etcd_backup_prefix").and_then(serde_json::Value::as_str);
+        given.filter(|path| path.starts_with('/') && !path.contains('{')).unwrap_or("/var/backups")
+    }
+
     pub fn facts(&self) -> Facts<'_> {
         Facts {
             api_port: Port::KUBERNETES,

@@ -52,7 +52,7 @@ pub fn lower(moment: &Moment<'_>, kubean: &Kubean) -> Option<Sheet> {
         Action::ApplyInventory => apply(moment, kubean),
         Action::RepointBootstrap { to } => repoint_bootstrap(moment, to),
         Action::ProveEtcd { member } => asked("kubean/prove-etcd", moment, member),
-        Action::CleanUp { machine } => clean_up(moment, machine),
+        Action::CleanUp { machine } => clean_up(moment, kubean, machine),
         Action::RepointWorkstation { join } => shared::workstation::repoint(moment, join),
         Action::RunHook { hook } => shared::hook::run(moment, hook),
         Action::RecoverVolume { application, claim, from, to } => shared::storage::recover(moment, application, claim, [from, to]),
@@ -282,9 +282,12 @@ fn repoint_bootstrap(moment: &Moment<'_>, to: &MachineName) -> Sheet {
     Sheet::new("kubean/repoint-bootstrap", context)
 }
 
-fn clean_up(moment: &Moment<'_>, machine: &MachineName) -> Sheet {
+fn clean_up(moment: &Moment<'_>, kubean: &Kubean, machine: &MachineName) -> Sheet {
+    let has_failed = moment.migration.is_failed(machine);
+    let may_have_backups = !has_failed && moment.migration.source.is_etcd_member(machine);
     let mut context = context(moment);
-    context.insert("has_failed".into(), json!(moment.migration.is_failed(machine)));
+    context.insert("has_failed".into(), json!(has_failed));
+    context.insert("etcd_backups".into(), json!(may_have_backups.then(|| kubean.etcd_backup_prefix())));
     Sheet::new("kubean/clean-up", context)
 }
 

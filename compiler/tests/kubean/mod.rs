@@ -3,6 +3,7 @@
 mod asked;
 mod balancer;
 mod beside;
+mod clean_up;
 mod comes_back;
 mod grows;
 mod join_again;

@@ -28,8 +28,25 @@ run:
       for process in /proc/[0-9]*; do
         if grep -qs kubepods "$process/cgroup"; then kill -9 "${process##*/}" 2>/dev/null || true; fi
       done
+      # kubespray deletes the interfaces of flannel, Calico, Cilium and kube-router, and only if it has installed that plugin (roles/network_plugin).
+      {{ shell.delete_pod_network_interfaces() }}
       echo 'nothing of a pod runs here'
     expect: nothing of a pod runs here
+  - when: "etcd_backups"
+    note: {en: "Delete the snapshots that kubespray has taken of this etcd member: they contain all Secrets", zh: "删除 kubespray 为此 etcd 成员生成的快照：其中含有全部 Secret"}
+    on: "{{ here.name }}"
+    shell: |
+      set -euo pipefail
+      {{ shell.here(here) }}
+      # kubespray takes one before each restart of etcd (roles/etcd/handlers/backup.yml), and its reset leaves them.
+      for backup in {{ etcd_backups | quoted }}/etcd-????-??-??_??:??:??; do
+        [ -d "$backup" ] || continue
+        case $(stat -f -c %T "$backup") in
+          ext2/ext3 | xfs | btrfs | zfs | overlayfs | tmpfs) rm -rf -- "$backup"; echo "deleted $backup" ;;
+          *) echo "$backup is kept: it is not on a local disk, and may belong to another member" ;;
+        esac
+      done
+  - {when: "!has_failed", include: node/remove-kubeconfigs}
   - {when: "!has_failed", include: machine/move-backups}
   - when: has_failed
     note: {en: "It is still off", zh: "它仍处于关机状态"}

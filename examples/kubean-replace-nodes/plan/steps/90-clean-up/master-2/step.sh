@@ -34,7 +34,33 @@ done
 for process in /proc/[0-9]*; do
   if grep -qs kubepods "$process/cgroup"; then kill -9 "${process##*/}" 2>/dev/null || true; fi
 done
+# kubespray deletes the interfaces of flannel, Calico, Cilium and kube-router, and only if it has installed that plugin (roles/network_plugin).
+for link in $(ip -o link show | awk -F '[:@] *' '$2 ~ /^(cni0|flannel[.]1|flannel-(v6[.]1|wg|wg-v6)|vxlan(-v6)?[.]calico|cilium_(host|vxlan)|weave|kube-(bridge|dummy-if|ipvs0))$/ { print $2 }'); do ip link delete "$link"; done
 echo 'nothing of a pod runs here'
+COMMAND
+
+run on=workstation within=60 \
+  note='Move kubeconfigs of this cluster from the home directories to the backups' <<'COMMAND'
+set -euo pipefail
+record="${REPLANK_RECORD:-$HOME/replank-backups}/new-racks"
+if [ -n "$(ip -o addr show to '10.8.0.12' 2> /dev/null || true)" ]; then
+  echo "master-2 is the workstation: after the migration, delete ~/.kube/config, /var/backups/replank and $record, which hold keys of the cluster"
+  exit 0
+fi
+authority=$(kubectl config view --raw --minify --flatten -o jsonpath='{.clusters[0].cluster.certificate-authority-data}')
+[ -n "$authority" ] || { echo 'the kubeconfig of the workstation has no CA certificate to compare them with'; exit 0; }
+ssh -o BatchMode=yes -o ConnectTimeout=10 -o ServerAliveInterval=15 -p 22 root@10.8.0.12 "bash -s -- $authority" <<'MOVE'
+set -euo pipefail
+export PATH="$PATH:/usr/local/sbin:/usr/local/bin:/usr/sbin:/sbin"
+ip -o addr show to '10.8.0.12' | grep -q . || { echo 'stop: this machine is not master-2 (10.8.0.12)' >&2; exit 1; }
+for file in /root/.kube/config /home/*/.kube/config; do
+  if [ -L "$file" ] || ! grep -qsF -- "$1" "$file"; then continue; fi
+  if [ "$(grep -c 'server:' "$file")" != 1 ]; then echo "$file stays, because it has other clusters too: remove this one from it"; continue; fi
+  install -D -m 0600 "$file" "/var/backups/replank/new-racks/kubeconfigs$file"
+  rm -f -- "$file"
+  echo "moved: $file"
+done
+MOVE
 COMMAND
 
 run on=workstation within=900 \
