@@ -108,9 +108,15 @@ fn a_fleet_of_thousands_has_an_index_with_every_step_and_parts_that_code_hosts_s
         assert!(parts.len() > 1, "{parts:?}");
         assert!(files[main].len() < 40_000, "{}", files[main].len());
         let told = told(files, ending);
+        let mut mentions = BTreeMap::<&str, usize>::new();
+        for line in told.lines() {
+            let in_row = || Some(line.strip_prefix("| ☐ | `")?.split_once("` |")?.0);
+            if let Some(id) = line.strip_prefix("## ").or_else(in_row) {
+                *mentions.entry(id).or_default() += 1;
+            }
+        }
         for step in &compiled.tree.document().unwrap().steps {
-            let times = told.matches(&format!("\n## {}\n", step.id)).count() + told.matches(&format!("| ☐ | `{}` |", step.id)).count();
-            assert_eq!(times, 1, "{} {}", main, step.id);
+            assert_eq!(mentions.get(step.id.as_str()), Some(&1), "{} {}", main, step.id);
         }
         for page in parts.into_iter().chain([main]) {
             assert!(files[page].len() < 512 * 1024, "{page}: {}", files[page].len());
