@@ -50,6 +50,9 @@ run:
       {% if systemd.proxy or systemd.flannel %}
       {{ binary.needed_by(systemd.components) }}
       # Both serve others on this machine as well: without flannel docker would not start at the next boot.
+      {% if not (systemd.proxy and systemd.flannel) %}
+      # shellcheck disable=SC2043
+      {% endif %}
       for unit in{% if systemd.proxy %} {{ systemd.proxy }}{% endif %}{% if systemd.flannel %} {{ systemd.flannel }}{% endif %}; do
         needing=$(needed_by "$unit")
         if [ -n "$needing" ]; then echo "$unit stays, and goes on: ${needing//$'\n'/, } would not start without it"; else retire "$unit"; fi
