@@ -27,6 +27,7 @@ mod mistakes_test;
 mod ocboot_test;
 mod random_test;
 mod readers_test;
+mod real_faults_test;
 mod settings_test;
 mod stacked_test;
 mod stand_ins_test;
