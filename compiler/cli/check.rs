@@ -13,7 +13,7 @@ pub fn run(arguments: &CheckArguments, output: &Output) -> Exit {
     match progress::while_working(output, file.name(), || pipeline::judge(&file)) {
         Ok(judged) => {
             report::findings(&judged.warnings, &file, output);
-            output.result(&report::verdict(&judged.plan, &judged.ledger));
+            output.result(&report::outcome(&judged.migration, &judged.plan, &judged.ledger));
             Exit::Done
         }
         Err(refusal) => report::refusal(&refusal, &file, output),

@@ -26,16 +26,17 @@ fn one(spec: &Path, arguments: &CompileArguments, output: &Output) -> Exit {
     };
     let languages = report::languages(&arguments.lang);
     let compiled = progress::while_working(output, file.name(), || pipeline::compile(&file, &languages));
-    let compiled = match compiled {
+    let mut compiled = match compiled {
         Ok(compiled) => compiled,
         Err(refusal) => return report::refusal(&refusal, &file, output),
     };
     report::findings(&compiled.warnings, &file, output);
     let force = if arguments.force { Force::Yes } else { Force::No };
+    write::add_git_attributes(&arguments.output, &mut compiled.tree);
     match write::replace(&arguments.output, &compiled.tree, force) {
         Ok(mut outcome) => {
             let directory = arguments.output.display().to_string();
-            output.result(&report::verdict(&compiled.plan, &compiled.ledger));
+            output.result(&report::outcome(&compiled.migration, &compiled.plan, &compiled.ledger));
             let changes = changes(&mut outcome, &directory, &file, compiled);
             output.result(&summary(&outcome, changes.as_deref(), &directory, &languages));
             Exit::Done

@@ -5,6 +5,7 @@
 use crate::diag::Findings;
 use crate::diag::render::{self, Format};
 use crate::ir::{Ledger, Plan};
+use crate::model::Migration;
 use crate::pipeline::Refusal;
 use crate::render::{Language, document};
 use crate::source::SourceFile;
@@ -85,6 +86,18 @@ pub fn verdict(plan: &Plan, ledger: &Ledger) -> String {
     let tolerance =
         if ledger.lowest_etcd_tolerance < 0 { "0, and no quorum for a time".to_owned() } else { ledger.lowest_etcd_tolerance.to_string() };
     format!("{steps}: {survives}\nlowest etcd tolerance: {tolerance} {at}; {accepted}")
+}
+
+/// The verdict, followed by what the plan changes. Scripts read the verdict from the first lines.
+pub fn outcome(migration: &Migration, plan: &Plan, ledger: &Ledger) -> String {
+    let changes = changes(migration, plan);
+    let heading = if changes.is_empty() { "" } else { "\nchanges:" };
+    format!("{}{heading}{changes}", verdict(plan, ledger))
+}
+
+/// Indented lines, each with a line break before it.
+pub fn changes(migration: &Migration, plan: &Plan) -> String {
+    crate::render::summary(migration, plan).lines(Language::English).iter().map(|line| format!("\n  {line}")).collect()
 }
 
 pub fn counted(count: usize, noun: &str) -> String {

@@ -70,7 +70,7 @@ impl Round<'_> {
 
     /// The plan of a spec, and the directory that it shall have.
     fn take(&mut self, file: &SourceFile, compiled: Result<Compiled, Refusal>) -> Option<(PathBuf, Compiled)> {
-        let compiled = match compiled {
+        let mut compiled = match compiled {
             Ok(compiled) => compiled,
             Err(refusal) => {
                 let exit = report::refusal(&refusal, file, self.output);
@@ -88,6 +88,7 @@ impl Round<'_> {
         }
         let directory = self.arguments.output.join(&name);
         self.written.insert(name, file.name().to_owned());
+        write::add_git_attributes(&directory, &mut compiled.tree);
         Some((directory, compiled))
     }
 
@@ -111,7 +112,8 @@ impl Round<'_> {
                 }
             };
             let verdict = report::verdict(&compiled.plan, &compiled.ledger).replace('\n', "; ");
-            self.output.result(&format!("{}: {done}\n  {verdict}", directory.display()));
+            let changes = report::changes(&compiled.migration, &compiled.plan);
+            self.output.result(&format!("{}: {done}\n  {verdict}{changes}", directory.display()));
         }
     }
 }

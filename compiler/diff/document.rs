@@ -3,10 +3,10 @@
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use crate::render::document::{AcceptedRiskDocument, Because, Generator, Text, VerdictDocument};
+use crate::render::document::{AcceptedRiskDocument, Because, Changes, Generator, Text, VerdictDocument};
 
 /// `1.<minor>`: minor versions only add; consumers ignore what they do not know.
-pub const FORMAT_VERSION: &str = "1.0";
+pub const FORMAT_VERSION: &str = "1.1";
 
 /// What changed from one plan to another.
 #[derive(Debug, Clone, Serialize, Deserialize, JsonSchema)]
@@ -62,6 +62,9 @@ pub struct SideDocument {
     pub spec_digest: String,
     pub steps: usize,
     pub verdict: VerdictDocument,
+    /// What the plan changes in the cluster. Renamed machines have their new names. Since 1.1.
+    #[serde(default)]
+    pub changes: Changes,
     /// Files that are not as replank wrote them.
     pub edited: Vec<String>,
 }
@@ -131,13 +134,13 @@ impl Edit {
         if self.added.is_empty() { format!("line {} of before", self.line_before) } else { format!("line {}", self.line_after) }
     }
 
-    /// What the views say of the steps behind which it is.
+    /// How many steps the edit changes, in words.
     pub(super) fn consequence(&self) -> String {
         match (self.steps.len(), self.needed) {
             (0, true) => "changes no step by itself, but there is no plan without it".to_owned(),
             (0, false) => "changes no step".to_owned(),
-            (1, _) => "behind 1 step".to_owned(),
-            (count, _) => format!("behind {count} steps"),
+            (1, _) => "causes changes in 1 step".to_owned(),
+            (count, _) => format!("causes changes in {count} steps"),
         }
     }
 }
@@ -199,6 +202,9 @@ pub struct StepChange {
     pub edits: Vec<usize>,
     /// What changed besides artifacts.
     pub parts: Vec<PartChange>,
+    /// Whether a Chinese text changed while its English text did not. `parts` shows only English. Since 1.1.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub translation_changed: bool,
     /// The artifacts that changed, by their paths.
     pub artifacts: Vec<String>,
 }

@@ -74,7 +74,7 @@ fn columns(frame: &FrameDocument, during: Option<&ExposureDocument>) -> Vec<(&'s
         ("upstreams", listed(load_balancer_upstreams)),
         ("nodes for pods", schedulable_nodes.to_string()),
         ("any one machine may fail", if *survives_any_one_host { "yes" } else { "no" }.to_owned()),
-        ("must not fail", listed(fatal_hosts)),
+        ("single points of failure", listed(fatal_hosts)),
         ("volumes", joined(storage.iter().map(volumes))),
         ("worst moment inside", during.map(exposure).unwrap_or_default()),
     ]
@@ -83,14 +83,14 @@ fn columns(frame: &FrameDocument, during: Option<&ExposureDocument>) -> Vec<(&'s
 fn volumes(frame: &StorageFrameDocument) -> String {
     let StorageFrameDocument { application, there, volumes, needs, fatal_hosts } = frame;
     let there = joined(there.iter().map(|volume| format!("{} on {}", volume.claim, volume.on)));
-    format!("{application}: {there} of {volumes}, needs {needs}, must not fail: {}", listed(fatal_hosts))
+    format!("{application}: {there} of {volumes}, needs {needs}, single points of failure: {}", listed(fatal_hosts))
 }
 
 fn exposure(during: &ExposureDocument) -> String {
     let ExposureDocument { etcd_tolerance, api_servers, fatal_hosts, storage } = during;
     let volumes = storage.iter().map(|(application, volumes)| format!("; {application}: {volumes} volumes"));
     let volumes: String = volumes.collect();
-    format!("etcd tolerance {etcd_tolerance}, {api_servers} API servers, must not fail: {}{volumes}", listed(fatal_hosts))
+    format!("etcd tolerance {etcd_tolerance}, {api_servers} API servers, single points of failure: {}{volumes}", listed(fatal_hosts))
 }
 
 fn listed(names: &[String]) -> String {

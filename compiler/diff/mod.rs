@@ -21,7 +21,7 @@ mod visible;
 
 use std::collections::BTreeMap;
 
-use crate::render::document::Generator;
+use crate::render::document::{Changes, Generator};
 
 pub use cause::Compile;
 pub use document::{DiffDocument, schema};
@@ -50,8 +50,8 @@ pub fn compare(before: &Side, after: &Side, compile: &Compile<'_>) -> DiffDocume
         format_version: document::FORMAT_VERSION.to_owned(),
         generator: Generator { name: "replank".to_owned(), version: env!("CARGO_PKG_VERSION").to_owned() },
         migration: after.plan.migration.clone(),
-        before: described(before, after),
-        after: described(after, before),
+        before: described(before, after, renamed(Changes::of(&before.plan), &renaming)),
+        after: described(after, before, Changes::of(&after.plan)),
         regressions,
         improvements,
         reworded,
@@ -69,7 +69,12 @@ pub fn compare(before: &Side, after: &Side, compile: &Compile<'_>) -> DiffDocume
     }
 }
 
-fn described(side: &Side, other: &Side) -> SideDocument {
+fn renamed(mut changes: Changes, renaming: &Renaming) -> Changes {
+    changes.machines.iter_mut().flat_map(|group| &mut group.names).for_each(|name| *name = renaming.name(name));
+    changes
+}
+
+fn described(side: &Side, other: &Side, changes: Changes) -> SideDocument {
     SideDocument {
         name: side.name.clone(),
         migration: side.plan.migration.clone(),
@@ -77,6 +82,7 @@ fn described(side: &Side, other: &Side) -> SideDocument {
         spec_digest: side.plan.spec_digest.clone(),
         steps: side.plan.steps.len(),
         verdict: side.plan.verdict.clone(),
+        changes,
         edited: side.edited(other),
     }
 }

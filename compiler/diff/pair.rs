@@ -107,7 +107,7 @@ impl<'a> Pair<'a> {
             // Nothing differs any more once it is read with the new names.
             (Some(_), Some(_)) => Fate::Renamed,
         };
-        let Difference { parts, artifacts } = found.meant;
+        let Difference { parts, artifacts, translation_changed } = found.meant;
         let change = StepChange {
             id: id.to_owned(),
             was: was.cloned(),
@@ -119,6 +119,7 @@ impl<'a> Pair<'a> {
             because: step.because.clone(),
             edits: Vec::new(),
             parts,
+            translation_changed,
             artifacts: artifacts.iter().map(|artifact| artifact.path.clone()).collect(),
         };
         Some(Compared { change, artifacts, words: found.words })

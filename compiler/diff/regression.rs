@@ -100,12 +100,12 @@ impl Scale<'_> {
         let finals: Vec<&StepDocument> = self.worse.steps.iter().filter(is_final).collect();
         let finding_of = |step: &StepDocument| {
             let Some(place) = new.get(&step.id) else {
-                return Some(format!("a step of the team's own is gone: {}", step.title.en));
+                return Some(format!("a hook was removed: {}", step.title.en));
             };
             let passed: Vec<&&StepDocument> =
                 finals.iter().filter(|other| new.get(&other.id) < Some(place) && old.get(&other.id) > old.get(&step.id)).collect();
             let first = passed.first()?;
-            Some(format!("stands behind {}, which stood behind it and takes something away{}", first.id, and_more(passed.len() - 1)))
+            Some(format!("now runs after the destructive step {}{}", first.id, and_more(passed.len() - 1)))
         };
         let own = self.better.steps.iter().filter(|step| Author::of(step) == Author::Team);
         own.filter_map(|step| Some(finding(Concern::OwnStep, Some(&step.id), finding_of(step)?))).collect()
@@ -141,7 +141,7 @@ impl Scale<'_> {
         let (better, worse) = (&self.better.verdict, &self.worse.verdict);
         let mut found = Vec::new();
         if better.survives_any_one_host && !worse.survives_any_one_host {
-            let text = self.either("at some steps there is a machine that must not fail", "any one machine may fail at every step");
+            let text = self.either("some steps have a single point of failure", "any one machine may fail at every step");
             found.push(finding(Concern::SurvivesAnyOneHost, None, text));
         }
         if worse.lowest_etcd_tolerance < better.lowest_etcd_tolerance {
@@ -194,7 +194,7 @@ impl Scale<'_> {
             let new: Vec<&str> = fatal(step).into_iter().filter(|host| is_new(step, host) && said.insert(*host)).collect();
             if !new.is_empty() {
                 let also = self.worse.steps.iter().filter(|other| new.iter().all(|host| is_new(other, host))).count();
-                let words = self.either("must not fail", "may fail now");
+                let words = self.either("single point of failure", "no longer a single point of failure");
                 let text = format!("{words}: {}{}", new.join(", "), at_more_steps(also.saturating_sub(1)));
                 found.push(finding(Concern::FatalHosts, Some(&step.id), text));
             }

@@ -44,6 +44,7 @@ impl Renaming {
             title: plan.title.clone(),
             spec_digest: plan.spec_digest.clone(),
             verdict: self.verdict(&plan.verdict),
+            changes: None,
             topology: plan.topology.clone(),
             cluster: plan.cluster.clone(),
             machines: plan.machines.clone(),

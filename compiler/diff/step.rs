@@ -4,7 +4,7 @@
 //! because one edit changes every row that follows it; nor what the step waits for, which follows from where the others stand.
 
 use std::borrow::Cow;
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use crate::render::document::{Command, OperationDocument, OperationLine, StepDocument, Text, Trouble, Words};
 
@@ -19,6 +19,7 @@ use super::visible::visible;
 pub(super) struct Difference {
     pub parts: Vec<PartChange>,
     pub artifacts: Vec<Changed>,
+    pub translation_changed: bool,
 }
 
 impl Difference {
@@ -30,7 +31,8 @@ impl Difference {
             (None, Some(one)) => alone(one).map(|(part, text)| PartChange { part, diff: unified::lines("", &text) }).collect(),
             (None, None) => Vec::new(),
         };
-        Self { parts, artifacts: artifacts(before, after) }
+        let translation_changed = before.zip(after).is_some_and(|(old, new)| is_retranslated(&old.document, &new.document));
+        Self { parts, artifacts: artifacts(before, after), translation_changed }
     }
 
     /// What differs also as it was written: what is the same to the letter is no difference, though a name in it should mean something else now.
@@ -43,7 +45,7 @@ impl Difference {
     }
 
     pub(super) fn is_nothing(&self) -> bool {
-        self.parts.is_empty() && self.artifacts.is_empty()
+        self.parts.is_empty() && self.artifacts.is_empty() && !self.translation_changed
     }
 }
 
@@ -95,7 +97,7 @@ fn alone(step: &Version<'_>) -> impl Iterator<Item = (Part, String)> {
 fn texts(step: &StepDocument) -> [(Part, String); 8] {
     [
         (Part::Action, action(step)),
-        (Part::Title, both(&step.title)),
+        (Part::Title, step.title.en.clone()),
         (Part::Preconditions, written(&step.preconditions)),
         (Part::Run, written(&step.run)),
         (Part::Verify, written(&step.verify)),
@@ -189,10 +191,13 @@ fn is_made(line: &str, id: &str) -> bool {
     version.is_some_and(|version| version.chars().all(|one| one.is_ascii_alphanumeric() || ".-+".contains(one)))
 }
 
+/// `Caused by /spec/target/controlPlane/0 of the spec. Change the spec, not this file.` Plans before format 1.12 have
 /// `Caused by line 59, column 20 of the spec: /spec/target/controlPlane/0. Change the spec, not this file.`
 fn is_caused(line: &str) -> bool {
-    let said = comment(line).and_then(|said| said.strip_prefix("Caused by line ")?.strip_suffix(". Change the spec, not this file."));
-    let Some((place, pointer)) = said.and_then(|said| said.split_once(" of the spec: ")) else { return false };
+    let cause = comment(line).and_then(|text| text.strip_prefix("Caused by ")?.strip_suffix(". Change the spec, not this file."));
+    let Some(cause) = cause else { return false };
+    let with_line = || cause.strip_prefix("line ")?.split_once(" of the spec: ");
+    let Some((place, pointer)) = cause.strip_suffix(" of the spec").map(|pointer| ("", pointer)).or_else(with_line) else { return false };
     let is_plain = |one: char| one.is_ascii_alphanumeric() || "/._~-".contains(one);
     place.chars().all(|one| one.is_ascii_digit() || " ,column".contains(one)) && pointer.chars().all(is_plain)
 }
@@ -203,7 +208,7 @@ fn written(commands: &[Command]) -> String {
         let Command { on, note, shell, expect, timeout_seconds, retry_every_seconds } = command;
         let every = retry_every_seconds.map(|seconds| format!(", again every {seconds} s"));
         let head = format!("# on {on}, within {timeout_seconds} s{}\n", every.unwrap_or_default());
-        let note = note.iter().map(|note| format!("# {}\n# {}\n", note.en, note.zh)).collect::<String>();
+        let note = note.iter().map(|note| format!("# {}\n", note.en)).collect::<String>();
         let shell: String = shell.trim_end_matches('\n').split('\n').map(|line| format!("  {line}\n")).collect();
         let expect = expect.iter().map(|expect| format!("# expect: {expect}\n")).collect::<String>();
         head + &note + &shell + &expect
@@ -214,24 +219,37 @@ fn written(commands: &[Command]) -> String {
 fn action(step: &StepDocument) -> String {
     let line = |operation: &OperationDocument| {
         let one = |line: &OperationLine| {
-            let machines = [("changes", &line.changes), ("asks", &line.asks)].into_iter().filter(|(_, names)| !names.is_empty());
+            let machines = [("changes", &line.changes), ("reads from", &line.asks)].into_iter().filter(|(_, names)| !names.is_empty());
             let machines = machines.map(|(verb, names)| format!("; {verb} {}", names.join(", ")));
             format!("\n{}: {}{}", line.moment, line.command, machines.collect::<String>())
         };
         format!("\noperation {}{}", operation.name, operation.lines.iter().map(one).collect::<String>())
     };
-    let destructive = if step.destructive { "\ntakes something away" } else { "" };
+    let destructive = if step.destructive { "\ndestructive" } else { "" };
     format!("{}{destructive}{}", step.action, step.operation.as_ref().map(line).unwrap_or_default())
 }
 
-fn both(text: &Text) -> String {
-    format!("{}\n{}", text.en, text.zh)
+/// Whether an English text that both versions contain has another Chinese translation.
+fn is_retranslated(before: &StepDocument, after: &StepDocument) -> bool {
+    let new = translations(after);
+    translations(before).iter().any(|(english, old)| new.get(english).is_some_and(|new| new != old))
 }
 
-/// The words besides commands, in both languages, each with what it is.
+fn translations(step: &StepDocument) -> BTreeMap<&str, BTreeSet<&str>> {
+    let Words { why, risk, no_way_back, trouble, pause, unlike } = &step.words;
+    let notes = [&step.preconditions, &step.run, &step.verify, &step.rollback].into_iter().flatten().flat_map(|command| &command.note);
+    let trouble = trouble.iter().flat_map(|Trouble { symptom, action }| [symptom, action]);
+    let mut all = BTreeMap::<&str, BTreeSet<&str>>::new();
+    for text in notes.chain([&step.title]).chain(why).chain(risk).chain(no_way_back).chain(trouble).chain(pause).chain(unlike) {
+        all.entry(&text.en).or_default().insert(&text.zh);
+    }
+    all
+}
+
+/// The words besides commands, in English, each with what it is.
 fn words(step: &StepDocument) -> String {
     let Words { why, risk, no_way_back, trouble, pause, unlike } = &step.words;
-    let labelled = |label: &'static str, text: &Text| format!("{label}: {}", both(text));
+    let labelled = |label: &'static str, text: &Text| format!("{label}: {}", text.en);
     let trouble = trouble.iter().flat_map(|Trouble { symptom, action }| [labelled("trouble", symptom), labelled("then", action)]);
     let own = step.no_way_back.iter().filter(|why| no_way_back.as_ref().is_none_or(|text| text.en != **why));
     let all = why.iter().map(|text| labelled("why", text));

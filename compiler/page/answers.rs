@@ -1,4 +1,4 @@
-//! The answers at the top of the page. Steps are counted, and their columns named.
+//! The answers at the top of the page. Steps are counted, and listed by their numbers.
 
 use std::collections::BTreeSet;
 
@@ -13,14 +13,17 @@ use crate::render::timetable::{Timetable, runs, stretches};
 #[derive(Serialize)]
 struct Steps {
     count: usize,
-    /// The numbers of the first and the last column of each stretch.
-    columns: Vec<[usize; 2]>,
+    /// For each range of steps: the numbers of the first and the last, and the column of the first.
+    ranges: Vec<[usize; 3]>,
 }
 
+/// The page shows eight ranges, and an ellipsis if there is a ninth.
+const MOST_RANGES: usize = 9;
+
 fn steps(table: &Timetable<'_>, holds: impl Fn(&StepDocument) -> bool) -> Steps {
-    let counts: Vec<usize> = table.columns.iter().map(|column| column.steps.iter().filter(|step| holds(step)).count()).collect();
-    let columns = stretches(counts.iter().map(|count| *count > 0)).into_iter().map(|range| [range.start + 1, range.end]);
-    Steps { count: counts.iter().sum(), columns: columns.collect() }
+    let all = || table.plan.steps.iter().map(&holds);
+    let ranges = stretches(all()).into_iter().take(MOST_RANGES).map(|range| [range.start + 1, range.end, table.column_of(range.start)]);
+    Steps { count: all().filter(|holds| *holds).count(), ranges: ranges.collect() }
 }
 
 pub fn of(table: &Timetable<'_>) -> Value {
@@ -33,7 +36,7 @@ pub fn of(table: &Timetable<'_>) -> Value {
     let without_rollback = steps(table, |step| step.no_way_back.is_some());
     let notable = [&lowest].into_iter().chain(disruptions.iter().map(|(_, steps)| steps)).chain([&without_rollback]);
     json!({
-        "opens_at": notable.flat_map(|steps| &steps.columns).next().map_or(1, |[first, _]| *first),
+        "opens_at": notable.flat_map(|steps| &steps.ranges).next().map_or(1, |[.., column]| *column),
         "safety": safety(table),
         "tolerance": verdict.lowest_etcd_tolerance,
         "lowest": lowest,

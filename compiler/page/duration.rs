@@ -21,8 +21,8 @@ pub struct Durations {
     pub columns: Vec<Option<u64>>,
     /// The seconds up to each moment; empty unless every step has a figure.
     pub elapsed: Vec<u64>,
-    /// The number of the column of the step in which the change window ends, if every step has a figure.
-    overruns_at: Option<usize>,
+    /// The number and the column of the step in which the change window ends, if every step has a figure.
+    overruns_at: Option<[usize; 2]>,
 }
 
 impl Durations {
@@ -38,9 +38,9 @@ impl Durations {
                 Some(*sum)
             });
             let ends: Vec<u64> = sums.collect();
-            durations.elapsed = [0].into_iter().chain(indexes.clone().filter_map(|indexes| ends.get(indexes.last()?).copied())).collect();
+            durations.elapsed = [0].into_iter().chain(indexes.filter_map(|indexes| ends.get(indexes.last()?).copied())).collect();
             let late = table.plan.change_window().and_then(|window| ends.iter().position(|end| *end > window.seconds.into()));
-            durations.overruns_at = indexes.zip(1..).find_map(|(mut own, number)| own.any(|index| Some(index) == late).then_some(number));
+            durations.overruns_at = late.map(|index| [index + 1, table.column_of(index)]);
         }
         durations
     }

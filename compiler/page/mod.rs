@@ -12,7 +12,7 @@ mod steps;
 
 use serde_json::json;
 
-use crate::render::document::PlanDocument;
+use crate::render::document::{Changes, PlanDocument};
 use crate::render::timetable::{Chart, Timetable};
 use crate::render::{self, Language, RenderError};
 
@@ -51,7 +51,11 @@ pub fn page(input: &Input<'_>) -> Result<Page, RenderError> {
     let durations = Durations::of(&table, input.earlier_runs);
     let chart = Chart::of(&table, &durations.elapsed);
     let (grid, storyboard) = (machines::Grid::of(&table), machines::storyboard(&table));
+    let changes = plan.changes.clone().unwrap_or_else(|| Changes::of(plan));
+    let lines = changes.short_lines(Language::English).into_iter().zip(changes.short_lines(Language::Chinese));
     let values = json!({
+        "changes": lines.collect::<Vec<_>>(),
+        "endpoint": changes.endpoint,
         "lang": input.language.code(),
         "plan": {
             "id": input.plan_id, "title": plan.title, "migration": plan.migration, "cluster": plan.cluster.name,

@@ -22,6 +22,7 @@ pub fn columns(table: &Timetable<'_>, durations: &Durations) -> Vec<Value> {
             |commands: &[Command]| commands.iter().map(|command| json!({ "note": command.note, "on": command.on })).collect::<Vec<_>>();
         let commands = [&first.preconditions, &first.run, &first.verify, &first.rollback].map(|commands| notes(commands));
         json!({
+            "label": column.label(), "numbers": column.numbers(), "waits": steps().any(|step| step.waits_for_a_person()),
             "id": first.id, "last": column.last.id, "count": column.steps.len(), "is_mixed": column.is_mixed,
             "title": if column.is_mixed { table.title_of(&first.phase) } else { column.title() },
             "marks": column.marks,

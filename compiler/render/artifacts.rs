@@ -1,6 +1,7 @@
 //! The files of one step.
 //!
-//! Every one starts with a comment that names the generator, the step and the line of the spec that caused it.
+//! Every one starts with a comment that names the generator, the step and the JSON pointer of the part of the spec that caused it.
+//! It has no line number, so that a comment in the spec changes no artifact.
 
 use serde_json::{Map, json};
 
@@ -40,13 +41,10 @@ fn text(engine: &Engine, body: &Body, header: &str) -> Result<String, RenderErro
 
 /// The comment with which the files of a step begin.
 pub fn header(step: &StepDocument) -> String {
-    let because = &step.because;
     format!(
-        "# Made by replank {} for step {}.\n# Caused by line {}, column {} of the spec: {}. Change the spec, not this file.\n",
+        "# Made by replank {} for step {}.\n# Caused by {} of the spec. Change the spec, not this file.\n",
         env!("CARGO_PKG_VERSION"),
         step.id,
-        because.line,
-        because.column,
-        because.pointer,
+        step.because.pointer,
     )
 }

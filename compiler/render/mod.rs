@@ -6,6 +6,7 @@
 mod artifacts;
 mod assemble;
 mod catalog;
+pub mod changes;
 pub mod digest;
 pub mod document;
 mod engine;
@@ -25,8 +26,8 @@ use std::collections::BTreeMap;
 
 use rayon::prelude::*;
 
-pub use assemble::Input;
-use document::{PlanDocument, StepDocument};
+pub use assemble::{Input, summary};
+use document::{PlanDocument, StepDocument, Text};
 use engine::{Context, Engine};
 use example::Marks;
 use fleet::Prepared;
@@ -93,6 +94,16 @@ impl Language {
     #[must_use]
     pub fn page(self, name: &str) -> String {
         format!("{name}{}", self.ending())
+    }
+}
+
+impl Text {
+    #[must_use]
+    pub fn get(&self, language: Language) -> &str {
+        match language {
+            Language::English => &self.en,
+            Language::Chinese => &self.zh,
+        }
     }
 }
 

@@ -7,6 +7,7 @@ use std::fmt;
 
 use crate::render::{Tree, is_artifact};
 
+use super::attributes;
 use super::existing::{Condition, Existing};
 
 /// How many files a new plan adds, removes and changes.
@@ -66,7 +67,7 @@ pub fn differences(found: &Existing, expected: &Tree) -> Vec<Difference> {
     let extra = found
         .ours
         .keys()
-        .filter(|path| !expected.files.contains_key(*path) && present(path).is_some())
+        .filter(|path| *path != attributes::PATH && !expected.files.contains_key(*path) && present(path).is_some())
         .map(|path| Difference::Extra { path: path.clone() });
     let differs = expected.files.iter().filter_map(|(path, content)| match present(path) {
         None => Some(Difference::Missing { path: path.clone() }),
@@ -79,7 +80,7 @@ pub fn differences(found: &Existing, expected: &Tree) -> Vec<Difference> {
 }
 
 /// Where a file names the spec as a whole, or a line of it. Any change of the spec changes these, so that they tell a reader nothing.
-const ORIGINS: &[&str] = &["from the spec sha256:", "\"specDigest\": ", "Caused by line ", "spec 文件第 ", "规格文件第 "];
+const ORIGINS: &[&str] = &["from the spec sha256:", "\"specDigest\": ", "Caused by ", "spec 文件第 ", "规格文件第 "];
 
 /// Lines are compared with their ends, so that no difference goes without one. The first that is named says more than that the
 /// spec changed, where there is such a line.

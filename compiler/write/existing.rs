@@ -9,6 +9,7 @@ use std::path::{Path, PathBuf};
 use crate::render::digest;
 
 use super::WriteError;
+use super::attributes;
 use super::folder::{Entries, Folder};
 use super::halves::each;
 
@@ -16,7 +17,7 @@ use super::halves::each;
 #[derive(Debug, Default)]
 pub struct Existing {
     pub present: bool,
-    /// Files that a plan in this directory lists, and `SHA256SUMS` itself. Empty when the directory holds no plan.
+    /// Files that a plan in this directory lists, `SHA256SUMS` itself, and an unedited `.gitattributes`. Empty when the directory holds no plan.
     pub ours: BTreeMap<String, Ours>,
     /// Everything else, relative to the directory; directories only when no file of ours is listed below them.
     pub foreign: BTreeMap<PathBuf, Kind>,
@@ -49,6 +50,11 @@ impl Existing {
     /// Whether the directory holds a plan, whole or not.
     pub fn is_plan(&self) -> bool {
         !self.ours.is_empty()
+    }
+
+    /// The number of files that `SHA256SUMS` lists, and itself.
+    pub fn count_listed(&self) -> usize {
+        self.ours.keys().filter(|path| *path != attributes::PATH).count()
     }
 
     /// What the entries of a directory are.
@@ -114,6 +120,9 @@ fn read_ours(folder: &Folder, found: &Entries) -> Result<BTreeMap<String, Ours>,
     // A merge that left its conflict in the list edited it.
     let condition = if listed.is_conflicted { Condition::Edited } else { Condition::Unchanged };
     ours.insert(digest::SUMS.to_owned(), Ours { condition, content: sums });
+    if let Some(content) = attributes::read_unedited(folder) {
+        ours.entry(attributes::PATH.to_owned()).or_insert(Ours { condition: Condition::Unchanged, content });
+    }
     Ok(ours)
 }
 

@@ -64,16 +64,27 @@ findings() {
   if [ "$(wc -l <<< "$shown")" -gt 20 ]; then printf '\n%s more: see the run.\n' "$(($(wc -l <<< "$shown") - 20))"; fi
 }
 
-# Whether the spec of the branch alone compiles to a plan: sets `checked`, 0 where it does.
+# Whether the spec of the branch alone compiles to a plan: sets `checked`, 0 where it does. Keeps the summary in $scratch/changes.
 check_head() {
   git cat-file blob "$head:$spec" > "$scratch/spec" || fail "git does not give $head:$spec"
   run check - --format short < "$scratch/spec"
   checked=$ended
   case $checked in
-    0) ;;
+    0) sed -n '/^changes:$/,$ s/^  //p' "$scratch/out" > "$scratch/changes" ;;
     3 | 4) cp -- "$scratch/said" "$scratch/findings" ;;
     *) fail_with check ;;
   esac
+}
+
+# What the plan of the branch changes in the cluster. The lines contain names and addresses, and no free text.
+changes() {
+  if [ ! -s "$scratch/changes" ]; then return; fi
+  local count fence='```'
+  count=$(wc -l < "$scratch/changes")
+  printf '\n%sdiff\n' "$fence"
+  head -n 100 -- "$scratch/changes"
+  printf '%s\n' "$fence"
+  if [ "$count" -gt 100 ]; then printf '\n%s more: see the review.\n' "$((count - 100))"; fi
 }
 
 no_plan() {
@@ -93,6 +104,7 @@ compared() {
         no_plan
       else
         printf '### A plan, and none before\n\nThe spec of before compiles to no plan: there is nothing to compare with. Read %s.\n' "$(code "$plan/REVIEW.md")"
+        changes
       fi
       ;;
     *) fail_with diff ;;
@@ -105,6 +117,7 @@ added() {
     no_plan
   else
     printf '### A new plan\n\nRead %s first.\n' "$(code "$plan/REVIEW.md")"
+    changes
   fi
 }
 
@@ -120,7 +133,7 @@ warned() {
   files=$(sed -n 's/^error: .*: \([0-9]* files\{0,1\} differs\{0,1\}\)$/\1/p' "$scratch/said")
   case $ended in
     0) ;;
-    5) printf '**%s is not what %s compiles to: %s. Mend it with %s**\n\n' "$(code "$plan")" "$(code "$spec")" "${files:-it holds no plan}" "$(code "$mend")" ;;
+    5) printf '**%s is not what %s compiles to: %s. To fix it, run %s**\n\n' "$(code "$plan")" "$(code "$spec")" "${files:-it holds no plan}" "$(code "$mend")" ;;
     3 | 4)
       # Where the branch alone compiles, what is checked out is merged with more than the branch knows.
       if [ "$checked" = 0 ]; then printf '**Merged with its base, the spec compiles to no plan: see the run.**\n\n'; fi

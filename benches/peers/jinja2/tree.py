@@ -39,9 +39,7 @@ def general(text, values):
         ('"line": ', "line", ","),
         ('"column": ', "column", "\n"),
         ('"schedulableNodes": ', "nodes", ","),
-        ("# Caused by line ", "line", ","),
-        (", column ", "column", " of the spec: "),
-        (" of the spec: ", "pointer", ". "),
+        ("# Caused by ", "pointer", " of the spec. "),
     ]:
         text = text.replace(f"{before}{values[name]}{after}", before + OPEN + name + CLOSE + after)
     return text

@@ -3,7 +3,7 @@ local fleet = std.extVar('fleet');
 
 local head(step, machine) = |||
   # Made by replank %(release)s for step %(step)s/%(name)s.
-  # Caused by line %(line)d, column %(column)d of the spec: /spec/target/workers/%(index)d. Change the spec, not this file.
+  # Caused by /spec/target/workers/%(index)d of the spec. Change the spec, not this file.
 ||| % (machine { release: fleet.release, step: step });
 
 local known = std.join('', ['%(address)s %(name)s\n' % other for other in fleet.known]);

@@ -63,7 +63,7 @@ fn against_sums(directory: &Directory<'_>, output: &Output) -> Exit {
     let Directory { name, found } = directory;
     let parts = directory.against_sums();
     if parts.is_empty() {
-        output.result(&format!("{name}: {} as replank wrote them", report::counted(found.ours.len(), "file")));
+        output.result(&format!("{name}: {} as replank wrote them", report::counted(found.count_listed(), "file")));
         return Exit::Done;
     }
     tell(Vec::new(), parts, output);

@@ -13,6 +13,7 @@ use super::room::{Worth, by_worth, capped, fitting, left_out, worth};
 use crate::diff::document::{
     ArtifactChange, ColumnChange, Concern, DiffDocument, Edit, Fact, Fate, Finding, PartChange, RowChange, StepChange, WordChange,
 };
+use crate::diff::visible::visible;
 
 /// Bytes at most. Below GitHub's limit by what a workflow may put around it; bytes, because who counts characters is not told.
 pub const BUDGET: usize = 60_000;
@@ -26,6 +27,7 @@ const SHORT: usize = 1_200;
 /// The comment, within `budget` bytes. `command` shows the same without a limit.
 pub fn comment(diff: &DiffDocument, budget: usize, command: &str) -> String {
     let mut text = capped(&head(diff), budget / 2);
+    text.push_str(&changes(diff, budget / 8));
     let room = |text: &str| budget.saturating_sub(RESERVE).saturating_sub(text.len());
     let steps_by_id: BTreeMap<&str, &StepChange> = diff.steps.iter().map(|step| (step.id.as_str(), step)).collect();
     let item = |finding: &Finding| {
@@ -97,6 +99,19 @@ fn head(diff: &DiffDocument) -> String {
     text
 }
 
+/// What the plan changes in the cluster. The changes that only the new plan has get the room first.
+fn changes(diff: &DiffDocument, room: usize) -> String {
+    let mut text = String::new();
+    for (heading, lines) in phrase::changes(diff) {
+        // Escaped first, so that the lines are measured as they are shown.
+        let lines = lines.iter().map(|line| format!("{}\n", visible(line).replace('`', "'"))).collect();
+        let (kept, left) = fitting(lines, room.saturating_sub(text.len()));
+        let block = if kept.is_empty() { kept } else { fenced(&kept) };
+        let _ = write!(text, "\n**{}**\n\n{block}{}", capital(heading), left_out(left, ["change", "changes"]));
+    }
+    text
+}
+
 /// How many machines with another name or address are named.
 const RENAMED: usize = 10;
 
@@ -112,9 +127,9 @@ fn item(finding: &Finding, because: Option<String>) -> Item {
         Concern::AcceptedRisk => format!("⚠ {}", prose(finding.text.split(" (").next().unwrap_or_default())),
         Concern::Policy => "policy".to_owned(),
         Concern::Address => "addresses".to_owned(),
-        Concern::SurvivesAnyOneHost => "a machine that must not fail".to_owned(),
+        Concern::SurvivesAnyOneHost => "single point of failure".to_owned(),
         Concern::EtcdTolerance => "etcd tolerance".to_owned(),
-        Concern::FatalHosts => "must not fail".to_owned(),
+        Concern::FatalHosts => "single points of failure".to_owned(),
         Concern::NoWayBack => "cannot be rolled back".to_owned(),
         Concern::VirtualIpGap => "gap of the virtual IP".to_owned(),
         Concern::SchedulableNodes => "schedulable nodes".to_owned(),
@@ -323,7 +338,7 @@ fn contents(diff: &DiffDocument, room: usize) -> String {
     let parts: Vec<String> = diff.steps.iter().flat_map(|step| step.parts.iter().map(move |change| part(step, change))).collect();
     let paths: usize = diff.artifacts.iter().map(|change| change.paths.len()).sum();
     let sections = [
-        (format!("Commands and words: {}", phrase::counted(parts.len(), "change")), ["change", "changes"], parts),
+        (format!("Commands and texts: {}", phrase::counted(parts.len(), "change")), ["change", "changes"], parts),
         (format!("Files: {paths}"), ["group of files", "groups of files"], diff.artifacts.iter().map(artifact).collect()),
     ];
     let mut rest = room.saturating_sub(300);

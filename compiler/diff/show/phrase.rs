@@ -5,6 +5,7 @@
 use std::collections::BTreeSet;
 
 use crate::diff::document::{DiffDocument, Edit, Fate, Finding, Part, SideDocument, StepChange};
+use crate::render::Language;
 
 pub(super) fn counted(count: usize, noun: &str) -> String {
     match count {
@@ -113,6 +114,23 @@ pub(super) fn verdict(diff: &DiffDocument) -> Vec<(&'static str, String, String)
     ]
 }
 
+/// What the newer plan changes in the cluster, compared with the older one: a heading and lines for each part that is not empty.
+pub(super) fn changes(diff: &DiffDocument) -> Vec<(&'static str, Vec<String>)> {
+    if diff.is_nothing() {
+        return Vec::new();
+    }
+    let (before, after) = (&diff.before.changes, &diff.after.changes);
+    let new = after.without(before);
+    let same = after.without(&new);
+    let parts = [
+        ("changes to the cluster, only in the new plan", new),
+        ("changes to the cluster, only in the old plan", before.without(after)),
+        ("changes to the cluster, in both plans", same),
+    ];
+    let parts = parts.into_iter().filter(|(_, changes)| !changes.is_empty());
+    parts.map(|(heading, changes)| (heading, changes.short_lines(Language::English).iter().map(ToString::to_string).collect())).collect()
+}
+
 /// `40-add/x: sentence`.
 pub(super) fn finding(finding: &Finding) -> (Option<&str>, &str) {
     (finding.step.as_deref(), &finding.text)
@@ -131,6 +149,7 @@ pub(super) fn steps(steps: &[String]) -> String {
 /// What changed of a step, in a few words: `commands, file etcd.service`.
 pub(super) fn what(step: &StepChange) -> String {
     let parts = step.parts.iter().map(|change| part(change.part).to_owned());
+    let parts = parts.chain(step.translation_changed.then(|| "Chinese text".to_owned()));
     let names: Vec<&str> = step.artifacts.iter().map(|path| path.rsplit('/').next().unwrap_or(path)).collect();
     let files = match names.as_slice() {
         [] => None,
@@ -156,7 +175,7 @@ pub(super) fn part(part: Part) -> &'static str {
         Part::Verify => "verification",
         Part::Rollback => "rollback",
         Part::RollbackLeaves => "what the rollback leaves",
-        Part::Words => "words",
+        Part::Words => "explanation",
     }
 }
 

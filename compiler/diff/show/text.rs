@@ -22,6 +22,7 @@ fn all(diff: &DiffDocument) -> String {
     let mut text = String::new();
     // Writing into a `String` cannot fail.
     let _ = writeln!(text, "{}: {}", diff.migration, phrase::headline(diff));
+    text.extend(phrase::changes(diff).into_iter().map(|(heading, lines)| section(heading, lines.into_iter())));
     text.push_str(&verdict(diff));
     text.push_str(&findings("worse", '!', &diff.regressions));
     text.push_str(&findings("accepted for another reason", '*', &diff.reworded));

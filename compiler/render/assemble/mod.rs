@@ -10,10 +10,12 @@ mod systemd;
 
 use indexmap::IndexMap;
 
+use super::changes::Cluster;
 use super::document::{
-    AcceptedRiskDocument, ArtifactDocument, Because, CandidateDocument, EtcdFrame, ExposureDocument, FORMAT_VERSION, FrameDocument,
-    Generator, LeftoversDocument, MachineDocument, OperationDocument, OperationLine, PlanDocument, PolicyDocument, SshDocument,
-    StateDocument, StepDocument, TemporaryDocument, Text, TopologyDocument, TopologyPair, VerdictDocument, VirtualIpFrameDocument, Words,
+    AcceptedRiskDocument, ArtifactDocument, Because, CandidateDocument, Changes, EtcdFrame, ExposureDocument, FORMAT_VERSION,
+    FrameDocument, Generator, LeftoversDocument, MachineDocument, OperationDocument, OperationLine, PlanDocument, PolicyDocument,
+    SshDocument, StateDocument, StepDocument, TemporaryDocument, Text, TopologyDocument, TopologyPair, VerdictDocument,
+    VirtualIpFrameDocument, Words,
 };
 use super::example::Own;
 use super::{Language, RenderError, digest, phase_titles};
@@ -75,7 +77,7 @@ pub fn own(input: &Input<'_>, index: usize) -> Option<Own> {
 /// The document without its steps.
 pub fn document(input: &Input<'_>) -> Result<PlanDocument, RenderError> {
     let migration = input.migration;
-    let machines = migration.machines.values().map(|each| (each.name.to_string(), machine(each)));
+    let (topology, cluster, machines) = (topologies(migration), cluster::cluster(migration), machines(migration));
     Ok(PlanDocument {
         format_version: FORMAT_VERSION.into(),
         generator: Generator { name: "replank".into(), version: env!("CARGO_PKG_VERSION").into() },
@@ -83,13 +85,10 @@ pub fn document(input: &Input<'_>) -> Result<PlanDocument, RenderError> {
         title: migration.title.clone(),
         spec_digest: format!("sha256:{}", digest::of_text(input.source.text())),
         verdict: verdict(input.ledger),
-        topology: TopologyPair {
-            source: topology(&migration.source),
-            target: topology(&migration.target),
-            temporary: temporary(&migration.temporary),
-        },
-        cluster: cluster::cluster(migration),
-        machines: machines.collect::<IndexMap<_, _>>(),
+        changes: Some(changes(Cluster { topology: &topology, settings: &cluster, machines: &machines }, input.plan)),
+        topology,
+        cluster,
+        machines,
         storage: migration.storage.iter().map(storage::application).collect(),
         policy: Some(policy(&migration.policy)),
         schedule: impact::schedule(&migration.schedule),
@@ -99,6 +98,24 @@ pub fn document(input: &Input<'_>) -> Result<PlanDocument, RenderError> {
         steps: Vec::new(),
         scripts: IndexMap::new(),
     })
+}
+
+/// The field `changes` of plan.json, without rendering the plan.
+pub fn summary(migration: &Migration, plan: &Plan) -> Changes {
+    changes(Cluster { topology: &topologies(migration), settings: &cluster::cluster(migration), machines: &machines(migration) }, plan)
+}
+
+fn changes(cluster: Cluster<'_>, plan: &Plan) -> Changes {
+    let actions: Vec<String> = plan.steps.iter().map(|step| step.action.to_string()).collect();
+    Changes::of_actions(cluster, actions.iter().map(String::as_str))
+}
+
+fn topologies(migration: &Migration) -> TopologyPair {
+    TopologyPair { source: topology(&migration.source), target: topology(&migration.target), temporary: temporary(&migration.temporary) }
+}
+
+fn machines(migration: &Migration) -> IndexMap<String, MachineDocument> {
+    migration.machines.values().map(|each| (each.name.to_string(), machine(each))).collect()
 }
 
 fn verdict(ledger: &Ledger) -> VerdictDocument {

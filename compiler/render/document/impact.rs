@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use super::{ExposureDocument, FrameDocument};
+use super::{ExposureDocument, FrameDocument, StepDocument};
 
 /// What a step means for machines, operators and users. Since 1.9.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
@@ -43,6 +43,13 @@ impl Impact {
         disruptions: BTreeSet::new(),
         estimated_seconds: None,
     };
+}
+
+impl StepDocument {
+    /// Whether the step waits until a person has switched a machine off, reinstalled it, or changed an unmanaged load balancer.
+    pub fn waits_for_a_person(&self) -> bool {
+        matches!(self.verb(), "machine.fence" | "machine.reinstall" | "load-balancer.await")
+    }
 }
 
 /// Whether the migration may pause after a step.

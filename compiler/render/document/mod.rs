@@ -3,6 +3,7 @@
 //! The shape is a contract (DESIGN 1.3): a minor version may add fields, consumers ignore what they do not know. Figures are
 //! counts unless the field's name carries a unit.
 
+mod changes;
 mod cluster;
 mod impact;
 mod ledger;
@@ -15,6 +16,7 @@ use indexmap::IndexMap;
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
+pub use changes::{ChangeKind, Changes, Component, Effect, EndpointChange, MachineChange, MachineGroup, Role};
 pub use cluster::{
     CalicoDocument, ClusterDocument, DatastoreDocument, DistributionDocument, EtcdApiDocument, EtcdDeploymentDocument, EtcdDocument,
     K3sDocument, KubeVipDocument, KubeadmDocument, KubeanDocument, LoadBalancerDocument, RuntimeDocument, SecretDocument,
@@ -33,8 +35,8 @@ pub use systemd::{ComponentDocument, DnsDocument, FlannelDocument, SettingDocume
 /// and `storage`; 1.5 which steps are `destructive`, and the `policy`; 1.6 settings of single machines, and accepted
 /// risks in Chinese; 1.7 the `scripts` of the steps; 1.8 the command that says whether an application's
 /// volumes are `healed`; 1.9 `schedule`, `phases`, `nodes`, kubeadm's `workersOnly`, and the `impact` of each step; 1.10 stacked etcd,
-/// and who answers at the endpoint; 1.11 the `manifest` of keepalived and of the load balancer.
-pub const FORMAT_VERSION: &str = "1.11";
+/// and who answers at the endpoint; 1.11 the `manifest` of keepalived and of the load balancer; 1.12 `changes`.
+pub const FORMAT_VERSION: &str = "1.12";
 
 /// A compiled migration plan.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
@@ -49,6 +51,9 @@ pub struct PlanDocument {
     /// `sha256:` and the digest of the spec's text, without a byte order mark and with `\n` at the end of each line.
     pub spec_digest: String,
     pub verdict: VerdictDocument,
+    /// What the plan changes in the cluster. Since 1.12.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub changes: Option<Changes>,
     /// Who plays which role at both ends.
     pub topology: TopologyPair,
     /// How the cluster is set up, at both ends alike. Since 1.1.

@@ -35,7 +35,7 @@ pub fn render(
     let reviewed = languages.iter().copied().chain([Language::English]).collect();
     let others = || {
         rayon::join(
-            || review::render(engine, head, outlines, &scripts(outlines, sections), &reviewed),
+            || review::render(engine, head, outlines, &said, &scripts(outlines, sections), &reviewed),
             || run::render(engine, head, &said, sections),
         )
     };

@@ -5,20 +5,24 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Range;
 
-use indexmap::IndexMap;
+use indexmap::{IndexMap, IndexSet};
 use serde::Serialize;
 use serde_json::{Value, json};
 
-use super::alike::NAME;
+use super::alike::{NAME, Said};
 use super::sections::{LEAST, stands_alike};
-use crate::render::document::{ArtifactDocument, ExposureDocument, FrameDocument, PlanDocument, StepDocument, Text};
+use crate::render::document::{ArtifactDocument, Disruption, ExposureDocument, FrameDocument, PlanDocument, StepDocument, Text};
 use crate::render::engine::{Context, Engine};
-use crate::render::timetable::{Chart, Timetable};
+use crate::render::timetable::{Chart, Timetable, stretches};
 use crate::render::{Language, RenderError};
 
 /// Consecutive steps after which the cluster stands alike.
 #[derive(Serialize)]
 struct Row<'a> {
+    /// The position of the first step in plan.json, from 1.
+    number: usize,
+    /// That of the phase, if the row has several steps.
+    title: Text,
     id: &'a str,
     /// The file with its commands.
     script: &'a str,
@@ -36,19 +40,26 @@ pub fn render(
     engine: &Engine,
     head: &PlanDocument,
     steps: &[StepDocument],
+    said: &[Said<'_>],
     scripts: &IndexMap<String, String>,
     languages: &BTreeSet<Language>,
 ) -> Result<BTreeMap<String, String>, RenderError> {
     let own = json!({
         "count": steps.len(),
         "fatal": steps.iter().filter(|step| !step.after.survives_any_one_host).count(),
+        "fatal_hosts": steps.iter().flat_map(|step| &step.after.fatal_hosts).collect::<IndexSet<_>>(),
+        "is_as_today": steps.iter().flat_map(|step| &step.after.fatal_hosts).all(|host| head.before.fatal_hosts.contains(host)),
+        "disruptions": disruptions(steps),
+        "hooks": numbers(steps, |step| step.verb() == "hook.run"),
+        "waits": waits(steps, said),
+        "has_virtual_ip": steps.iter().map(|step| &step.after).chain([&head.before]).any(|frame| frame.virtual_ip.is_some()),
         "safe_from": safe_from(head, steps),
         "final": steps.iter().filter(|step| step.no_way_back.is_some()).count(),
         "standstills": standstills(steps),
         "reloads": steps.iter().filter(|step| step.action.starts_with("load-balancer.reconfigure(")).count(),
         "systems": systems(head),
         "points": points(steps),
-        "rows": rows(steps, scripts),
+        "rows": rows(head, steps, said, scripts),
         "operated": steps.iter().filter(|step| step.operation.is_some()).map(|step| json!({ "id": step.id, "operation": step.operation })).collect::<Vec<_>>(),
         "artifacts": by_host(head, steps),
     });
@@ -56,7 +67,8 @@ pub fn render(
     let chart = Context::new(&json!({ "chart": Chart::of(&Timetable::of(head, steps), &[]), "is_picture": true }));
     let mut files = BTreeMap::new();
     for language in languages {
-        let own = Context::new(&json!({ "lang": language.code(), "timetable": language.timetable() }));
+        let changes: Vec<String> = head.changes.iter().flat_map(|changes| changes.lines(*language)).map(|line| line.to_string()).collect();
+        let own = Context::new(&json!({ "lang": language.code(), "timetable": language.timetable(), "changes": changes }));
         files.insert(language.page("REVIEW"), engine.render("review/review.md.j2", &own.clone().over(&shared))?);
         if !steps.is_empty() {
             files.insert(language.timetable().to_owned(), engine.render("page/timetable.svg.j2", &own.over(&chart))?);
@@ -96,15 +108,44 @@ fn ends<T>(items: &[T], run: Range<usize>) -> Option<(&T, Option<&T>, usize)> {
     Some((first, items.last().filter(|_| items.len() > 1), items.len()))
 }
 
-fn rows<'a>(steps: &'a [StepDocument], scripts: &'a IndexMap<String, String>) -> Vec<Row<'a>> {
+/// The first and last number of each range of steps that match.
+fn numbers(steps: &[StepDocument], matches: impl Fn(&StepDocument) -> bool) -> Vec<[usize; 2]> {
+    stretches(steps.iter().map(matches)).into_iter().map(|range| [range.start + 1, range.end]).collect()
+}
+
+fn disruptions(steps: &[StepDocument]) -> Vec<(Disruption, Vec<[usize; 2]>)> {
+    let kinds: BTreeSet<Disruption> = steps.iter().flat_map(|step| &step.impact().disruptions).copied().collect();
+    kinds.into_iter().map(|kind| (kind, numbers(steps, |step| step.impact().disruptions.contains(&kind)))).collect()
+}
+
+/// Outlines have no title: it is read from the step's part of plan.json.
+fn title(said: &[Said<'_>], index: usize) -> Text {
+    said.get(index).and_then(Said::whole).map(|step| step.title).unwrap_or_default()
+}
+
+/// Steps that wait for a person.
+fn waits(steps: &[StepDocument], said: &[Said<'_>]) -> Vec<Value> {
+    let waiting: Vec<_> = steps.iter().enumerate().filter(|(_, step)| step.waits_for_a_person()).collect();
+    let wait = |run| {
+        let ((index, step), last, count) = ends(&waiting, run)?;
+        let last = last.map(|(_, last)| &last.id);
+        Some(json!({ "number": index + 1, "id": step.id, "last": last, "count": count, "title": title(said, *index) }))
+    };
+    runs(&waiting, |(_, one), (_, other)| (&one.phase, one.verb()) == (&other.phase, other.verb())).into_iter().filter_map(wait).collect()
+}
+
+fn rows<'a>(head: &PlanDocument, steps: &'a [StepDocument], said: &[Said<'_>], scripts: &'a IndexMap<String, String>) -> Vec<Row<'a>> {
     let alike = |one: &StepDocument, other: &StepDocument| {
         one.phase == other.phase && one.during == other.during && stands_alike(&one.after, &other.after)
     };
-    let row = |run| {
+    let row = |run: Range<usize>| {
+        let index = run.start;
         let (first, last, count) = ends(steps, run)?;
         let nodes = last.unwrap_or(first).after.schedulable_nodes;
         let (id, script) = (&first.id, scripts.get(&first.id)?);
-        Some(Row { id, script, last: last.map(|last| last.id.as_str()), count, after: &first.after, nodes, during: first.during.as_ref() })
+        let title = last.and(head.phases.get(&first.phase)).cloned().unwrap_or_else(|| title(said, index));
+        let last = last.map(|last| last.id.as_str());
+        Some(Row { number: index + 1, title, id, script, last, count, after: &first.after, nodes, during: first.during.as_ref() })
     };
     runs(steps, alike).into_iter().filter_map(row).collect()
 }
@@ -118,15 +159,16 @@ fn standstills(steps: &[StepDocument]) -> Vec<Value> {
 
 /// Steps that cannot be rolled back, with the reason.
 fn points(steps: &[StepDocument]) -> Vec<Value> {
-    let points: Vec<_> = steps.iter().filter_map(|step| Some((step, step.words.no_way_back.as_ref()?))).collect();
-    let general = |(step, text): &(&StepDocument, &Text)| {
+    let points: Vec<_> =
+        steps.iter().zip(1..).filter_map(|(step, number)| Some((step, step.words.no_way_back.as_ref()?, number))).collect();
+    let general = |(step, text, _): &(&StepDocument, &Text, usize)| {
         let name = step.id.rsplit('/').next().unwrap_or_default();
         Text { en: text.en.replace(name, NAME), zh: text.zh.replace(name, NAME) }
     };
     let point = |run| {
         let (first, last, count) = ends(&points, run)?;
         let text = if last.is_some() { general(first) } else { first.1.clone() };
-        Some(json!({ "id": first.0.id, "last": last.map(|(last, _)| &last.id), "count": count, "text": text }))
+        Some(json!({ "number": first.2, "id": first.0.id, "last": last.map(|(last, ..)| &last.id), "count": count, "text": text }))
     };
     runs(&points, |one, other| one.0.phase == other.0.phase && general(one) == general(other)).into_iter().filter_map(point).collect()
 }

@@ -21,6 +21,8 @@ const MOST_BYTES: usize = 500_000;
 /// A line of the index.
 #[derive(Serialize)]
 struct Line<'a> {
+    /// The position of the first step in plan.json, from 1.
+    number: usize,
     link: String,
     id: &'a str,
     /// How many steps it stands for, and the last of them; none where it is one step.
@@ -96,7 +98,7 @@ impl Book<'_> {
     /// What every page says of the plan.
     fn head(&self, language: Language) -> Context {
         Context::new(&json!({
-            "generator": self.plan.generator, "specDigest": self.plan.spec_digest, "title": self.plan.title, "lang": language.code(),
+            "generator": self.plan.generator, "title": self.plan.title, "lang": language.code(),
         }))
     }
 
@@ -122,7 +124,8 @@ impl Book<'_> {
         let tolerance = step.after.etcd.tolerance;
         let worst = step.during.as_ref().map(|during| during.etcd_tolerance).filter(|worst| *worst < tolerance);
         let anchor = filters::anchor(&step.id);
-        let line = Line { link: format!("{file}#{anchor}"), id: &step.id, count: None, last: None, title, tolerance, worst };
+        let number = section.first() + 1;
+        let line = Line { number, link: format!("{file}#{anchor}"), id: &step.id, count: None, last: None, title, tolerance, worst };
         Some(match section {
             Section::Step(_) => line,
             Section::Batch(range) => {
@@ -144,14 +147,14 @@ impl Book<'_> {
         let (step, text) = match section {
             Section::Step(_) => {
                 let step = said.whole().ok_or_else(bug)?;
-                let origin = [&step.because.line.to_string(), step.because.pointer.as_str()];
+                let origin = [&(section.first() + 1).to_string(), step.because.pointer.as_str()];
                 let text = self.step(&step, before, origin, language)?;
                 (step, text)
             }
             Section::Batch(range) => {
                 let example = said.alike().and_then(|alike| alike.example()).ok_or_else(bug)?;
-                let page = self.step(&example, before, ["«line»", "«pointer»"], language)?;
-                let rows: Vec<_> = self.said.get(range.clone()).into_iter().flatten().filter_map(row).collect();
+                let page = self.step(&example, before, [&format!("{}–{}", range.start + 1, range.end), "«pointer»"], language)?;
+                let rows: Vec<_> = self.said.get(range.clone()).into_iter().flatten().zip(range.start + 1..).filter_map(row).collect();
                 let title = json!({ "en": example.title.en, "zh": example.title.zh });
                 let own = json!({ "rows": rows, "page": page, "stepTitle": title });
                 let text = self.engine.render("runbook/batch.md.j2", &Context::new(&own).over(&self.head(language)))?;
@@ -169,21 +172,21 @@ impl Book<'_> {
         &self,
         step: &StepDocument,
         before: &FrameDocument,
-        [line, pointer]: [&str; 2],
+        [number, pointer]: [&str; 2],
         language: Language,
     ) -> Result<String, RenderError> {
         let risks: Vec<_> = self.plan.verdict.accepted_risks.iter().filter(|risk| risk.step == step.id).collect();
-        let own = json!({ "step": step, "before": before, "line": line, "pointer": pointer, "risks": risks, "lang": language.code() });
+        let own = json!({ "step": step, "before": before, "number": number, "pointer": pointer, "risks": risks, "lang": language.code() });
         self.engine.render("runbook/section.md.j2", &Context::new(&own))
     }
 }
 
 /// A machine of a batch.
-fn row(said: &Said<'_>) -> Option<serde_json::Value> {
+fn row((said, number): (&Said<'_>, usize)) -> Option<serde_json::Value> {
     let (name, machine) = said.machine()?;
     let because = &said.outline.because;
     let ssh = machine.ssh.address.as_deref();
     Some(json!({
-        "id": said.outline.id, "name": name, "address": machine.address, "line": because.line, "pointer": because.pointer, "ssh": ssh,
+        "id": said.outline.id, "name": name, "address": machine.address, "number": number, "pointer": because.pointer, "ssh": ssh,
     }))
 }

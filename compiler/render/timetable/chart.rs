@@ -19,6 +19,8 @@ const WIDTH: usize = 1344;
 const MARGIN: usize = 14;
 const LINE: usize = 14;
 const LANE: usize = 22;
+/// The width of a digit in the number of a step.
+const DIGIT: usize = 7;
 /// How many letters of a name fit among the labels.
 const LETTERS: usize = 25;
 
@@ -34,6 +36,8 @@ pub struct Chart {
     column: usize,
     /// Where each moment begins, and where the last one ends.
     edges: Vec<usize>,
+    /// The number of the first step of each column.
+    numbers: Vec<usize>,
     phases: Vec<Value>,
     repeats: Vec<Value>,
     marks: Vec<Value>,
@@ -50,6 +54,7 @@ impl Chart {
     /// `elapsed` has the seconds up to each moment, or nothing.
     pub fn of(table: &Timetable<'_>, elapsed: &[u64]) -> Self {
         let mut chart = Self::with_phases(table);
+        chart.numbers = table.columns.iter().map(|column| column.start + 1).collect();
         chart.add_repeats(&table.columns);
         chart.add_marks(&table.columns);
         let whole = |tolerance| usize::try_from(tolerance).unwrap_or(0);
@@ -78,7 +83,8 @@ impl Chart {
         let wide = |title: &Text| text_width(&title.en).max(text_width(&title.zh)) + 5;
         let needs = phases.iter().map(|(title, columns)| (wide(title), columns.start)).chain([(MARGIN, count)]);
         let fitting = needs.filter_map(|(room, columns)| (WIDTH - left).saturating_sub(room).checked_div(columns));
-        let column = fitting.min().unwrap_or(0).clamp(20, 84);
+        let digits = table.columns.last().map_or(1, |column| (column.start + 1).to_string().len());
+        let column = fitting.min().unwrap_or(0).clamp(20, 84).max(digits * DIGIT + 2);
         let right = left + count * column;
         let (mut placed, mut width): (Vec<(usize, usize)>, usize) = (Vec::new(), right + MARGIN);
         for (title, columns) in phases.iter().rev() {

@@ -56,6 +56,20 @@ pub struct Column<'a> {
 }
 
 impl Column<'_> {
+    /// The positions of its first and its last step in plan.json, from 1.
+    pub fn numbers(&self) -> [usize; 2] {
+        [self.start + 1, self.start + 1 + self.steps.len().saturating_sub(1) * self.period]
+    }
+
+    /// `7`, `7–20`, or `7, 10 … 22` if its steps alternate with those of other columns.
+    pub fn label(&self) -> String {
+        match self.numbers() {
+            [first, last] if first == last => first.to_string(),
+            [first, last] if self.period == 1 => format!("{first}–{last}"),
+            [first, last] => format!("{first}, {} … {last}", first + self.period),
+        }
+    }
+
     /// How many members of etcd may fail at its worst moment.
     pub fn lowest_tolerance(&self) -> i64 {
         let all =

@@ -46,6 +46,14 @@ impl<'a> Timetable<'a> {
         phases.into_iter().map(|(phase, columns)| (self.title_of(phase), columns)).collect()
     }
 
+    /// The column, from 1, of the step at this index of the plan.
+    pub fn column_of(&self, index: usize) -> usize {
+        let has_it = |column: &Column<'_>| {
+            index.checked_sub(column.start).is_some_and(|offset| offset % column.period == 0 && offset / column.period < column.steps.len())
+        };
+        self.columns.iter().position(has_it).unwrap_or(0) + 1
+    }
+
     pub fn title_of(&self, phase: &str) -> Text {
         self.plan.phases.get(phase).cloned().unwrap_or_else(|| Text { en: phase.to_owned(), zh: phase.to_owned() })
     }
