@@ -178,22 +178,19 @@ pub fn learn(tools: &Tools, plan: &Path, folder: &Path) -> Result<(), Box<dyn Er
     if done.status.success() { Ok(()) } else { Err(String::from_utf8_lossy(&done.stderr).into()) }
 }
 
-/// What peers are told of the fleet `k3s-external-etcd`: from the spec, and where in it each worker stands.
+/// What peers are told of the fleet `k3s-external-etcd`: from the spec, with the index of each worker.
 ///
 /// # Errors
 /// Where the spec is not of that fleet.
 pub fn fleet(spec: &str, release: &str) -> Result<Value, Box<dyn Error>> {
     let document: Value = serde_yaml::from_str(spec)?;
     let (cluster, machines) = (&document["spec"]["cluster"], &document["spec"]["machines"]);
-    let target = spec.find("\n  target:").ok_or("the spec has no target")?;
-    let before = spec[..target].lines().count();
-    let place = |name: &str| spec[target..].lines().position(|line| line.trim() == format!("- {name}")).map(|line| before + line);
-    let first = place("w-1").ok_or("the spec has no worker w-1")?;
-    let column = spec.lines().nth(first - 1).and_then(|line| line.find("w-")).ok_or("the place of w-1 is wrong")? + 1;
     let workers = document["spec"]["target"]["workers"].as_array().ok_or("the target has no workers")?;
-    let told = workers.iter().filter_map(Value::as_str).enumerate().map(|(index, name)| {
-        json!({ "name": name, "address": machines[name]["address"], "line": first + index, "column": column, "index": index })
-    });
+    let told = workers
+        .iter()
+        .filter_map(Value::as_str)
+        .enumerate()
+        .map(|(index, name)| json!({ "name": name, "address": machines[name]["address"], "index": index }));
     let mut known: Vec<&String> =
         machines.as_object().ok_or("the spec has no machines")?.keys().filter(|name| !name.starts_with("w-")).collect();
     known.sort();

@@ -43,6 +43,7 @@ mod readme;
 mod recipes;
 mod reference;
 mod removals;
+mod review;
 mod run;
 mod run_record;
 mod storage;

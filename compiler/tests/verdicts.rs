@@ -64,7 +64,7 @@ fn an_endpoint_that_moves_to_one_machine_is_a_risk_from_its_first_client_on() {
     assert!(found.len() == 1 && found[0].starts_with("V103 22-change-endpoint/"), "{found:?}");
     let accepted = compiled(&format!("{moved}  accept: [{{risk: api-no-redundancy, at: 22-change-endpoint, reason: a test cluster}}]\n"));
     let review = &accepted.tree.files["REVIEW.md"];
-    assert!(review.contains("|  | (before) |") && !review.contains("There is one today"), "{review}");
+    assert!(review.contains("\n|  |  | (before) |") && review.contains("Today: none."), "{review}");
 }
 
 #[test]

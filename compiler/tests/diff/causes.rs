@@ -127,9 +127,9 @@ fn lines_that_are_gone_have_the_number_that_they_had_wherever_they_are_named() {
     let line = edits(&found)[0].line_before;
     assert_ne!(line, edits(&found)[0].line_after);
     let (comment, text) = (comment(&found), text::whole(&found));
-    assert!(comment.contains(&format!("\nLine {line} of before: behind ")), "{comment}");
+    assert!(comment.contains(&format!("\nLine {line} of before: causes changes in ")), "{comment}");
     assert!(comment.contains(&format!("| line {line} of before |\n")), "{comment}");
-    assert!(text.contains(&format!("  line {line} of before: behind ")), "{text}");
+    assert!(text.contains(&format!("  line {line} of before: causes changes in ")), "{text}");
 }
 
 #[test]
@@ -210,8 +210,9 @@ fn edits_for_which_there_is_no_room_are_named_by_their_lines() {
     let comment = comment(&found);
     assert!(comment.len() <= markdown::BUDGET);
     for edit in edits(&found) {
-        let (shown, named) = (format!("\nLine {}: behind", edit.line_after), format!("\n- line {}: behind", edit.line_after));
+        let (shown, named) =
+            (format!("\nLine {}: causes changes in", edit.line_after), format!("\n- line {}: causes changes in", edit.line_after));
         assert!(comment.contains(&shown) || comment.contains(&named), "line {}:\n{comment}", edit.line_after);
     }
-    assert!(comment.contains("\nLine 3: behind"), "some are shown:\n{comment}");
+    assert!(comment.contains("\nLine 3: causes changes in"), "some are shown:\n{comment}");
 }

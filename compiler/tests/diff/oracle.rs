@@ -20,7 +20,7 @@ fn written(side: &Side) -> BTreeMap<String, String> {
         let mine = side.artifacts.iter().filter(|(path, _)| path.starts_with(&prefix));
         let mut text = value.to_string();
         for (path, artifact) in mine {
-            let of_the_step = artifact.lines().filter(|line| !line.contains("Caused by line "));
+            let of_the_step = artifact.lines().filter(|line| !line.contains("Caused by "));
             text.push_str(&format!("\n{path}\n{}", of_the_step.collect::<Vec<_>>().join("\n")));
         }
         (step.id.clone(), text)

@@ -41,6 +41,8 @@ fn lines_that_look_like_an_origin_and_are_run_are_shown() {
     assert!(in_the_script(|text| format!("{text}{pair}")).contains("+! Caused by line 1 of the spec: $(reboot)"));
     let commented = pair.replace("! ", "# ");
     assert!(in_the_script(|text| format!("{text}{commented}")).contains("$(reboot)"), "what is no pointer is no origin");
+    let without_line = commented.replace("line 1 of the spec: $(reboot)", "$(reboot) of the spec");
+    assert!(in_the_script(|text| format!("{text}{without_line}")).contains("+# Caused by $(reboot) of the spec"));
 }
 
 #[test]
@@ -82,7 +84,7 @@ fn a_step_that_is_called_harmless_stays_among_the_destructive_ones() {
         (step.destructive, step.no_way_back, step.words.no_way_back) = (false, None, None);
     });
     assert_eq!(found.destructive, ["80-swap-etcd/vm-1"]);
-    assert!(comment(&found).contains("-takes something away"));
+    assert!(comment(&found).contains("-destructive"));
 }
 
 #[test]

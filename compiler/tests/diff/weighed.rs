@@ -24,7 +24,7 @@ fn without_backup() -> DiffDocument {
 #[test]
 fn a_backup_that_is_gone_is_worse_and_better_in_nothing() {
     let found = without_backup();
-    assert_eq!(of(&found.regressions, Concern::OwnStep), ["a step of the team's own is gone: Back up TiDB"]);
+    assert_eq!(of(&found.regressions, Concern::OwnStep), ["a hook was removed: Back up TiDB"]);
     assert!(found.improvements.is_empty(), "{:?}", found.improvements);
 }
 
@@ -32,7 +32,7 @@ fn a_backup_that_is_gone_is_worse_and_better_in_nothing() {
 fn a_backup_that_comes_after_what_cannot_be_undone_is_worse() {
     let found = between("k3s-external-etcd", &[(HOOK, "    - id: back-up-tidb\n      at: {after: swap-etcd}\n")]);
     let worse = of(&found.regressions, Concern::OwnStep);
-    assert!(worse.len() == 1 && worse[0].starts_with("stands behind 50-move-virtual-ip/"), "{worse:?}");
+    assert!(worse.len() == 1 && worse[0].starts_with("now runs after the destructive step 50-move-virtual-ip/"), "{worse:?}");
     let step = found.steps.iter().find(|step| step.id.ends_with("hook.back-up-tidb")).unwrap();
     assert_eq!((step.fate, step.was.as_deref()), (Fate::Moved, Some("30-grow-etcd/hook.back-up-tidb")));
 }

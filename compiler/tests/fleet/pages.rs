@@ -110,7 +110,7 @@ fn a_fleet_of_thousands_has_an_index_with_every_step_and_parts_that_code_hosts_s
         let told = told(files, ending);
         let mut mentions = BTreeMap::<&str, usize>::new();
         for line in told.lines() {
-            let in_row = || Some(line.strip_prefix("| ☐ | `")?.split_once("` |")?.0);
+            let in_row = || Some(line.strip_prefix("| ☐ | ")?.split_once(" | `")?.1.split_once("` |")?.0);
             if let Some(id) = line.strip_prefix("## ").or_else(in_row) {
                 *mentions.entry(id).or_default() += 1;
             }

@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use replank::page::upgrade;
-use replank::render::document::{Disruption, DistributionDocument, Pause, TopologyDocument};
+use replank::render::document::{ChangeKind, Changes, Disruption, DistributionDocument, Effect, Pause, StateDocument, TopologyDocument};
 
 use super::PLANS;
 
@@ -21,6 +21,30 @@ fn joins_and_leaves_lead_from_the_nodes_of_the_source_to_those_of_the_target() {
             );
         }
         assert_eq!(nodes, at(&plan.topology.target));
+    }
+}
+
+#[test]
+fn the_summary_lists_every_machine_that_is_added_removed_or_drained() {
+    for plan in PLANS.iter() {
+        let changes = plan.changes.as_ref().unwrap();
+        assert_eq!(*changes, Changes::of(plan));
+        let all = |end: &TopologyDocument| {
+            [&end.control_plane, &end.workers, &end.etcd, &end.virtual_ip].into_iter().flatten().cloned().collect()
+        };
+        let [source, target]: [BTreeSet<String>; 2] = [&plan.topology.source, &plan.topology.target].map(all);
+        let of_kind =
+            |kind| changes.machines.iter().filter(|group| group.change.kind == kind).flat_map(|group| group.names.clone()).collect();
+        assert_eq!([&target - &source, &source - &target], [ChangeKind::Added, ChangeKind::Removed].map(of_kind));
+        for (name, machine) in &plan.machines {
+            let change = changes.machines.iter().find(|group| group.names.contains(name)).map(|group| &group.change);
+            let has = |effect| change.is_some_and(|change| change.effects.contains(&effect));
+            if machine.state == StateDocument::Failed {
+                assert!(!has(Effect::Wiped) && has(Effect::Failed) == source.contains(name), "{name}: {change:?}");
+            } else if plan.steps.iter().any(|step| step.impact().leaves.contains(name)) {
+                assert!(has(Effect::Wiped) || has(Effect::Drained), "{name}: {change:?}");
+            }
+        }
     }
 }
 

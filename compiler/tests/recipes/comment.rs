@@ -33,7 +33,8 @@ fn what_was_not_there_before_is_a_new_plan() {
     let scratch = scratch();
     let empty = scratch.done("git commit-tree -m empty $(git hash-object -w -t tree /dev/null)");
     let ran = comment(&scratch, empty.trim(), &scratch.head());
-    says(&ran, "\n### A new plan\n\nRead `plan/REVIEW.md` first.\n");
+    says(&ran, "\n### A new plan\n\nRead `plan/REVIEW.md` first.\n\n```diff\n+ phy-1 (control plane, etcd, virtual IP; ");
+    says(&ran, "\n- vm-3 (control plane, etcd, virtual IP; wiped)\n~ API endpoint 10.20.0.11:10443 → 10.20.0.100:10443\n```\n");
     let broken = scratch.commit("sed -i 's/join: learner/join: voter/' migration.yaml");
     says(&comment(&scratch, empty.trim(), &broken), "### No plan\n");
 }
@@ -131,7 +132,7 @@ fn a_stale_plan_and_one_that_was_never_written_come_first() {
     let ran = comment(&scratch, &scratch.base, &head);
     says(
         &ran,
-        "-->\n**`plan` is not what `migration.yaml` compiles to: 12 files differ. Mend it with `replank compile migration.yaml -o plan`**\n\n<!--",
+        "-->\n**`plan` is not what `migration.yaml` compiles to: 8 files differ. To fix it, run `replank compile migration.yaml -o plan`**\n\n<!--",
     );
     let without = scratch.commit("git rm -q -r plan");
     let ran = comment(&scratch, &scratch.base, &without);

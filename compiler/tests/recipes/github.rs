@@ -138,7 +138,7 @@ fn a_runbook_edited_by_hand_fails_its_step_alone_and_is_the_first_that_the_comme
     assert!(annotations(&ran, "error")[0].starts_with("::error file=plan/RUNBOOK.md,"), "{ran:#?}");
     let comment = scratch.comments().remove(0);
     let first = "**`plan` is not what `migration.yaml` compiles to: 1 file differs. \
-        Mend it with `replank compile migration.yaml -o plan --force`**";
+        To fix it, run `replank compile migration.yaml -o plan --force`**";
     assert_eq!(comment.lines().nth(1), Some(first), "{comment}");
     assert!(comment.contains("nothing changed"), "the two specs are the same: {comment}");
     assert!(!comment.contains(ARTIFACT), "a stale plan has no page: {comment}");

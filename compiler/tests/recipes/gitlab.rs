@@ -47,7 +47,7 @@ fn a_merge_request_gets_one_note_that_is_kept_up_to_date() {
     assert_eq!(notes.len(), 2, "{notes:#?}");
     assert_eq!(notes[0], "<!-- replank: migration.yaml -->\nnot the job's");
     assert!(notes[1].contains("10.20.0.46") && !notes[1].contains("routerId"), "the note is written before the job fails: {}", notes[1]);
-    assert!(notes[1].contains("files differ. Mend it with `") && !notes[1].contains("plan.html"), "{}", notes[1]);
+    assert!(notes[1].contains("files differ. To fix it, run `") && !notes[1].contains("plan.html"), "{}", notes[1]);
 }
 
 #[test]

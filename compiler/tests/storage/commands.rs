@@ -109,7 +109,8 @@ fn a_reviewer_sees_applications_volumes_and_who_must_not_fail() {
     let review = &files["REVIEW.md"];
     assert!(review.contains("| onecloud-minio/minio | StatefulSet minio | replicated | 3 of 4 |"), "{review}");
     assert!(
-        review.contains("| ⚠ minio 4 of 4, needs 3, must not fail: lzx-ha-env-3; monitor-minio 4 of 4; victoria-metrics 1 of 1 |"),
+        review
+            .contains("| ⚠ minio 4 of 4, needs 3, single point of failure: lzx-ha-env-3; monitor-minio 4 of 4; victoria-metrics 1 of 1 |"),
         "{review}"
     );
     assert!(files["RUNBOOK.md"].contains("minio 3/4 volumes, needs 3"));

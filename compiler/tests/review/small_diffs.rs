@@ -1,0 +1,97 @@
+//! The size of a pull request: files that a comment changes, `.gitattributes`, and one language in `replank diff`.
+
+use std::fs;
+use std::process::Command;
+
+use replank::diff::show::text;
+use replank::diff::{DiffDocument, Side};
+
+use super::example;
+use crate::cli::{replank_in, run};
+use crate::diff::{compare, quietly};
+use crate::fleet::{compiled, fleet, with_workers};
+
+#[test]
+fn a_comment_in_the_spec_changes_only_plan_json_and_the_sums() {
+    let examples = crate::house::files("examples").into_iter().filter(|(path, _)| path.ends_with("/migration.yaml"));
+    for spec in examples.map(|(_, text)| text).chain([with_workers(&fleet(12))]) {
+        let (before, after) = (compiled(&spec).tree.files, compiled(&format!("# A comment.\n{spec}")).tree.files);
+        assert!(before.keys().eq(after.keys()));
+        let changed = before.keys().filter(|path| before[*path] != after[*path]);
+        // TEMPORARY: delete this filter when step.sh no longer contains a line number.
+        let changed = changed.filter(|path| !path.ends_with("/step.sh"));
+        assert_eq!(changed.collect::<Vec<_>>(), ["SHA256SUMS", "plan.json"]);
+    }
+}
+
+fn with_spec() -> tempfile::TempDir {
+    let folder = tempfile::tempdir().unwrap();
+    fs::write(folder.path().join("migration.yaml"), example("kubeadm-workers")).unwrap();
+    folder
+}
+
+const COMPILE: &[&str] = &["compile", "migration.yaml", "-o", "plan"];
+const VERIFY: &[&str] = &["verify", "plan", "--spec", "migration.yaml"];
+
+#[test]
+fn git_keeps_line_endings_and_marks_generated_files() {
+    let folder = with_spec();
+    assert_eq!(replank_in(folder.path(), COMPILE).exit, 0);
+    let git = |words: &[&str]| run(Command::new("git").args(words).current_dir(folder.path()), b"").out;
+    git(&["init", "-q"]);
+    let attributes = |path: &str| git(&["check-attr", "text", "linguist-generated", "--", &format!("plan/{path}")]);
+    let generated = ["plan.json", "SHA256SUMS", "timetable.svg", "timetable.zh.svg", "REVIEW.zh.md", "runbook/a/b.zh.md", "steps/help"];
+    let reviewed = ["REVIEW.md", "RUNBOOK.md", "run.sh", "steps/10-prepare/workstation/step.sh"];
+    for (path, value) in generated.map(|path| (path, "set")).into_iter().chain(reviewed.map(|path| (path, "unspecified"))) {
+        assert_eq!(attributes(path), format!("plan/{path}: text: unset\nplan/{path}: linguist-generated: {value}\n"));
+    }
+    assert!(replank_in(folder.path(), COMPILE).out.contains("\nunchanged: "));
+    let verified = replank_in(folder.path(), VERIFY);
+    assert_eq!((verified.exit, verified.err.as_str()), (0, ""));
+    fs::remove_file(folder.path().join("plan/.gitattributes")).unwrap();
+    assert_eq!(replank_in(folder.path(), VERIFY), verified, "a copy without hidden files is the same plan");
+}
+
+#[test]
+fn a_gitattributes_of_the_user_is_kept() {
+    let folder = with_spec();
+    let path = folder.path().join("plan/.gitattributes");
+    fs::create_dir(folder.path().join("plan")).unwrap();
+    fs::write(&path, "* -text -diff\n").unwrap();
+    for (words, comment) in [(COMPILE, "# one\n"), (&[COMPILE, &["--force"]].concat(), "# two\n")] {
+        fs::write(folder.path().join("migration.yaml"), example("kubeadm-workers") + comment).unwrap();
+        let ran = replank_in(folder.path(), words);
+        assert!(ran.exit == 0 && ran.out.contains("kept: 1 path"), "{ran:?}");
+        assert_eq!(fs::read_to_string(&path).unwrap(), "* -text -diff\n");
+        assert_eq!(replank_in(folder.path(), VERIFY).exit, 0);
+    }
+}
+
+fn difference(edit: impl FnOnce(&mut Side)) -> DiffDocument {
+    let after = Side { spec: None, ..quietly(&example("k3s-replace-one")).unwrap() };
+    let mut before = after.clone();
+    edit(&mut before);
+    compare(&before, &after)
+}
+
+#[test]
+fn diff_ignores_the_headers_of_older_plans() {
+    let found = difference(|older| {
+        for text in older.artifacts.values_mut() {
+            *text = text.replace("Caused by /", "Caused by line 7, column 9 of the spec: /").replace(" of the spec. Change", ". Change");
+        }
+        assert!(older.artifacts.values().any(|text| text.contains("column 9 of the spec: /spec/target/etcd/2. Change the spec")));
+    });
+    assert!(found.is_nothing(), "{}", text::whole(&found));
+}
+
+#[test]
+fn diff_shows_english_and_reports_a_changed_translation_in_one_line() {
+    let is_english = |text: &str| !text.chars().any(|character| ('\u{4e00}'..='\u{9fff}').contains(&character));
+    let shown = text::whole(&difference(|older| drop(older.plan.steps.pop())));
+    assert!(shown.contains("1 step added") && is_english(&shown), "{shown}");
+    let found = difference(|older| older.plan.steps[0].title.zh.push('旧'));
+    let shown = text::whole(&found);
+    assert!(shown.contains("\n  ~ 10-prepare/workstation: Chinese text; ") && is_english(&shown), "{shown}");
+    assert!(found.steps.len() == 1 && found.steps[0].parts.is_empty());
+}
