@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Made by replank 0.2.0 for step 20-back-up/control-plane.
-# Caused by line 31, column 3 of the spec: /spec/source. Change the spec, not this file.
+# Caused by /spec/source of the spec. Change the spec, not this file.
 # Runs on a node, as root, and only reads. Arguments: the unit, name and address of the node, then `leaves` if it is removed, or `joins` to check
 # only its join address. The command line of the process is of no use, because k3s hides its arguments. Settings come from variables, then files,
 # then arguments: the last one counts, and lists in the last two are added up (k3s, pkg/configfilearg/parser.go and pkg/cli/cmds).

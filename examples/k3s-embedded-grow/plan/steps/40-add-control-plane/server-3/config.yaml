@@ -1,5 +1,5 @@
 # Made by replank 0.2.0 for step 40-add-control-plane/server-3.
-# Caused by line 36, column 40 of the spec: /spec/target/controlPlane/2. Change the spec, not this file.
+# Caused by /spec/target/controlPlane/2 of the spec. Change the spec, not this file.
 node-name: server-3
 node-ip: 10.30.0.13
 token-file: /etc/rancher/k3s/join-token

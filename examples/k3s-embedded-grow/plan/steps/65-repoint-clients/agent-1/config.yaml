@@ -1,5 +1,5 @@
 # Made by replank 0.2.0 for step 65-repoint-clients/agent-1.
-# Caused by line 38, column 5 of the spec: /spec/target/virtualIp. Change the spec, not this file.
+# Caused by /spec/target/virtualIp of the spec. Change the spec, not this file.
 node-name: agent-1
 node-ip: 10.30.0.21
 token-file: /etc/rancher/k3s/join-token

@@ -1,5 +1,5 @@
 # Made by replank 0.2.0 for step 40-add-control-plane/phy-2.
-# Caused by line 59, column 27 of the spec: /spec/target/controlPlane/1. Change the spec, not this file.
+# Caused by /spec/target/controlPlane/1 of the spec. Change the spec, not this file.
 node-name: phy-2
 node-ip: 10.20.0.22
 token-file: /etc/rancher/k3s/join-token

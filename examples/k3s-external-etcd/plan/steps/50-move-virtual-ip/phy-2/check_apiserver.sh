@@ -1,6 +1,6 @@
 #!/bin/sh
 # Made by replank 0.2.0 for step 50-move-virtual-ip/phy-2.
-# Caused by line 62, column 24 of the spec: /spec/target/virtualIp/1. Change the spec, not this file.
+# Caused by /spec/target/virtualIp/1 of the spec. Change the spec, not this file.
 # Without its password, keepalived would ignore the other candidates and hold the address at the same time as one of them.
 [ -s /etc/keepalived/auth.conf ] || exit 1
 # Only a machine whose API server responds is healthy: if it hangs or fails, the address moves to another candidate.

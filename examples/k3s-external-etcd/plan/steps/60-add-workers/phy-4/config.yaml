@@ -1,5 +1,5 @@
 # Made by replank 0.2.0 for step 60-add-workers/phy-4.
-# Caused by line 60, column 15 of the spec: /spec/target/workers/0. Change the spec, not this file.
+# Caused by /spec/target/workers/0 of the spec. Change the spec, not this file.
 node-name: phy-4
 node-ip: 10.20.0.24
 token-file: /etc/rancher/k3s/join-token

@@ -1,5 +1,5 @@
 # Made by replank 0.2.0 for step 60-add-workers/phy-5.
-# Caused by line 60, column 22 of the spec: /spec/target/workers/1. Change the spec, not this file.
+# Caused by /spec/target/workers/1 of the spec. Change the spec, not this file.
 node-name: phy-5
 node-ip: 10.20.0.25
 token-file: /etc/rancher/k3s/join-token

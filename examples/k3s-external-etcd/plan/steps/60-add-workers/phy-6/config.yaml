@@ -1,5 +1,5 @@
 # Made by replank 0.2.0 for step 60-add-workers/phy-6.
-# Caused by line 60, column 29 of the spec: /spec/target/workers/2. Change the spec, not this file.
+# Caused by /spec/target/workers/2 of the spec. Change the spec, not this file.
 node-name: phy-6
 node-ip: 10.20.0.26
 token-file: /etc/rancher/k3s/join-token

@@ -1,5 +1,5 @@
 # Made by replank 0.2.0 for step 85-settle-control-plane/phy-3.
-# Caused by line 59, column 34 of the spec: /spec/target/controlPlane/2. Change the spec, not this file.
+# Caused by /spec/target/controlPlane/2 of the spec. Change the spec, not this file.
 node-name: phy-3
 node-ip: 10.20.0.23
 token-file: /etc/rancher/k3s/join-token

@@ -1,5 +1,5 @@
 # Made by replank 0.2.0 for step 40-add-control-plane/lzx-test-add-node.
-# Caused by line 81, column 48 of the spec: /spec/target/controlPlane/2. Change the spec, not this file.
+# Caused by /spec/target/controlPlane/2 of the spec. Change the spec, not this file.
 primary_master_node:
   hostname: 192.168.0.244
   user: root

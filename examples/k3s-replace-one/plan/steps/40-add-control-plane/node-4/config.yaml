@@ -1,5 +1,5 @@
 # Made by replank 0.2.0 for step 40-add-control-plane/node-4.
-# Caused by line 51, column 36 of the spec: /spec/target/controlPlane/2. Change the spec, not this file.
+# Caused by /spec/target/controlPlane/2 of the spec. Change the spec, not this file.
 node-name: node-4
 node-ip: 192.168.40.14
 token-file: /etc/rancher/k3s/join-token

@@ -1,5 +1,5 @@
 # Made by replank 0.2.0 for step 45-repoint-control-plane/node-1.
-# Caused by line 51, column 20 of the spec: /spec/target/controlPlane/0. Change the spec, not this file.
+# Caused by /spec/target/controlPlane/0 of the spec. Change the spec, not this file.
 node-name: node-1
 node-ip: 192.168.40.11
 token-file: /etc/rancher/k3s/join-token

@@ -1,5 +1,5 @@
 # Made by replank 0.2.0 for step 45-repoint-control-plane/node-2.
-# Caused by line 51, column 28 of the spec: /spec/target/controlPlane/1. Change the spec, not this file.
+# Caused by /spec/target/controlPlane/1 of the spec. Change the spec, not this file.
 node-name: node-2
 node-ip: 192.168.40.12
 token-file: /etc/rancher/k3s/join-token

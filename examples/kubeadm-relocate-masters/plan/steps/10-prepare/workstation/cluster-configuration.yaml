@@ -1,5 +1,5 @@
 # Made by replank 0.2.0 for step 10-prepare/workstation.
-# Caused by line 80, column 3 of the spec: /spec/target. Change the spec, not this file.
+# Caused by /spec/target of the spec. Change the spec, not this file.
 apiServer:
   certSANs:
   - 10.200.20.241

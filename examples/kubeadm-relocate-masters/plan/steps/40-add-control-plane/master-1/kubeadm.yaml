@@ -1,5 +1,5 @@
 # Made by replank 0.2.0 for step 40-add-control-plane/master-1.
-# Caused by line 81, column 20 of the spec: /spec/target/controlPlane/0. Change the spec, not this file.
+# Caused by /spec/target/controlPlane/0 of the spec. Change the spec, not this file.
 apiServer:
   certSANs:
   - 10.200.20.241

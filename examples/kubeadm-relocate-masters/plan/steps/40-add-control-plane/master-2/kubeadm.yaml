@@ -1,5 +1,5 @@
 # Made by replank 0.2.0 for step 40-add-control-plane/master-2.
-# Caused by line 81, column 30 of the spec: /spec/target/controlPlane/1. Change the spec, not this file.
+# Caused by /spec/target/controlPlane/1 of the spec. Change the spec, not this file.
 apiServer:
   certSANs:
   - 10.200.20.241

@@ -1,5 +1,5 @@
 # Made by replank 0.2.0 for step 40-add-control-plane/control-4.
-# Caused by line 59, column 42 of the spec: /spec/target/controlPlane/2. Change the spec, not this file.
+# Caused by /spec/target/controlPlane/2 of the spec. Change the spec, not this file.
 apiVersion: kubeadm.k8s.io/v1beta4
 kind: JoinConfiguration
 caCertPath: /etc/kubernetes/pki/ca.crt

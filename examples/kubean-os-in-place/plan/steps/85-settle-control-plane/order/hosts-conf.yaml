@@ -1,5 +1,5 @@
 # Made by replank 0.2.0 for step 85-settle-control-plane/order.
-# Caused by line 47, column 3 of the spec: /spec/target. Change the spec, not this file.
+# Caused by /spec/target of the spec. Change the spec, not this file.
 apiVersion: v1
 kind: ConfigMap
 metadata:
@@ -8,7 +8,7 @@ metadata:
 data:
   hosts.yml: |
     # Made by replank 0.2.0 for step 85-settle-control-plane/order.
-    # Caused by line 47, column 3 of the spec: /spec/target. Change the spec, not this file.
+    # Caused by /spec/target of the spec. Change the spec, not this file.
     all:
       hosts:
         centos-master1:

@@ -1,5 +1,5 @@
 # Made by replank 0.2.0 for step 10-prepare/inventory.
-# Caused by line 39, column 3 of the spec: /spec/source. Change the spec, not this file.
+# Caused by /spec/source of the spec. Change the spec, not this file.
 apiVersion: v1
 kind: ConfigMap
 metadata:
@@ -8,7 +8,7 @@ metadata:
 data:
   hosts.yml: |
     # Made by replank 0.2.0 for step 10-prepare/inventory.
-    # Caused by line 39, column 3 of the spec: /spec/source. Change the spec, not this file.
+    # Caused by /spec/source of the spec. Change the spec, not this file.
     all:
       hosts:
         master-1:

@@ -1,5 +1,5 @@
 # Made by replank 0.2.0 for step 30-grow-etcd/etcd-4.
-# Caused by line 47, column 20 of the spec: /spec/target/etcd/1. Change the spec, not this file.
+# Caused by /spec/target/etcd/1 of the spec. Change the spec, not this file.
 apiVersion: kubean.io/v1alpha1
 kind: ClusterOperation
 metadata:

@@ -1,5 +1,5 @@
 # Made by replank 0.2.0 for step 30-grow-etcd/etcd-5.
-# Caused by line 47, column 28 of the spec: /spec/target/etcd/2. Change the spec, not this file.
+# Caused by /spec/target/etcd/2 of the spec. Change the spec, not this file.
 apiVersion: v1
 kind: ConfigMap
 metadata:
@@ -8,7 +8,7 @@ metadata:
 data:
   hosts.yml: |
     # Made by replank 0.2.0 for step 30-grow-etcd/etcd-5.
-    # Caused by line 47, column 28 of the spec: /spec/target/etcd/2. Change the spec, not this file.
+    # Caused by /spec/target/etcd/2 of the spec. Change the spec, not this file.
     all:
       hosts:
         master-1:

@@ -1,5 +1,5 @@
 # Made by replank 0.2.0 for step 40-add-control-plane/master-5.
-# Caused by line 46, column 40 of the spec: /spec/target/controlPlane/2. Change the spec, not this file.
+# Caused by /spec/target/controlPlane/2 of the spec. Change the spec, not this file.
 apiVersion: kubean.io/v1alpha1
 kind: ClusterOperation
 metadata:

@@ -1,5 +1,5 @@
 # Made by replank 0.2.0 for step 45-repoint-control-plane/inventory.
-# Caused by line 46, column 30 of the spec: /spec/target/controlPlane/1. Change the spec, not this file.
+# Caused by /spec/target/controlPlane/1 of the spec. Change the spec, not this file.
 apiVersion: kubean.io/v1alpha1
 kind: ClusterOperation
 metadata:

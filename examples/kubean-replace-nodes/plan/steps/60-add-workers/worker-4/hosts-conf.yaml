@@ -1,5 +1,5 @@
 # Made by replank 0.2.0 for step 60-add-workers/worker-4.
-# Caused by line 48, column 25 of the spec: /spec/target/workers/1. Change the spec, not this file.
+# Caused by /spec/target/workers/1 of the spec. Change the spec, not this file.
 apiVersion: v1
 kind: ConfigMap
 metadata:
@@ -8,7 +8,7 @@ metadata:
 data:
   hosts.yml: |
     # Made by replank 0.2.0 for step 60-add-workers/worker-4.
-    # Caused by line 48, column 25 of the spec: /spec/target/workers/1. Change the spec, not this file.
+    # Caused by /spec/target/workers/1 of the spec. Change the spec, not this file.
     all:
       hosts:
         master-1:

@@ -1,5 +1,5 @@
 # Made by replank 0.2.0 for step 60-add-workers/worker-5.
-# Caused by line 48, column 35 of the spec: /spec/target/workers/2. Change the spec, not this file.
+# Caused by /spec/target/workers/2 of the spec. Change the spec, not this file.
 apiVersion: kubean.io/v1alpha1
 kind: ClusterOperation
 metadata:

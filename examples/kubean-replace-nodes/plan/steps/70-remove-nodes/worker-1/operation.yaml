@@ -1,5 +1,5 @@
 # Made by replank 0.2.0 for step 70-remove-nodes/worker-1.
-# Caused by line 43, column 15 of the spec: /spec/source/workers/0. Change the spec, not this file.
+# Caused by /spec/source/workers/0 of the spec. Change the spec, not this file.
 apiVersion: kubean.io/v1alpha1
 kind: ClusterOperation
 metadata:

@@ -1,5 +1,5 @@
 # Made by replank 0.2.0 for step 75-swap-control-plane/etcd-1.
-# Caused by line 42, column 12 of the spec: /spec/source/etcd/0. Change the spec, not this file.
+# Caused by /spec/source/etcd/0 of the spec. Change the spec, not this file.
 apiVersion: v1
 kind: ConfigMap
 metadata:
@@ -8,7 +8,7 @@ metadata:
 data:
   hosts.yml: |
     # Made by replank 0.2.0 for step 75-swap-control-plane/etcd-1.
-    # Caused by line 42, column 12 of the spec: /spec/source/etcd/0. Change the spec, not this file.
+    # Caused by /spec/source/etcd/0 of the spec. Change the spec, not this file.
     all:
       hosts:
         master-3:

@@ -1,5 +1,5 @@
 # Made by replank 0.2.0 for step 75-swap-control-plane/etcd-2.
-# Caused by line 42, column 20 of the spec: /spec/source/etcd/1. Change the spec, not this file.
+# Caused by /spec/source/etcd/1 of the spec. Change the spec, not this file.
 apiVersion: kubean.io/v1alpha1
 kind: ClusterOperation
 metadata:

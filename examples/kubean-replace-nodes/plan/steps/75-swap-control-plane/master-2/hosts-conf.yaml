@@ -1,5 +1,5 @@
 # Made by replank 0.2.0 for step 75-swap-control-plane/master-2.
-# Caused by line 41, column 30 of the spec: /spec/source/controlPlane/1. Change the spec, not this file.
+# Caused by /spec/source/controlPlane/1 of the spec. Change the spec, not this file.
 apiVersion: v1
 kind: ConfigMap
 metadata:
@@ -8,7 +8,7 @@ metadata:
 data:
   hosts.yml: |
     # Made by replank 0.2.0 for step 75-swap-control-plane/master-2.
-    # Caused by line 41, column 30 of the spec: /spec/source/controlPlane/1. Change the spec, not this file.
+    # Caused by /spec/source/controlPlane/1 of the spec. Change the spec, not this file.
     all:
       hosts:
         master-3:

@@ -1,5 +1,5 @@
 # Made by replank 0.2.0 for step 85-settle-control-plane/inventory.
-# Caused by line 44, column 3 of the spec: /spec/target. Change the spec, not this file.
+# Caused by /spec/target of the spec. Change the spec, not this file.
 apiVersion: kubean.io/v1alpha1
 kind: ClusterOperation
 metadata:

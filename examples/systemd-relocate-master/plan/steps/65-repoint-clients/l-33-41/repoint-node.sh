@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Made by replank 0.2.0 for step 65-repoint-clients/l-33-41.
-# Caused by line 76, column 20 of the spec: /spec/target/controlPlane/0. Change the spec, not this file.
+# Caused by /spec/target/controlPlane/0 of the spec. Change the spec, not this file.
 # Runs on a node, as root, with `apply` or `undo`. Both may be repeated. The last line of the output is the result.
 set -euo pipefail
 export PATH="$PATH:/usr/local/sbin:/usr/local/bin:/usr/sbin:/sbin"

@@ -1,5 +1,5 @@
 # Made by replank 0.2.0 for step 69-roll-dns/dns.
-# Caused by line 75, column 3 of the spec: /spec/target. Change the spec, not this file.
+# Caused by /spec/target of the spec. Change the spec, not this file.
 apiVersion: v1
 kind: ReplicationController
 metadata:

@@ -1,5 +1,5 @@
 # Made by replank 0.2.0 for step 62-rebuild-workers/centos-worker1/add.
-# Caused by line 46, column 15 of the spec: /spec/source/workers/0. Change the spec, not this file.
+# Caused by /spec/source/workers/0 of the spec. Change the spec, not this file.
 apiVersion: v1
 kind: ConfigMap
 metadata:
@@ -8,6 +8,6 @@ metadata:
 data:
   gather-facts.yml: |
     # Made by replank 0.2.0 for step 62-rebuild-workers/centos-worker1/add.
-    # Caused by line 46, column 15 of the spec: /spec/source/workers/0. Change the spec, not this file.
+    # Caused by /spec/source/workers/0 of the spec. Change the spec, not this file.
     - name: Gather facts
       import_playbook: playbooks/facts.yml

@@ -1,5 +1,5 @@
 # Made by replank 0.2.0 for step 62-rebuild-workers/centos-worker2/remove.
-# Caused by line 46, column 31 of the spec: /spec/source/workers/1. Change the spec, not this file.
+# Caused by /spec/source/workers/1 of the spec. Change the spec, not this file.
 apiVersion: v1
 kind: ConfigMap
 metadata:
@@ -8,7 +8,7 @@ metadata:
 data:
   gather-services.yml: |
     # Made by replank 0.2.0 for step 62-rebuild-workers/centos-worker2/remove.
-    # Caused by line 46, column 31 of the spec: /spec/source/workers/1. Change the spec, not this file.
+    # Caused by /spec/source/workers/1 of the spec. Change the spec, not this file.
     - name: Look at the services of a machine that is removed
       hosts: '{{ node }}'
       gather_facts: false

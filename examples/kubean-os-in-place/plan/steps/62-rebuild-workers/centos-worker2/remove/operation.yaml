@@ -1,5 +1,5 @@
 # Made by replank 0.2.0 for step 62-rebuild-workers/centos-worker2/remove.
-# Caused by line 46, column 31 of the spec: /spec/source/workers/1. Change the spec, not this file.
+# Caused by /spec/source/workers/1 of the spec. Change the spec, not this file.
 apiVersion: kubean.io/v1alpha1
 kind: ClusterOperation
 metadata:

@@ -1,5 +1,5 @@
 # Made by replank 0.2.0 for step 68-rebuild-control-plane/centos-master1.aside/inventory.
-# Caused by line 44, column 20 of the spec: /spec/source/controlPlane/0. Change the spec, not this file.
+# Caused by /spec/source/controlPlane/0 of the spec. Change the spec, not this file.
 apiVersion: v1
 kind: ConfigMap
 metadata:
@@ -8,7 +8,7 @@ metadata:
 data:
   hosts.yml: |
     # Made by replank 0.2.0 for step 68-rebuild-control-plane/centos-master1.aside/inventory.
-    # Caused by line 44, column 20 of the spec: /spec/source/controlPlane/0. Change the spec, not this file.
+    # Caused by /spec/source/controlPlane/0 of the spec. Change the spec, not this file.
     all:
       hosts:
         centos-master2:

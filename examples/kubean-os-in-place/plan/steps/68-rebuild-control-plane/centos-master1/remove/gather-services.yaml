@@ -1,5 +1,5 @@
 # Made by replank 0.2.0 for step 68-rebuild-control-plane/centos-master1/remove.
-# Caused by line 44, column 20 of the spec: /spec/source/controlPlane/0. Change the spec, not this file.
+# Caused by /spec/source/controlPlane/0 of the spec. Change the spec, not this file.
 apiVersion: v1
 kind: ConfigMap
 metadata:
@@ -8,7 +8,7 @@ metadata:
 data:
   gather-services.yml: |
     # Made by replank 0.2.0 for step 68-rebuild-control-plane/centos-master1/remove.
-    # Caused by line 44, column 20 of the spec: /spec/source/controlPlane/0. Change the spec, not this file.
+    # Caused by /spec/source/controlPlane/0 of the spec. Change the spec, not this file.
     - name: Look at the services of a machine that is removed
       hosts: '{{ node }}'
       gather_facts: false

@@ -1,5 +1,5 @@
 # Made by replank 0.2.0 for step 68-rebuild-control-plane/centos-master2/remove.
-# Caused by line 44, column 36 of the spec: /spec/source/controlPlane/1. Change the spec, not this file.
+# Caused by /spec/source/controlPlane/1 of the spec. Change the spec, not this file.
 apiVersion: kubean.io/v1alpha1
 kind: ClusterOperation
 metadata:
