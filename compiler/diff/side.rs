@@ -82,7 +82,8 @@ impl Side {
         let (plan, others) = (&self.plan, &other.plan);
         // A plan that was just compiled has no pages.
         let is_compiled = self.pages.is_empty() || other.pages.is_empty();
-        if is_compiled || plan.spec_digest != others.spec_digest || plan.generator != others.generator {
+        let is_same_compiler = plan.generator == others.generator && plan.format_version == others.format_version;
+        if is_compiled || plan.spec_digest != others.spec_digest || !is_same_compiler {
             return Vec::new();
         }
         let differs = |path: &&String| match (self.pages.get(*path), other.pages.get(*path)) {

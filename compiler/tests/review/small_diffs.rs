@@ -86,6 +86,17 @@ fn diff_ignores_the_headers_of_older_plans() {
 }
 
 #[test]
+fn pages_of_another_format_are_not_reported_as_edited() {
+    let mut after = Side { spec: None, ..quietly(&example("kubeadm-workers")).unwrap() };
+    let mut before = after.clone();
+    before.pages.insert("REVIEW.md".into(), "one digest".into());
+    after.pages.insert("REVIEW.md".into(), "another digest".into());
+    assert_eq!(compare(&before, &after).unlike, ["REVIEW.md"]);
+    before.plan.format_version = "1.11".into();
+    assert!(compare(&before, &after).is_nothing());
+}
+
+#[test]
 fn diff_shows_english_and_reports_a_changed_translation_in_one_line() {
     let is_english = |text: &str| !text.chars().any(|character| ('\u{4e00}'..='\u{9fff}').contains(&character));
     let shown = text::whole(&difference(|older| drop(older.plan.steps.pop())));
