@@ -8,6 +8,7 @@ mod cause;
 pub mod document;
 mod fact;
 mod ledger;
+mod library;
 mod pair;
 mod regression;
 mod rename;
@@ -39,7 +40,8 @@ pub fn compare(before: &Side, after: &Side, compile: &Compile<'_>) -> DiffDocume
     let renaming = Renaming::between(&before.plan, &after.plan);
     let old = renaming.outline(&before.plan);
     let pair = Pair::new(before, after, &renaming);
-    let Outcome { mut steps, artifacts, words } = pair.steps();
+    let Outcome { mut steps, mut artifacts, words } = pair.steps();
+    artifacts.extend(library::changes(&before.plan, &after.plan));
     let edits = match (&before.spec, &after.spec) {
         (Some(spec), Some(_)) => Some(cause::attribute(spec, after, compile, &mut steps)),
         (None, _) | (_, None) => None,

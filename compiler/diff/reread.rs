@@ -26,6 +26,7 @@ impl Renaming {
         read.operation = step.operation.as_ref().map(|operation| self.operation(operation));
         let by_replank = Author::of(step) == Author::Replank;
         let own = |own: &[Command]| if by_replank { commands(own) } else { own.to_vec() };
+        read.settings = step.settings.iter().map(|(name, value)| (name.clone(), self.apply(value))).collect();
         read.preconditions = own(&step.preconditions);
         read.run = own(&step.run);
         read.verify = own(&step.verify);
@@ -38,6 +39,8 @@ impl Renaming {
     /// What a plan comes to: all that is weighed, and nothing of what its steps say and do.
     pub(super) fn outline(&self, plan: &PlanDocument) -> PlanDocument {
         PlanDocument {
+            spec_version: None,
+            settings: indexmap::IndexMap::new(),
             format_version: plan.format_version.clone(),
             generator: plan.generator.clone(),
             migration: plan.migration.clone(),
@@ -73,6 +76,7 @@ impl Renaming {
             needs: step.needs.iter().map(|id| self.identity(id)).collect(),
             artifacts: Vec::new(),
             operation: None,
+            settings: indexmap::IndexMap::new(),
             preconditions: Vec::new(),
             run: Vec::new(),
             verify: Vec::new(),
@@ -147,6 +151,7 @@ impl Renaming {
         Command {
             on: self.name(&command.on),
             note: command.note.as_ref().map(|note| self.text(note)),
+            call: command.call.as_ref().map(|call| call.iter().map(|word| self.apply(word)).collect()),
             shell: self.apply(&command.shell),
             expect: command.expect.as_ref().map(|expect| self.apply(expect)),
             timeout_seconds: command.timeout_seconds,

@@ -9,10 +9,12 @@ use std::collections::{BTreeMap, BTreeSet};
 use crate::render::document::{Command, OperationDocument, OperationLine, StepDocument, Text, Trouble, Words};
 
 use super::document::{Fate, Part, PartChange};
+use super::library;
 use super::rename::Renaming;
 use super::unified;
 use super::version::{Artifact, Version};
 use super::visible::visible;
+use crate::render::library::call_line;
 
 /// What is not the same in two versions of a step.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
@@ -54,12 +56,17 @@ pub(super) fn is_same(before: &Version<'_>, after: &Version<'_>) -> bool {
     let (old, new) = (&*before.document, &*after.document);
     let does = old.action == new.action && old.operation == new.operation && old.destructive == new.destructive;
     let says = old.title == new.title && old.words == new.words && old.no_way_back == new.no_way_back;
-    let runs = old.preconditions == new.preconditions && old.run == new.run && old.verify == new.verify;
-    let returns = old.rollback == new.rollback && old.rollback_leaves == new.rollback_leaves;
+    let same = |old: &[Command], new: &[Command]| old == new || written(old) == written(new) && notes(old).eq(notes(new));
+    let runs = same(&old.preconditions, &new.preconditions) && same(&old.run, &new.run) && same(&old.verify, &new.verify);
+    let returns = same(&old.rollback, &new.rollback) && old.rollback_leaves == new.rollback_leaves;
     does && says
         && runs
         && returns
         && paths(Some(before), Some(after)).into_iter().all(|path| texts_of(path, Some(before), Some(after)).is_none())
+}
+
+fn notes(commands: &[Command]) -> impl Iterator<Item = &Option<Text>> {
+    commands.iter().map(|command| &command.note)
 }
 
 /// Words of a step that new names and addresses change: a name may be part of a path that means something else.
@@ -89,8 +96,29 @@ fn parts(before: &StepDocument, after: &StepDocument) -> Vec<PartChange> {
 /// The parts of a step that stands in one plan alone which do something.
 fn alone(step: &Version<'_>) -> impl Iterator<Item = (Part, String)> {
     let does = |part: &Part| matches!(part, Part::Preconditions | Part::Run | Part::Verify | Part::Rollback);
-    let some = texts(&step.document).into_iter().filter(move |(part, text)| does(part) && !text.is_empty());
+    let some = texts(&calls_only(&step.document)).into_iter().filter(move |(part, text)| does(part) && !text.is_empty());
     some.map(|(part, text)| (part, visible(&text).into_owned()))
+}
+
+/// The step with only the call of each library command.
+fn calls_only(step: &StepDocument) -> StepDocument {
+    let mut step = step.clone();
+    for command in [&mut step.preconditions, &mut step.run, &mut step.verify, &mut step.rollback].into_iter().flatten() {
+        if command.call.is_some() {
+            command.shell = library::own_lines(command).filter(|line| !is_preamble(line)).collect::<Vec<_>>().join("\n");
+        }
+    }
+    step
+}
+
+/// A line that the linker writes before a call. It contains no other command.
+fn is_preamble(line: &str) -> bool {
+    let is_known = ["PLAN_", "declare -A PLAN_MACHINES=", "strict_mode", "assert_host "].iter().any(|start| line.starts_with(start));
+    let value = line.strip_prefix("declare -A PLAN_MACHINES=(").or(line.strip_prefix("assert_host ")).unwrap_or(line);
+    let is_quoted = |at: usize| at % 2 == 1;
+    let is_data = |text: &str| text.chars().all(|one| one.is_ascii_alphanumeric() || "-_./:@,=+[]".contains(one));
+    let mut outside = value.trim_end_matches(')').split('\'').enumerate().filter(|(at, _)| !is_quoted(*at));
+    is_known && outside.all(|(_, text)| is_data(text.strip_prefix(" [").unwrap_or(text)))
 }
 
 /// Every part as text, always the same ones in the same order.
@@ -205,11 +233,14 @@ fn is_caused(line: &str) -> bool {
 /// Commands as one text. What a shell reads is indented, so that no line of it can look like one of ours.
 fn written(commands: &[Command]) -> String {
     let one = |command: &Command| {
-        let Command { on, note, shell, expect, timeout_seconds, retry_every_seconds } = command;
+        let Command { on, note, call, shell: _, expect, timeout_seconds, retry_every_seconds } = command;
         let every = retry_every_seconds.map(|seconds| format!(", again every {seconds} s"));
         let head = format!("# on {on}, within {timeout_seconds} s{}\n", every.unwrap_or_default());
         let note = note.iter().map(|note| format!("# {}\n", note.en)).collect::<String>();
-        let shell: String = shell.trim_end_matches('\n').split('\n').map(|line| format!("  {line}\n")).collect();
+        let shell: String = library::own_lines(command).map(|line| format!("  {line}\n")).collect();
+        // The script of a step runs `call`, which is the last line of `shell` unless plan.json was edited.
+        let call = call.as_deref().map(call_line).filter(|call| !shell.ends_with(&format!("  {call}\n")));
+        let shell = shell + &call.map(|call| format!("# in step.sh: {call}\n")).unwrap_or_default();
         let expect = expect.iter().map(|expect| format!("# expect: {expect}\n")).collect::<String>();
         head + &note + &shell + &expect
     };

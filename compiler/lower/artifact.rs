@@ -54,6 +54,7 @@ pub enum ArtifactKind {
     OcbootConfiguration,
     MachineList,
     NodeList,
+    SettingList,
 }
 
 impl ArtifactKind {
@@ -76,6 +77,7 @@ impl ArtifactKind {
             ArtifactKind::OcbootConfiguration => "ocboot-configuration",
             ArtifactKind::MachineList => "machine-list",
             ArtifactKind::NodeList => "node-list",
+            ArtifactKind::SettingList => "setting-list",
         }
     }
 }

@@ -10,12 +10,14 @@ mod kubeadm;
 mod kubean;
 mod moment;
 pub mod removal;
+mod settings;
 mod shared;
 pub mod sheet;
 mod systemd;
 
 use std::sync::Arc;
 
+use indexmap::IndexMap;
 use serde_json::{Map, Value};
 
 use crate::diag::Findings;
@@ -70,6 +72,11 @@ impl Lowered<'_> {
     /// The values that the sheets of all steps share with others, in the plan's order: the same allocation where they are the same.
     pub fn surroundings(&self) -> &[Arc<Map<String, Value>>] {
         &self.surroundings
+    }
+
+    /// The variables that the library reads in every step; none for a plan without steps.
+    pub fn settings(&self) -> IndexMap<String, String> {
+        self.moments.first().map(settings::of).unwrap_or_default()
     }
 
     /// The sheet of the step at `index` of the plan; `None` where the distribution has no way to do what the step does.

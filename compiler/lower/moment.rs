@@ -8,7 +8,7 @@ use serde_json::{Map, Value, json};
 
 use super::shared;
 use crate::ir::{Row, Step};
-use crate::model::{EtcdApi, Host, JoinAddress, Machine, MachineName, Migration, Port, SshAddress};
+use crate::model::{EtcdApi, Host, JoinAddress, Machine, MachineName, Migration, Port};
 
 pub struct Moment<'a> {
     pub migration: &'a Migration,
@@ -266,12 +266,13 @@ pub fn ssh(machine: &Machine) -> String {
     format!("ssh {SSH_OPTIONS} -p {} {}@{}", machine.ssh.port, machine.ssh.user, machine.ssh.address)
 }
 
+/// The row of a machine in the table of the library: address, ssh login and ssh port.
+pub fn row(machine: &Machine) -> String {
+    format!("{} {}@{} {}", machine.address, machine.ssh.user, machine.ssh.address, machine.ssh.port)
+}
+
 fn machine_value(machine: &Machine) -> Value {
     let host = bracketed(machine.address);
-    let reached = match &machine.ssh.address {
-        SshAddress::Address(address) => bracketed(*address),
-        SshAddress::Name(name) => name.as_str().to_owned(),
-    };
     let (user, port) = (machine.ssh.user.as_str(), machine.ssh.port);
     json!({
         "name": machine.name.as_str(),
@@ -279,9 +280,8 @@ fn machine_value(machine: &Machine) -> Value {
         "host": host,
         "user": user,
         "port": port,
+        "row": row(machine),
         "ssh": ssh(machine),
-        "scp": format!("scp -q {SSH_OPTIONS} -P {port}"),
-        "scp_host": format!("{user}@{reached}"),
         "sudo": if user == "root" { "" } else { "sudo -n " },
     })
 }

@@ -12,6 +12,7 @@ use crate::source::{Located, Place};
 
 #[derive(Debug, Clone)]
 pub struct Migration {
+    pub spec_version: SpecVersion,
     pub name: MigrationName,
     /// Free text; reaches only prose.
     pub title: String,
@@ -30,6 +31,25 @@ pub struct Migration {
     pub acceptances: Vec<Acceptance>,
     pub hooks: Vec<Hook>,
     pub schedule: Schedule,
+}
+
+/// The `apiVersion` of the spec. Both versions have the same keys.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum SpecVersion {
+    /// Each `step.sh` contains the functions that it calls.
+    V1alpha1,
+    /// Each `step.sh` loads them from the library of the plan.
+    V1,
+}
+
+impl SpecVersion {
+    #[must_use]
+    pub fn name(self) -> &'static str {
+        match self {
+            Self::V1alpha1 => "replank/v1alpha1",
+            Self::V1 => "replank/v1",
+        }
+    }
 }
 
 impl Migration {

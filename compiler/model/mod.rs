@@ -42,7 +42,7 @@ pub use kubean::{
     Offline, PlaybookHook, PlaybookMoment, Release,
 };
 pub use machine::{Leftovers, Machine, MachineState, OperatingSystems, Pods, Ssh, SshAddress};
-pub use migration::{Acceptance, AcceptanceScope, Hook, HookAnchor, HookCommand, HookMoment, HookPlace, Migration, Temporary};
+pub use migration::{Acceptance, AcceptanceScope, Hook, HookAnchor, HookCommand, HookMoment, HookPlace, Migration, SpecVersion, Temporary};
 pub use name::{
     AbsolutePath, ClusterName, EnvironmentName, FlagName, FlagValue, HookId, InterfaceName, Label, MachineName, MachinePath, MemberName,
     MigrationName, NameError, ObjectName, PlainWord, RouterId, SecretReference, Token, UserName,

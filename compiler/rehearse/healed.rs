@@ -29,7 +29,7 @@ pub fn taken_for_granted(plan: &PlanDocument) -> Cow<'_, PlanDocument> {
         let commands = step.preconditions.iter_mut().chain(&mut step.run).chain(&mut step.verify);
         for command in commands.filter(|command| checks.iter().any(|check| is_the_check(&command.shell, check))) {
             let (shell, expect) = ("echo 'taken for granted in a rehearsal'".to_owned(), None);
-            *command = Command { shell, expect, ..command.clone() };
+            *command = Command { shell, expect, call: None, ..command.clone() };
         }
     }
     Cow::Owned(plan)

@@ -48,8 +48,11 @@ pub struct Entry<'p> {
 impl Entry<'_> {
     /// The last words of whoever judged the command.
     pub fn reason(&self) -> &str {
-        let last = self.output.lines().rfind(|line| !line.trim().is_empty()).unwrap_or("nothing was printed");
-        last.strip_prefix("failed: ").unwrap_or(last)
+        let mut lines = self.output.lines().rev().filter(|line| !line.trim().is_empty());
+        let last = lines.next().unwrap_or("nothing was printed");
+        let last = last.strip_prefix("failed: ").unwrap_or(last);
+        // After the message of a library function, the runner prints only the name of the call.
+        if last.contains(' ') { last } else { lines.next().unwrap_or(last) }
     }
 }
 

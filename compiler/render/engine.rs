@@ -17,21 +17,13 @@ const MACROS: &[(&str, &str)] = &[
     ("shell", "steps/_shell.j2"),
     ("settings", "steps/_settings.j2"),
     ("daemon", "steps/_daemon.j2"),
-    ("vrrp", "steps/virtual-ip/_keepalived.j2"),
-    ("balancing", "steps/load-balancer/_balancer.j2"),
     ("node", "steps/_node.j2"),
     ("volume", "steps/storage/_volume.j2"),
     ("members", "steps/etcd-v2/_members.j2"),
     ("store", "steps/etcd/_store.j2"),
     ("runner", "steps/etcd/_runner.j2"),
     ("installer", "steps/kubean/_installer.j2"),
-    ("master", "steps/kubeadm/_master.j2"),
-    ("stacked", "steps/kubeadm-stacked/_member.j2"),
-    ("kube_vip", "steps/kube-vip/_pod.j2"),
-    ("unmanaged", "steps/load-balancer/_unmanaged.j2"),
     ("binary", "steps/systemd/_binary.j2"),
-    ("server", "steps/k3s-embedded/_server.j2"),
-    ("k3s_files", "steps/k3s/_files.j2"),
     ("failed", "steps/machine/_failed.j2"),
     ("cloud", "steps/ocboot/_cloud.j2"),
 ];
@@ -41,7 +33,7 @@ const MARKUP: &str = "page/";
 
 pub struct Engine {
     environment: Environment<'static>,
-    pub steps: super::words::Templates,
+    pub steps: super::step_template::Templates,
 }
 
 /// Values for a template.
@@ -105,6 +97,8 @@ impl Engine {
         environment.add_filter("code", super::filters::code);
         environment.add_filter("fence", super::filters::fence);
         environment.add_filter("quoted", super::filters::quoted);
+        environment.add_filter("wrapped", |words: Vec<String>| super::filters::wrapped(&words));
+        environment.add_filter("names", names);
         environment.add_filter("delimiter", super::filters::delimiter);
         environment.add_filter("pattern", super::filters::pattern);
         environment.add_filter("anchor", super::filters::anchor);
@@ -115,8 +109,8 @@ impl Engine {
                 environment.add_template_owned(path.to_owned(), text.to_owned()).map_err(problem)?;
             }
         }
-        let mut engine = Self { environment, steps: super::words::Templates::default() };
-        engine.steps = super::words::Templates::load(&mut engine)?;
+        let mut engine = Self { environment, steps: super::step_template::Templates::default() };
+        engine.steps = super::step_template::Templates::load(&mut engine)?;
         Ok(engine)
     }
 
@@ -145,6 +139,15 @@ impl Engine {
     pub fn render(&self, name: &str, context: &Context) -> Result<String, RenderError> {
         self.environment.get_template(name).and_then(|template| template.render(context.0.clone())).map_err(problem)
     }
+}
+
+/// Machines, etcd members or names as one argument of a call, with commas between the names.
+fn names(list: &Value) -> Result<String, minijinja::Error> {
+    let field = |value: &Value, name: &str| value.get_attr(name).ok().filter(|field| !field.is_undefined());
+    let list = field(list, "list").unwrap_or_else(|| list.clone());
+    let machines = list.try_iter()?.map(|item| field(&item, "machine").unwrap_or(item));
+    let names: Vec<String> = machines.map(|machine| field(&machine, "name").unwrap_or(machine).to_string()).collect();
+    Ok(super::filters::quoted(&names.join(",")))
 }
 
 fn problem(error: minijinja::Error) -> RenderError {

@@ -7,9 +7,10 @@ use serde_json::{Map, Value};
 
 use super::artifacts;
 use super::document::{StepDocument, StepWords, Text, Words};
-use super::engine::{Context, Engine};
+use super::engine::Context;
 use super::json;
 use super::pattern::Pattern;
+use super::words::Renderer;
 use super::written::Written;
 use super::{RenderError, words};
 use crate::lower::artifact::{Artifact, Body, Destination};
@@ -75,10 +76,10 @@ struct Part {
 
 impl Example {
     /// From the first step of a fleet. None where that step cannot stand for others.
-    pub fn new(engine: &Engine, step: &StepDocument, sheet: &Sheet, own: &Own, surroundings: &Context) -> Option<Self> {
+    pub fn new(renderer: Renderer<'_>, step: &StepDocument, sheet: &Sheet, own: &Own, surroundings: &Context) -> Option<Self> {
         let id = sheet.context.get("step").and_then(Value::as_str).unwrap_or_default();
-        let words = words::evaluate(engine, sheet, surroundings, id).ok()?;
-        let files = artifacts::render(engine, &sheet.artifacts, HEADER).ok()?;
+        let words = words::evaluate(renderer, sheet, surroundings, id).ok()?;
+        let files = artifacts::render(renderer.engine, &sheet.artifacts, HEADER).ok()?;
         let files = files.into_iter().map(|(name, text)| (name, Pattern::marked(&text, &[NAME, ADDRESS, LOGIN, HEADER]))).collect();
         let part = Part::new(step, own, &words)?;
         Some(Self { words, files, part })

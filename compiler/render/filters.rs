@@ -60,11 +60,37 @@ pub fn pattern(text: &str) -> String {
 
 /// A text as one word of bash, on one line.
 pub fn quoted(text: &str) -> String {
-    let is_plain = |character: char| character.is_ascii_alphanumeric() || "-_./:@".contains(character);
+    let is_plain = |character: char| character.is_ascii_alphanumeric() || "-_./:@,=+".contains(character);
     if !text.is_empty() && text.chars().all(is_plain) {
         return text.to_owned();
     }
     format!("'{}'", text.replace(['\n', '\r', '\t'], " ").replace('\'', "'\\''"))
+}
+
+/// The longest line of shell that is written, without the indentation before it and the backslash after it.
+const LINE: usize = 156;
+
+/// Words that are quoted already, as one command on lines of limited length. A word that is too long continues after a space inside of its quotes.
+pub fn wrapped(words: &[String]) -> String {
+    let (mut text, mut column) = (String::new(), 0);
+    for word in words {
+        let length = word.chars().count();
+        if column > 0 {
+            let is_broken = column + 1 + length > LINE && (length + 2 <= LINE || column > LINE / 2);
+            text.push_str(if is_broken { " \\\n  " } else { " " });
+            column = if is_broken { 2 } else { column + 1 };
+        }
+        for (index, piece) in word.split_inclusive(' ').enumerate() {
+            let length = piece.chars().count();
+            if index > 0 && column + length > LINE {
+                text.push_str("'\\\n'");
+                column = 1;
+            }
+            text.push_str(piece);
+            column += length;
+        }
+    }
+    text
 }
 
 /// What ends a here-document that holds the text: a line that is none of its own.
@@ -165,6 +191,14 @@ mod tests {
             (quoted("it's `$x`\n"), quoted("vm-1"), quoted("")),
             ("'it'\\''s `$x` '".to_owned(), "vm-1".to_owned(), "''".to_owned())
         );
+    }
+
+    #[test]
+    fn a_wrapped_command_has_short_lines_and_the_same_words() {
+        let words = ["title".to_owned(), "it's a long text, ".repeat(30), "a".repeat(100), "b".repeat(100)];
+        let text = wrapped(&words.iter().map(|word| quoted(word)).collect::<Vec<_>>());
+        assert!(text.lines().count() > 5 && text.lines().all(|line| line.len() <= 158), "{text}");
+        assert_eq!(shlex::split(&text.replace("\\\n", "")).unwrap(), words);
     }
 
     #[test]

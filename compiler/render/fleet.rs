@@ -11,9 +11,10 @@ use std::sync::Arc;
 use rayon::prelude::*;
 
 use super::document::StepDocument;
-use super::engine::{Context, Engine};
+use super::engine::Context;
 use super::example::{self, Example, Own};
 use super::pattern::Pattern;
+use super::words::Renderer;
 use super::written::Written;
 use super::{RenderError, artifacts, words, yaml};
 use crate::lower::artifact::{Artifact, Destination};
@@ -45,10 +46,16 @@ impl Prepared {
     ///
     /// # Errors
     /// Only for a bug in our own templates.
-    pub fn new(engine: &Engine, sheet: Sheet, step: StepDocument, surroundings: &Context, own: Option<Own>) -> Result<Self, RenderError> {
+    pub fn new(
+        renderer: Renderer<'_>,
+        sheet: Sheet,
+        step: StepDocument,
+        surroundings: &Context,
+        own: Option<Own>,
+    ) -> Result<Self, RenderError> {
         Ok(match likeness(&sheet, own) {
             Some((text, own)) => Self::Waiting(Box::new(Likeness { step, sheet, text, own })),
-            None => Self::Done(Box::new(alone(engine, &sheet, step, surroundings)?)),
+            None => Self::Done(Box::new(alone(renderer, &sheet, step, surroundings)?)),
         })
     }
 
@@ -81,9 +88,9 @@ impl Likeness {
     }
 }
 
-fn alone(engine: &Engine, sheet: &Sheet, step: StepDocument, surroundings: &Context) -> Result<Written, RenderError> {
-    let words = words::evaluate(engine, sheet, surroundings, &step.id)?;
-    let files = artifacts::render(engine, &sheet.artifacts, &artifacts::header(&step))?;
+fn alone(renderer: Renderer<'_>, sheet: &Sheet, step: StepDocument, surroundings: &Context) -> Result<Written, RenderError> {
+    let words = words::evaluate(renderer, sheet, surroundings, &step.id)?;
+    let files = artifacts::render(renderer.engine, &sheet.artifacts, &artifacts::header(&step))?;
     Written::new(step, words, files)
 }
 
@@ -91,9 +98,9 @@ fn alone(engine: &Engine, sheet: &Sheet, step: StepDocument, surroundings: &Cont
 ///
 /// # Errors
 /// Only for a bug in our own templates.
-pub fn write(engine: &Engine, steps: Vec<Prepared>, surroundings: &[Context]) -> Result<Vec<Written>, RenderError> {
+pub fn write(renderer: Renderer<'_>, steps: Vec<Prepared>, surroundings: &[Context]) -> Result<Vec<Written>, RenderError> {
     let found = divide(&steps).into_iter().map(|range| {
-        let example = fleet(engine, steps.get(range.clone()).unwrap_or_default(), surroundings.get(range.start))?;
+        let example = fleet(renderer, steps.get(range.clone()).unwrap_or_default(), surroundings.get(range.start))?;
         Ok((range, example))
     });
     let found = found.collect::<Result<Vec<(Range<usize>, Option<Example>)>, RenderError>>()?;
@@ -106,7 +113,7 @@ pub fn write(engine: &Engine, steps: Vec<Prepared>, surroundings: &[Context]) ->
     let written = steps.into_par_iter().zip(surroundings).zip(examples).map(|((step, surroundings), example)| match (step, example) {
         (Prepared::Done(written), _) => Ok(*written),
         (Prepared::Waiting(likeness), Some(example)) => example.write(likeness.step, &likeness.own),
-        (Prepared::Waiting(likeness), None) => alone(engine, &likeness.sheet, likeness.step, surroundings),
+        (Prepared::Waiting(likeness), None) => alone(renderer, &likeness.sheet, likeness.step, surroundings),
     });
     written.collect()
 }
@@ -131,15 +138,15 @@ fn divide(steps: &[Prepared]) -> Vec<Range<usize>> {
 }
 
 /// What stands for steps that are alike. None where templates do more with a machine's words than print them.
-fn fleet(engine: &Engine, steps: &[Prepared], surroundings: Option<&Context>) -> Result<Option<Example>, RenderError> {
+fn fleet(renderer: Renderer<'_>, steps: &[Prepared], surroundings: Option<&Context>) -> Result<Option<Example>, RenderError> {
     let ([first, .., last], Some(surroundings)) = (steps, surroundings) else { return Ok(None) };
     let (Some(first), Some(last)) = (first.likeness(), last.likeness()) else { return Ok(None) };
     let sheet = example::marked(&first.sheet, &first.text, &first.own);
-    let Some(example) = sheet.and_then(|sheet| Example::new(engine, &first.step, &sheet, &first.own, surroundings)) else {
+    let Some(example) = sheet.and_then(|sheet| Example::new(renderer, &first.step, &sheet, &first.own, surroundings)) else {
         return Ok(None);
     };
     for step in [first, last] {
-        if example.write(step.step.clone(), &step.own)? != alone(engine, &step.sheet, step.step.clone(), surroundings)? {
+        if example.write(step.step.clone(), &step.own)? != alone(renderer, &step.sheet, step.step.clone(), surroundings)? {
             return Ok(None);
         }
     }

@@ -14,9 +14,11 @@ mod example;
 pub mod filters;
 mod fleet;
 mod json;
+pub mod library;
 mod pages;
 mod pattern;
 mod phases;
+mod step_template;
 pub mod timetable;
 mod words;
 mod written;
@@ -33,6 +35,7 @@ use example::Marks;
 use fleet::Prepared;
 pub use pages::is_artifact;
 pub use phases::phase_titles;
+use words::Renderer;
 use written::Written;
 
 /// A plan directory in memory: path (with `/`, relative to the directory) to content. `SHA256SUMS` is one of the files.
@@ -131,7 +134,7 @@ const AT_ONCE: usize = 256;
 pub fn render(input: &Input<'_>) -> Result<Tree, RenderError> {
     let engine = Engine::shared()?;
     let head = assemble::document(input)?;
-    let Gathered { mut tree, plan_text, outlines } = steps(engine, input, json::PlanText::begin(&head)?)?;
+    let Gathered { mut tree, plan_text, outlines } = steps(Renderer { engine, plan: &head }, input, json::PlanText::begin(&head)?)?;
     // One text of hundreds of megabytes: its digest takes as long as all that is found out about it meanwhile.
     let begun = plan_text.text().len();
     let divide = || pages::divide(&head, &outlines, &plan_text.steps().collect::<Vec<_>>());
@@ -167,14 +170,14 @@ impl Gathered {
 }
 
 /// All cores write. What they wrote is put together in the plan's order, while they write what follows.
-fn steps(engine: &Engine, input: &Input<'_>, plan_text: json::PlanText) -> Result<Gathered, RenderError> {
+fn steps(renderer: Renderer<'_>, input: &Input<'_>, plan_text: json::PlanText) -> Result<Gathered, RenderError> {
     let mut gathered = Gathered { tree: Tree::default(), plan_text, outlines: Vec::new() };
     let surroundings = Context::all(input.lowered.surroundings());
     let marks = Marks::of(input.source.text());
     let pieces: Vec<(usize, &[Context])> = surroundings.chunks(AT_ONCE).enumerate().map(|(at, piece)| (at * AT_ONCE, piece)).collect();
     let mut written: Vec<Vec<Written>> = Vec::new();
     for pieces in pieces.chunks(rayon::current_num_threads()) {
-        let write = || pieces.par_iter().map(|(start, surroundings)| piece(engine, input, *start, surroundings, marks)).collect();
+        let write = || pieces.par_iter().map(|(start, surroundings)| piece(renderer, input, *start, surroundings, marks)).collect();
         let (next, ()) = rayon::join(write, || gathered.add(written.drain(..).flatten()));
         let next: Result<_, RenderError> = next;
         written = next?;
@@ -184,14 +187,20 @@ fn steps(engine: &Engine, input: &Input<'_>, plan_text: json::PlanText) -> Resul
 }
 
 /// The steps from `start` on, one for each of the surroundings.
-fn piece(engine: &Engine, input: &Input<'_>, start: usize, surroundings: &[Context], marks: Marks) -> Result<Vec<Written>, RenderError> {
-    let prepare = |(at, surroundings)| prepare(engine, input, start + at, surroundings, marks);
+fn piece(
+    renderer: Renderer<'_>,
+    input: &Input<'_>,
+    start: usize,
+    surroundings: &[Context],
+    marks: Marks,
+) -> Result<Vec<Written>, RenderError> {
+    let prepare = |(at, surroundings)| prepare(renderer, input, start + at, surroundings, marks);
     let prepared = surroundings.par_iter().enumerate().map(prepare).collect::<Result<Vec<_>, _>>()?;
-    fleet::write(engine, prepared, surroundings)
+    fleet::write(renderer, prepared, surroundings)
 }
 
 /// Every step of the plan is written down: one that its distribution cannot do is an error, and never left out.
-fn prepare(engine: &Engine, input: &Input<'_>, index: usize, surroundings: &Context, marks: Marks) -> Result<Prepared, RenderError> {
+fn prepare(renderer: Renderer<'_>, input: &Input<'_>, index: usize, surroundings: &Context, marks: Marks) -> Result<Prepared, RenderError> {
     let whole = input.lowered.sheet(index).and_then(|sheet| Some((assemble::step(input, index, &sheet)?, sheet)));
     let Some((step, sheet)) = whole else {
         let step = input.plan.steps.get(index).map_or(String::new(), |step| format!("{}: {}", step.id, step.action));
@@ -201,7 +210,7 @@ fn prepare(engine: &Engine, input: &Input<'_>, index: usize, surroundings: &Cont
         Marks::Free => assemble::own(input, index),
         Marks::Taken => None,
     };
-    Prepared::new(engine, sheet, step, surroundings, own)
+    Prepared::new(renderer, sheet, step, surroundings, own)
 }
 
 /// What carries a plan out, by path: for a plan of a format that has no such files.

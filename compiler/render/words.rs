@@ -1,205 +1,43 @@
-//! The words and commands of a step: `templates/steps/<area>/<action>.yaml`.
+//! The texts and commands of a step, from its templates.
 //!
-//! A template is YAML that is parsed first; each scalar is rendered after, so that no value can break the structure. Commands are
-//! shared by both languages. Does not know what any step does.
+//! Commands are shared by both languages. Does not know what any step does.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::cell::Cell;
+use std::collections::BTreeSet;
 
-use serde::Deserialize;
+use indexmap::IndexMap;
 use serde::de::DeserializeOwned;
 use serde_json::{Value, json};
 
-use super::document::{Command, Disruption, Pause, StepWords, Text, Trouble};
+use super::RenderError;
+use super::document::{Command, Disruption, MachineDocument, Pause, PlanDocument, StepWords, Text, Trouble};
 use super::engine::{Context, Engine, Piece};
-use super::{RenderError, catalog, yaml};
+use super::library::{self, API_SERVER, Linked, STEP};
+use super::step_template::{Prepared, PreparedCommand, PreparedText};
 use crate::lower::artifact::{Artifact, Destination};
 use crate::lower::sheet::Sheet;
 
-/// A step template as it is written.
-#[derive(Debug, Deserialize)]
-#[serde(deny_unknown_fields, rename_all = "camelCase")]
-struct Written {
-    title: Option<Text>,
-    why: Option<Text>,
-    /// What is at stake while the step runs.
-    risk: Option<Text>,
-    #[serde(default)]
-    preconditions: Vec<WrittenCommand>,
-    #[serde(default)]
-    run: Vec<WrittenCommand>,
-    #[serde(default)]
-    verify: Vec<WrittenCommand>,
-    #[serde(default)]
-    rollback: Vec<WrittenCommand>,
-    /// Paths that a rollback leaves as they are, on purpose; one that a template writes in several lines is several.
-    #[serde(default)]
-    leaves: Vec<String>,
-    no_way_back: Option<Text>,
-    #[serde(default)]
-    trouble: Vec<WrittenTrouble>,
-    pause: Option<Text>,
-    /// What `pause` comes to, where that is not a plain yes: `degraded` or `no`.
-    #[serde(default)]
-    may_pause: String,
-    /// What users notice of the commands and the ledger does not show: names of `Disruption`, separated by spaces.
-    #[serde(default)]
-    disruptions: String,
-    /// What documents written by hand say instead, and why that fails.
-    unlike: Option<Text>,
-}
-
-#[derive(Debug, Deserialize)]
-#[serde(deny_unknown_fields, rename_all = "camelCase")]
-struct WrittenCommand {
-    /// The name of a value: the command is there only if it is true. A name that nobody gives a value is an error: a misspelt one would take a
-    /// check away without a word.
-    when: Option<String>,
-    /// The name of a list: the command is there once for each `item`.
-    each: Option<String>,
-    /// The name of a file that this step has: the command copies it to its host. Excludes `on` and `shell`.
-    ship: Option<String>,
-    /// The name of another template: its `run` commands are in this place, and its `trouble` is added to the step's. Excludes all but `when`.
-    include: Option<String>,
-    note: Option<Text>,
-    on: Option<String>,
-    shell: Option<String>,
-    expect: Option<String>,
-    timeout_seconds: Option<u32>,
-    retry_every_seconds: Option<u32>,
-    /// For the team's own commands, whose figures are values.
-    timeout: Option<String>,
-    retry: Option<String>,
-}
-
-#[derive(Debug, Deserialize)]
-#[serde(deny_unknown_fields)]
-struct WrittenTrouble {
-    when: Option<String>,
-    symptom: Text,
-    action: Text,
-}
-
-/// How long a command may take where its template does not say: long enough for a slow disk, short enough for a night.
+/// The time limit of a command whose template sets none: long enough for a slow disk, short enough for a night.
 const TIMEOUT_SECONDS: u32 = 120;
 
-#[derive(Default)]
-pub struct Templates(BTreeMap<String, Prepared>);
-
-struct Prepared {
-    prose: BTreeMap<&'static str, PreparedText>,
-    preconditions: Vec<PreparedCommand>,
-    run: Vec<PreparedCommand>,
-    verify: Vec<PreparedCommand>,
-    rollback: Vec<PreparedCommand>,
-    leaves: Vec<Piece>,
-    may_pause: Piece,
-    disruptions: Piece,
-    trouble: Vec<(Option<String>, PreparedText, PreparedText)>,
-}
-
-struct PreparedText {
-    en: Piece,
-    zh: Piece,
-}
-
-struct PreparedCommand {
-    when: Option<String>,
-    each: Option<String>,
-    ship: Option<Piece>,
-    include: Option<String>,
-    note: Option<PreparedText>,
-    on: Piece,
-    shell: Piece,
-    expect: Option<Piece>,
-    timeout_seconds: Option<u32>,
-    retry_every_seconds: Option<u32>,
-    timeout: Option<Piece>,
-    retry: Option<Piece>,
-}
-
-impl Templates {
-    /// Parses every step template and hands its scalars to the engine.
-    pub fn load(engine: &mut Engine) -> Result<Self, RenderError> {
-        let mut templates = BTreeMap::new();
-        for (path, text) in catalog::texts() {
-            if let Some(name) = path.strip_prefix("steps/").and_then(|rest| rest.strip_suffix(".yaml")) {
-                let written: Written = yaml::read(path, text)?;
-                templates.insert(name.to_owned(), prepare(engine, path, written)?);
-            }
-        }
-        Ok(Self(templates))
-    }
-
-    fn get(&self, name: &str) -> Result<&Prepared, RenderError> {
-        self.0.get(name).ok_or_else(|| RenderError(format!("no template steps/{name}.yaml")))
-    }
-}
-
-fn prepare(engine: &mut Engine, path: &str, written: Written) -> Result<Prepared, RenderError> {
-    let mut prose = BTreeMap::new();
-    let texts = [
-        ("title", written.title),
-        ("why", written.why),
-        ("risk", written.risk),
-        ("noWayBack", written.no_way_back),
-        ("pause", written.pause),
-        ("unlike", written.unlike),
-    ];
-    for (name, text) in texts {
-        if let Some(text) = text {
-            prose.insert(name, prepare_text(engine, &format!("{path}#{name}"), text)?);
-        }
-    }
-    let mut list = |name: &str, commands: Vec<WrittenCommand>| -> Result<Vec<PreparedCommand>, RenderError> {
-        let numbered = commands.into_iter().enumerate();
-        numbered.map(|(index, command)| prepare_command(engine, &format!("{path}#{name}.{index}"), command)).collect()
-    };
-    let (preconditions, run) = (list("preconditions", written.preconditions)?, list("run", written.run)?);
-    let (verify, rollback) = (list("verify", written.verify)?, list("rollback", written.rollback)?);
-    let leaves = written.leaves.iter().enumerate();
-    let leaves = leaves.map(|(index, text)| engine.piece(format!("{path}#leaves.{index}"), text)).collect::<Result<_, _>>()?;
-    let mut trouble = Vec::new();
-    for (index, entry) in written.trouble.into_iter().enumerate() {
-        let symptom = prepare_text(engine, &format!("{path}#trouble.{index}.symptom"), entry.symptom)?;
-        let action = prepare_text(engine, &format!("{path}#trouble.{index}.action"), entry.action)?;
-        trouble.push((entry.when, symptom, action));
-    }
-    let may_pause = engine.piece(format!("{path}#mayPause"), &written.may_pause)?;
-    let disruptions = engine.piece(format!("{path}#disruptions"), &written.disruptions)?;
-    Ok(Prepared { prose, preconditions, run, verify, rollback, leaves, may_pause, disruptions, trouble })
-}
-
-fn prepare_text(engine: &mut Engine, name: &str, text: Text) -> Result<PreparedText, RenderError> {
-    Ok(PreparedText {
-        en: engine.piece(format!("{name}.en"), text.en.trim_end())?,
-        zh: engine.piece(format!("{name}.zh"), text.zh.trim_end())?,
-    })
-}
-
-fn prepare_command(engine: &mut Engine, name: &str, command: WrittenCommand) -> Result<PreparedCommand, RenderError> {
-    let mut optional = |part: &str, text: Option<String>| text.map(|text| engine.piece(format!("{name}.{part}"), &text)).transpose();
-    let (ship, expect) = (optional("ship", command.ship)?, optional("expect", command.expect)?);
-    let (timeout, retry) = (optional("timeout", command.timeout)?, optional("retry", command.retry)?);
-    let note = command.note.map(|text| prepare_text(engine, &format!("{name}.note"), text)).transpose()?;
-    Ok(PreparedCommand {
-        when: command.when,
-        each: command.each,
-        ship,
-        include: command.include,
-        note,
-        on: engine.piece(format!("{name}.on"), command.on.as_deref().unwrap_or("workstation"))?,
-        shell: engine.piece(format!("{name}.shell"), command.shell.as_deref().unwrap_or(""))?,
-        expect,
-        timeout_seconds: command.timeout_seconds,
-        retry_every_seconds: command.retry_every_seconds,
-        timeout,
-        retry,
-    })
+/// What all steps of a plan are rendered with.
+#[derive(Clone, Copy)]
+pub struct Renderer<'a> {
+    pub engine: &'a Engine,
+    /// Without its steps.
+    pub plan: &'a PlanDocument,
 }
 
 /// Every text and command of a step. `surroundings` are those of the sheet.
-pub fn evaluate(engine: &Engine, sheet: &Sheet, surroundings: &Context, step: &str) -> Result<StepWords, RenderError> {
-    let evaluation = Evaluation { engine, sheet, step, context: Context::new(&sheet.context).over(surroundings) };
+pub fn evaluate(
+    Renderer { engine, plan }: Renderer<'_>,
+    sheet: &Sheet,
+    surroundings: &Context,
+    step: &str,
+) -> Result<StepWords, RenderError> {
+    let context = Context::new(&sheet.context).over(surroundings);
+    let evaluation =
+        Evaluation { engine, settings: &plan.settings, machines: &plan.machines, sheet, step, context, uses_api: Cell::new(false) };
     let parts = sheet.words.iter().map(|name| engine.steps.get(name)).collect::<Result<Vec<_>, _>>()?;
     let first = |name: &str| parts.iter().find_map(|part| part.prose.get(name));
     let all =
@@ -233,6 +71,7 @@ pub fn evaluate(engine: &Engine, sheet: &Sheet, surroundings: &Context, step: &s
         run: commands(|part| &part.run)?,
         verify: commands(|part| &part.verify)?,
         rollback: commands(|part| &part.rollback)?,
+        settings: evaluation.step_settings(),
         rollback_leaves: rollback_leaves.into_iter().collect(),
         no_way_back: one("noWayBack")?,
         trouble,
@@ -245,9 +84,13 @@ pub fn evaluate(engine: &Engine, sheet: &Sheet, surroundings: &Context, step: &s
 
 struct Evaluation<'a> {
     engine: &'a Engine,
+    settings: &'a IndexMap<String, String>,
+    machines: &'a IndexMap<String, MachineDocument>,
     sheet: &'a Sheet,
     step: &'a str,
     context: Context,
+    /// Whether a command that was evaluated reads the API server of the step.
+    uses_api: Cell<bool>,
 }
 
 impl<'a> Evaluation<'a> {
@@ -306,14 +149,55 @@ impl<'a> Evaluation<'a> {
             None => None,
             Some(text) => Some(Text { en: render(&text.en)?, zh: render(&text.zh)? }),
         };
+        let on = render(&prepared.on)?;
+        let split = |text: String| shlex::split(&text).ok_or_else(|| self.problem(&format!("unbalanced quotes in the call `{text}`")));
+        let call = optional(&prepared.call)?.map(split).transpose()?;
+        let shell = match &call {
+            Some(call) => self.link(&on, call)?,
+            None => render(&prepared.shell)?.trim_end().to_owned(),
+        };
         Ok(Command {
-            on: render(&prepared.on)?,
+            on,
             note,
-            shell: render(&prepared.shell)?.trim_end().to_owned(),
+            call,
+            shell,
             expect: optional(&prepared.expect)?,
             timeout_seconds: prepared.timeout_seconds.or(number(optional(&prepared.timeout)?)).unwrap_or(TIMEOUT_SECONDS),
             retry_every_seconds: prepared.retry_every_seconds.or(number(optional(&prepared.retry)?)),
         })
+    }
+
+    /// The script that runs a call without any other file.
+    fn link(&self, on: &str, call: &[String]) -> Result<String, RenderError> {
+        if !call.first().is_some_and(|name| library::functions().contains_key(name.as_str())) {
+            return Err(self.problem(&format!("the library has no function for the call {call:?}")));
+        }
+        let mut linked = Linked::default();
+        linked.add(on, call, self.settings);
+        self.uses_api.set(self.uses_api.get() || linked.settings.contains(API_SERVER));
+        let value = |name: &str| match name {
+            STEP => Some(self.step),
+            API_SERVER => self.text_value("api.url"),
+            _ => self.settings.get(name).map(String::as_str),
+        };
+        let rows = library::names_in(on, call).filter_map(|name| Some((name, self.machine_row(name)?))).collect();
+        linked.script(on, call, value, &rows).map_err(|error| self.problem(&error.0))
+    }
+
+    /// The step's own machine is read from its values, which contain placeholders when one step stands for a fleet.
+    fn machine_row(&self, name: &str) -> Option<String> {
+        let own = self.text_value("here.row").filter(|_| self.text_value("here.name") == Some(name));
+        own.map(str::to_owned).or_else(|| self.machines.get(name).map(library::machine_row))
+    }
+
+    /// After all commands were evaluated.
+    fn step_settings(&self) -> IndexMap<String, String> {
+        let server = self.text_value("api.url").filter(|_| self.uses_api.get());
+        server.map(|url| (API_SERVER.to_owned(), url.to_owned())).into_iter().collect()
+    }
+
+    fn text_value(&self, name: &str) -> Option<&str> {
+        self.value(name).ok()?.as_str()
     }
 
     /// The command that copies a file of this step to its host.
@@ -325,11 +209,7 @@ impl<'a> Evaluation<'a> {
         }
         for artifact in artifacts {
             let Destination::OnMachine { path, owner, mode, .. } = &artifact.destination else { continue };
-            let (user, group) = owner.split_once(':').unwrap_or((owner, owner));
-            let file = json!({
-                "path": format!("steps/{}/{}", self.step, artifact.name), "name": artifact.name,
-                "destination": path, "user": user, "group": group, "mode": mode,
-            });
+            let file = json!({ "name": artifact.name, "destination": path, "owner": owner, "mode": mode });
             let values = Context::new(&json!({ "file": file })).over(&self.context);
             for prepared in &ship.run {
                 commands.push(self.command(prepared, &values)?);
@@ -371,7 +251,9 @@ mod tests {
     /// What a `when` comes to, where the step has these values.
     fn applies(when: &str, values: &Value) -> Result<bool, RenderError> {
         let sheet = Sheet::new("machine/prepare", values.as_object().unwrap().clone());
-        let evaluation = Evaluation { engine: Engine::shared()?, sheet: &sheet, step: "10-prepare/a", context: Context::new(values) };
+        let (engine, settings, machines, context) = (Engine::shared()?, &IndexMap::new(), &IndexMap::new(), Context::new(values));
+        let evaluation =
+            Evaluation { engine, settings, machines, sheet: &sheet, step: "10-prepare/a", context, uses_api: Cell::new(false) };
         evaluation.applies(Some(&when.to_owned()))
     }
 

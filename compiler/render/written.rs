@@ -30,6 +30,7 @@ fn outline(mut step: StepDocument) -> StepDocument {
     step.title = Text::default();
     step.words = Words { no_way_back: step.words.no_way_back, ..Words::default() };
     step.rollback_leaves = Vec::new();
+    step.settings.clear();
     for commands in [&mut step.preconditions, &mut step.run, &mut step.verify, &mut step.rollback] {
         *commands = Vec::new();
     }

@@ -74,7 +74,7 @@ impl<'source> Builder<'source> {
             Some(_) | None => {
                 let diagnostic =
                     Diagnostic::new(Code::S104, Span::new(0, 0), "expected `apiVersion`, `kind`, `metadata` and `spec`, found nothing")
-                        .help_copy("begin with", "apiVersion: replank/v1alpha1\nkind: Migration");
+                        .help_copy("begin with", "apiVersion: replank/v1\nkind: Migration");
                 let mut findings = self.findings;
                 findings.push(diagnostic);
                 Err(findings)

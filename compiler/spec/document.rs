@@ -17,7 +17,10 @@ pub struct Document {
     concealed: Findings,
 }
 
-const API_VERSION: &str = "replank/v1alpha1";
+const API_VERSION: &str = "replank/v1";
+
+/// The earlier version, which has the same keys.
+const ALPHA_VERSION: &str = "replank/v1alpha1";
 
 /// Reads a spec. Every violation of its form is a finding, all of one run.
 pub fn read(source: &SourceFile) -> Result<Document, Findings> {
@@ -55,12 +58,12 @@ fn says_nothing_of_itself(root: &Node) -> bool {
 fn check_version(root: &Node, findings: &mut Findings) {
     let Some((Some(_), node)) = root.find("/apiVersion") else { return };
     let Content::Text(found) = &*node.content else { return };
-    if found != API_VERSION {
+    if found != API_VERSION && found != ALPHA_VERSION {
         let place = Place::new("/apiVersion", node.span);
         let diagnostic = Diagnostic::at(Code::S210, &place, format!("expected `{API_VERSION}`, found `{found}`"));
-        let near = suggest::nearest(found, [API_VERSION]).is_some();
-        let sentence = if near { "did you mean" } else { "this replank reads only" };
-        findings.push(diagnostic.help_copy(sentence, format!("apiVersion: {API_VERSION}")));
+        let near = suggest::nearest(found, [API_VERSION, ALPHA_VERSION]);
+        let sentence = if near.is_some() { "did you mean" } else { "the newest version that this replank reads is" };
+        findings.push(diagnostic.help_copy(sentence, format!("apiVersion: {}", near.unwrap_or(API_VERSION))));
     }
 }
 

@@ -35,7 +35,7 @@ pub(super) fn is_no_spec(root: &Node, findings: &mut Findings) -> bool {
     findings.push(if entries.contains_key("formatVersion") {
         diagnostic.help("this is a file that replank wrote: give the spec from which the plan was compiled")
     } else {
-        diagnostic.help_copy("a spec begins with", "apiVersion: replank/v1alpha1\nkind: Migration")
+        diagnostic.help_copy("a spec begins with", "apiVersion: replank/v1\nkind: Migration")
     });
     true
 }

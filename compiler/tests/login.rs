@@ -38,13 +38,13 @@ fn an_address_of_the_other_family_is_a_login_as_well() {
     let compiled = of(&with_login(K3S, machine, "address: \"2001:db8::1\", port: 2222"));
     let plan = compiled.tree.document().unwrap();
     assert_eq!(plan.machines[machine].ssh.address.as_deref(), Some("2001:db8::1"));
-    let commands: String =
-        plan.steps.iter().flat_map(|step| step.preconditions.iter().chain(&step.run)).map(|run| run.shell.clone()).collect();
-    assert!(
-        commands.contains("-p 2222 root@2001:db8::1 ") && commands.contains("root@[2001:db8::1]:"),
-        "ssh without and scp with brackets"
-    );
-    assert!(compiled.tree.files["steps/30-grow-etcd/phy-1/step.sh"].contains("\nreach phy-1 root@2001:db8::1 2222\n"));
+    let step = plan.steps.iter().find(|step| step.id == "30-grow-etcd/phy-1").unwrap();
+    let workstation = crate::kubeadm::machine::Machine::new();
+    workstation.write("/steps/30-grow-etcd/phy-1/etcd.service", "");
+    workstation.program("ssh", "cat > /dev/null; echo \"$*\"");
+    let login = workstation.done(crate::calls::script(&step.run, "workstation", "install_file"));
+    assert!(login.contains("-p 2222 root@2001:db8::1 "), "{login}");
+    assert!(compiled.tree.files["settings.sh"].contains("[phy-1]='10.20.0.21 root@2001:db8::1 2222'"));
 }
 
 #[test]

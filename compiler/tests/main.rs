@@ -11,6 +11,7 @@
 )]
 
 mod address;
+mod calls;
 mod cli;
 mod commands;
 mod compiled;

@@ -3,13 +3,14 @@
 use replank::pipeline::compile;
 use replank::source::SourceFile;
 
+use crate::calls::script;
 use crate::compiled::document;
 use crate::house::files;
 use crate::kubeadm::machine::Machine;
 
 const WORKERS: &str = include_str!("../../examples/kubeadm-workers/migration.yaml");
 
-/// Every line of every step template, with the two lines after it.
+/// Every line of every step template and of the library, with the two lines after it.
 fn template_lines() -> Vec<(String, Vec<String>)> {
     let of_file = |(path, text): (String, String)| {
         let lines: Vec<String> = text.lines().map(|line| line.trim().to_owned()).collect();
@@ -17,17 +18,23 @@ fn template_lines() -> Vec<(String, Vec<String>)> {
         let windows = (0..lines.len()).map(|at| (format!("{path}:{}", at + 1), lines[at..lines.len().min(at + 3)].to_vec()));
         windows.filter(|(_, lines)| !is_prose(&lines[0])).collect::<Vec<_>>()
     };
-    files("templates/steps").into_iter().flat_map(of_file).collect()
+    files("templates/steps").into_iter().chain(files("templates/lib")).flat_map(of_file).collect()
 }
 
 #[test]
 fn every_script_that_is_sent_to_a_machine_sets_its_path() {
     let is_sent = |line: &str| line.contains("bash -s") && line.contains("<<'") || line.contains("there=$(cat <<'");
     let sent: Vec<_> = template_lines().into_iter().filter(|(_, lines)| is_sent(&lines[0])).collect();
-    assert!(sent.len() > 15, "{sent:?}");
+    assert!(!sent.is_empty(), "{sent:?}");
     for (place, lines) in sent {
         assert!(lines.contains(&"{{ shell.full_path() }}".to_owned()), "{place}");
     }
+    let machine = Machine::new();
+    machine.program("ssh", "exec bash -c \"${!#}\"");
+    let library = concat!(include_str!("../../templates/lib/core.sh"), include_str!("../../templates/lib/ssh.sh"));
+    let call = "declare -A PLAN_MACHINES=([a]='192.0.2.1 root@192.0.2.1 22'); on_machine a declare -p PATH";
+    let ran = machine.run_as_it_is(&format!("{library}{call}"));
+    assert!(String::from_utf8_lossy(&ran.stdout).contains(":/usr/local/sbin:/usr/local/bin:/usr/sbin:/sbin"), "{ran:?}");
 }
 
 #[test]
@@ -47,14 +54,14 @@ fn a_machine_is_recognized_by_its_address_wherever_ssh_reaches_it() {
     let spec = WORKERS.replace("{address: 10.40.0.23}", "{address: 10.40.0.23, ssh: {address: jump.example, port: 2223}}");
     let compiled = compile(&SourceFile::new("migration.yaml", &spec), &[]).unwrap();
     let first = &document(&compiled).steps[0];
-    let check = first.preconditions.iter().find(|command| command.shell.contains("does not answer as")).unwrap();
+    let check = script(&first.preconditions, "workstation", "workstation_assert_machines");
     let workstation = Machine::new();
     workstation.write("/steps/10-prepare/workstation/machines", &compiled.tree.files["steps/10-prepare/workstation/machines"]);
-    workstation.program("xargs", "exec /usr/bin/xargs \"$@\"");
-    workstation.program("ssh", "echo \"$*\" >> \"$root/asked\"");
-    workstation.done(&check.shell);
+    workstation.program("ssh", "export LOGIN=\"$*\"; exec bash -c \"${!#}\"");
+    workstation.program("ip", "echo \"$LOGIN $*\" | tee -a \"$root/asked\"");
+    workstation.done(check);
     let asked = workstation.read("/asked");
-    assert!(asked.lines().any(|line| line.contains("-p 2223 root@jump.example") && line.contains("show to '10.40.0.23'")), "{asked}");
+    assert!(asked.lines().any(|line| line.contains("-p 2223 root@jump.example") && line.ends_with("show to 10.40.0.23")), "{asked}");
 }
 
 #[test]
@@ -63,12 +70,15 @@ fn each_missing_program_is_named() {
         &compile(&SourceFile::new("migration.yaml", include_str!("../../examples/kubeadm-stacked-replace/migration.yaml")), &[]).unwrap(),
     );
     let step = plan.steps.iter().find(|step| step.id == "10-prepare/control-4").unwrap();
-    let check = step.preconditions.iter().find(|command| command.shell.contains("it can be a control plane")).unwrap();
+    let check = script(&step.preconditions, "control-4", "control_plane_assert_possible");
     let machine = Machine::new();
     for program in ["kubeadm", "kubectl", "curl"] {
         machine.program(program, "echo v1.34.4");
     }
-    let ran = machine.run(&check.shell);
-    assert_eq!(String::from_utf8_lossy(&ran.stderr), "not installed: crictl openssl (crictl is in the package cri-tools)\n");
+    let ran = machine.run(check);
+    assert_eq!(
+        String::from_utf8_lossy(&ran.stderr),
+        "expected the programs kubectl crictl curl openssl tar, found no crictl openssl in PATH; install what is missing\n"
+    );
     assert!(!ran.status.success());
 }

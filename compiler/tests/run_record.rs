@@ -23,8 +23,10 @@ impl Site {
         let site = Self(tempfile::tempdir().unwrap());
         fs::create_dir_all(site.path("bin")).unwrap();
         // The machine runs what it is told, without asking who tells it.
-        fs::write(site.path("bin/ssh"), "#!/bin/sh\nfor last; do :; done\nexec bash -c \"$last\"\n").unwrap();
-        fs::set_permissions(site.path("bin/ssh"), fs::Permissions::from_mode(0o755)).unwrap();
+        for (name, text) in [("bin/ssh", "for last; do :; done\nexec bash -c \"$last\""), ("bin/ip", "echo '2: eth0 inet'")] {
+            fs::write(site.path(name), format!("#!/bin/sh\n{text}\n")).unwrap();
+            fs::set_permissions(site.path(name), fs::Permissions::from_mode(0o755)).unwrap();
+        }
         site
     }
 
@@ -40,7 +42,7 @@ impl Site {
         let folder = self.path("plan");
         fs::create_dir_all(folder.join("steps").join(STEP)).unwrap();
         fs::create_dir_all(self.path(home)).unwrap();
-        fs::write(folder.join("steps").join(STEP).join("machines"), "# who\nnode-1 192.0.2.1 ssh -p 22 root@192.0.2.1\n").unwrap();
+        fs::write(folder.join("steps").join(STEP).join("machines"), "# who\nnode-1 192.0.2.1 root@192.0.2.1 22\n").unwrap();
         fs::write(folder.join("SHA256SUMS"), plan).unwrap();
         let commands: Vec<String> = step.run.iter().map(|command| format!("(\n{}\n)\n[ $? = 0 ] || exit 1", command.shell)).collect();
         let machine = self.path("machine");
@@ -110,7 +112,7 @@ fn whoever_lacks_the_record_of_a_run_does_not_go_on_with_it() {
     let site = Site::new();
     done(&site.begin("swap", "plan", "home"));
     site.keep("swap", "home");
-    refused(&site.begin("swap", "plan", "colleague"), "this plan was begun elsewhere (begun by ");
+    refused(&site.begin("swap", "plan", "colleague"), "expected no other run of this plan, found one begun by ");
     assert_eq!(site.kept("swap", "home"), [true, true]);
 }
 
@@ -120,7 +122,7 @@ fn a_run_ends_where_somebody_else_has_migrated_the_machine_since() {
     done(&site.begin("there", "there", "home"));
     site.keep("there", "home");
     done(&site.begin("back", "back", "colleague"));
-    refused(&site.begin("there", "there", "home"), "another migration has changed this machine since the run was begun");
+    refused(&site.begin("there", "there", "home"), "expected no other migration on node-1 since this run began");
     let record = site.path("home/replank-backups/there");
     fs::rename(&record, record.with_extension("old")).unwrap();
     done(&site.begin("there", "there", "home"));

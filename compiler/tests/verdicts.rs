@@ -6,6 +6,7 @@ use replank::pipeline::{Compiled, Refusal, compile};
 use replank::render::Language;
 use replank::source::SourceFile;
 
+use crate::calls::is_call_of;
 use crate::compiled::document;
 
 fn spec(distribution: &str, rest: &str) -> String {
@@ -100,8 +101,13 @@ fn etcd_3_5_0_is_refused_by_the_compiler_or_accepted_by_name() {
     assert_eq!(errors(&spec), ["V212 20-back-up/etcd"]);
     let shown = render(&attempt(&spec).err().unwrap(), &SourceFile::new("migration.yaml", &spec), Format::Human, Style::Plain);
     crate::judge::show::keep("diagnostics", "V212-etcd-revives-members", &shown);
-    let stops =
-        |plan: &Compiled| plan.tree.files["steps/20-back-up/etcd/step.sh"].contains("lets members come back that were removed: upgrade");
+    let stops = |plan: &Compiled| {
+        let step = document(plan).steps.iter().find(|step| step.id == "20-back-up/etcd").unwrap();
+        let machine = crate::kubeadm::machine::Machine::new();
+        machine.program("env", r#"echo '"Version" : "3.5.0"'"#);
+        let check = step.preconditions.iter().find(|command| is_call_of(command, "etcd_assert_safe_version")).unwrap();
+        !machine.run(&check.shell).status.success()
+    };
     assert!(!stops(&compiled(&format!("{spec}  accept: [{{risk: etcd-revives-members, at: 20-back-up/etcd, reason: a test cluster}}]\n"))));
     assert!(stops(&compiled(&k3s("v1.22.6+k3s1", "", REPLACE))));
     compiled(&k3s("v1.22.4+k3s1", "", "source: {controlPlane: [a]}\n  target: {controlPlane: [a], workers: [w]}"));
@@ -113,14 +119,14 @@ fn an_older_k3s_is_removed_only_from_a_machine_that_is_no_etcd_member() {
         let spec = k3s("v1.30.6+k3s1", "", &format!("source: {{controlPlane: [a]}}\n  target: {{{role}}}"));
         let plan = document(&compiled(&spec.replace("192.0.2.12}", "192.0.2.12, leftovers: remove}")));
         let step = plan.steps.iter().find(|step| step.id == "10-prepare/b").unwrap();
-        let check = step.preconditions.iter().find(|command| command.shell.contains("member list")).expect(role);
+        let check = step.preconditions.iter().find(|command| is_call_of(command, "k3s_assert_not_member")).expect(role);
         assert_eq!(check.on, "a");
         for (peer, is_member) in [("192.0.2.12", true), ("192.0.2.120", false)] {
             let machine = crate::kubeadm::machine::Machine::new();
             machine
                 .program("curl", &format!(r#"echo '[{{"peerURLs":["https://192.0.2.11:2380"]}},{{"peerURLs":["https://{peer}:2380"]}}]'"#));
-            let ran = machine.run(&check.shell.replace("/usr/local/bin/", "/var/none/"));
-            assert_eq!(String::from_utf8_lossy(&ran.stderr).contains("b is a member"), is_member, "{ran:?}");
+            let ran = machine.run(&check.shell.replace("PLAN_ETCD_BIN=/", "PLAN_ETCD_BIN=/var/none/"));
+            assert_eq!(String::from_utf8_lossy(&ran.stderr).contains("expected b not to be an etcd member"), is_member, "{ran:?}");
             assert_eq!(ran.status.success(), !is_member);
         }
     }

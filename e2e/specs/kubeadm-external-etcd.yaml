@@ -1,5 +1,5 @@
 # The scenario sets the version, and reads clusterConfiguration from the cluster.
-apiVersion: replank/v1alpha1
+apiVersion: replank/v1
 kind: Migration
 metadata: {name: replace-control-1, title: Replace control-1 and its etcd member by control-4}
 spec:

@@ -1,5 +1,5 @@
 # The scenario sets the version, and reads clusterConfiguration from the cluster.
-apiVersion: replank/v1alpha1
+apiVersion: replank/v1
 kind: Migration
 metadata: {name: grow, title: One control plane grows to three behind a new virtual IP}
 spec:

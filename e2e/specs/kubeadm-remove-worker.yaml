@@ -1,5 +1,5 @@
 # The workstation logs in as another user than root, and by names. The scenario sets the version.
-apiVersion: replank/v1alpha1
+apiVersion: replank/v1
 kind: Migration
 metadata: {name: remove-worker, title: Remove worker-2}
 spec:

@@ -1,5 +1,5 @@
 # After kubeadm-remove-worker.yaml: worker-2 comes back. The scenario sets the version.
-apiVersion: replank/v1alpha1
+apiVersion: replank/v1
 kind: Migration
 metadata: {name: replace-worker, title: Replace worker-1 by worker-2 and worker-3}
 spec:

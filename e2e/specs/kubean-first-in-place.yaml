@@ -1,4 +1,4 @@
-apiVersion: replank/v1alpha1
+apiVersion: replank/v1
 kind: Migration
 metadata: {name: first-in-place}
 spec:

@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../../schemas/migration.v1alpha1.json
 #
 # One k3s server with etcd inside becomes three, and gets a virtual IP in front of them. An agent stays, another joins.
-apiVersion: replank/v1alpha1
+apiVersion: replank/v1
 kind: Migration
 metadata:
   name: one-becomes-three

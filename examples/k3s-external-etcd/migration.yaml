@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../../schemas/migration.v1alpha1.json
 #
 # A k3s platform on three virtual machines moves to six physical ones. The datastore is an etcd of its own, beside k3s.
-apiVersion: replank/v1alpha1
+apiVersion: replank/v1
 kind: Migration
 metadata:
   name: uecm-tier-1

@@ -2,7 +2,7 @@
 #
 # The first server of a Cloudpods cluster died with its disk. Two servers are left, each a member of etcd; a new machine takes the place of
 # the third. ocboot installs servers here: it is told of the two that stay and of the new one, and of nobody else.
-apiVersion: replank/v1alpha1
+apiVersion: replank/v1
 kind: Migration
 metadata:
   name: replace-dead-server

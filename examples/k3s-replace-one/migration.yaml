@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../../schemas/migration.v1alpha1.json
 #
 # One of three k3s servers is replaced: it is control plane, etcd member and candidate for the virtual IP. Two workers stay.
-apiVersion: replank/v1alpha1
+apiVersion: replank/v1
 kind: Migration
 metadata:
   name: replace-node-3

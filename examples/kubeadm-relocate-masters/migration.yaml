@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../../schemas/migration.v1alpha1.json
 #
 # Three masters move to three machines of their own, which are nodes of the cluster already. The old ones stay as workers.
-apiVersion: replank/v1alpha1
+apiVersion: replank/v1
 kind: Migration
 metadata:
   name: relocate-masters

@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../../schemas/migration.v1alpha1.json
 #
 # kubeadm's usual cluster: three control planes with stacked etcd, behind HAProxy and keepalived. One of them is replaced.
-apiVersion: replank/v1alpha1
+apiVersion: replank/v1
 kind: Migration
 metadata:
   name: replace-control-1

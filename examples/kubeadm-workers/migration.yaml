@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../../schemas/migration.v1alpha1.json
 #
 # A worker of a kubeadm cluster is replaced. etcd is stacked, and somebody else manages the load balancer: the plan changes neither.
-apiVersion: replank/v1alpha1
+apiVersion: replank/v1
 kind: Migration
 metadata: {name: new-worker, title: Replace worker-1 by worker-3}
 spec:

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../schemas/migration.v1alpha1.json
 # Two workers and three masters go from CentOS 7.9 to Ubuntu 22.04. Names and addresses stay: customers have them in their firewalls.
-apiVersion: replank/v1alpha1
+apiVersion: replank/v1
 kind: Migration
 metadata:
   name: centos-to-ubuntu

@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../../schemas/migration.v1alpha1.json
 # The hardware of a cluster with an etcd of its own is replaced: one worker has died, one goes, two come; two control planes and two of
 # the three hosts of etcd are replaced. The machines have internet.
-apiVersion: replank/v1alpha1
+apiVersion: replank/v1
 kind: Migration
 metadata:
   name: new-racks

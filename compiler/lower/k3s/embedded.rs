@@ -95,8 +95,7 @@ fn add_server(moment: &Moment<'_>, k3s: &K3s, machine: &MachineName) -> Sheet {
 fn describe_server(moment: &Moment<'_>, k3s: &K3s, machine: &MachineName, join: &JoinAddress) -> Sheet {
     let (mut context, settings) = server(moment, k3s, machine, join);
     let is_there = *join != JoinAddress::VirtualIp || !moment.step.standing.virtual_ip.is_empty();
-    let ready = is_there.then(|| moment.ready(&moment.join_url(join)));
-    context.insert("join_ready".into(), json!(ready));
+    context.insert("join_is_served".into(), json!(is_there));
     Sheet::new("k3s-embedded/describe-server", context)
         .and_words_first("k3s/token")
         .with(config(machine, settings))

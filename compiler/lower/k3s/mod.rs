@@ -17,6 +17,7 @@ pub use ocboot::examine;
 
 use serde_json::{Map, Value, json};
 
+use super::settings::{Settings, flag};
 use crate::ir::Action;
 use crate::lower::artifact::{Artifact, ArtifactKind, Body, Destination};
 use crate::lower::moment::Moment;
@@ -140,30 +141,24 @@ fn back_up_control_plane(moment: &Moment<'_>, k3s: &K3s, machine: &MachineName) 
     let Agents { machines, are_repointed } = Agents::of(moment, k3s);
     context.insert("are_repointed".into(), json!(are_repointed));
     context.insert("asks_agents".into(), json!(!machines.is_empty()));
-    context.insert("count_of_agents".into(), json!(machines.len()));
-    context.insert("at_once".into(), json!(shared::workstation::ASKED_AT_ONCE));
     let sheet = if machines.is_empty() { Sheet::default() } else { Sheet::default().with(shared::workstation::machines(machines)) };
-    context.insert("balancer_ready".into(), json!(shared::unmanaged_balancer::ready(moment)));
+    context.insert("balancer_url".into(), json!(moment.load_balancer().map(|_| moment.join_url(&JoinAddress::LoadBalancer))));
     Sheet::new("k3s/back-up-control-plane", context).join(sheet).with(comparison(moment, k3s, machine))
 }
 
-/// What looks on a node whether it runs as the spec says. Later steps use it again, where it lies.
+/// The settings that `k3s_compare_settings` expects on the nodes. Later steps read the same file.
 fn comparison(moment: &Moment<'_>, k3s: &K3s, machine: &MachineName) -> Artifact {
     // Also where no agent is there that could be, so that another one changes nothing here.
     let are_repointed = moment.later.iter().any(|step| matches!(step.action, Action::RepointWorkstation { .. }));
     let node::Compared { servers, agents, machines } = node::compared(moment, k3s, machine);
     let known = [balancer::known(moment, true), balancer::known(moment, are_repointed)].map(|known| known.join(" "));
     let [for_servers, for_agents] = known;
-    let context = json!({
-        "servers": servers, "agents": agents, "machines": machines, "known_to_servers": for_servers, "known_to_agents": for_agents,
-        "is_external": k3s.datastore == Datastore::External,
-    });
-    Artifact {
-        name: "compare-settings.sh",
-        kind: ArtifactKind::ShellScript,
-        destination: Destination::Piped { into: "nodes/k3s".into() },
-        body: Body::Template { template: "compare-settings.sh", context: object(context) },
-    }
+    let prefixed = |prefix: &str, lines: Vec<String>| lines.iter().map(|line| format!("{prefix} {line}")).collect::<Vec<_>>();
+    let datastore = (k3s.datastore == Datastore::External).then(|| "datastore external".to_owned());
+    let joins = [format!("server-joins {for_servers}"), format!("agent-joins {for_agents}")].into_iter().chain(datastore).collect();
+    // The settings of a single machine come first: they replace those of its role.
+    let lines: Vec<String> = [joins, prefixed("machine", machines), prefixed("server", servers), prefixed("agent", agents)].concat();
+    shared::workstation::list("k3s-settings", ArtifactKind::SettingList, &lines)
 }
 
 /// Where the API is published while a server is away, in order.
@@ -261,6 +256,17 @@ pub fn surroundings(k3s: &K3s) -> Map<String, Value> {
         "server_token": SERVER_TOKEN,
     });
     [("k3s".to_owned(), value)].into_iter().collect()
+}
+
+/// What the functions for k3s read.
+pub fn settings(k3s: &K3s) -> Settings {
+    vec![
+        ("PLAN_API_UNIT", SERVER_SERVICE.to_owned()),
+        ("PLAN_K3S_VERSION", k3s.version.value.to_string()),
+        ("PLAN_K3S_INSTALL_SCRIPT", k3s.install_script.to_string()),
+        ("PLAN_K3S_TOKEN_FILE", node::token_file(k3s).to_string()),
+        ("PLAN_K3S_DOCKER", flag(matches!(k3s.runtime, Runtime::Docker))),
+    ]
 }
 
 fn config(machine: &MachineName, value: Value) -> Artifact {

@@ -42,7 +42,6 @@ pub fn issue_certificate(moment: &Moment<'_>, kubeadm: &Kubeadm, machine: &Machi
     let mut context = context(moment);
     context.insert("names".into(), json!(names));
     context.insert("dropped".into(), change.dropped.iter().map(printed).collect());
-    context.insert("issued".into(), json!(ISSUED));
     let mut cluster = kubeadm.configuration_of_the_target();
     cluster.as_object_mut()?.insert("certificatesDir".into(), json!(ISSUED));
     Some(Sheet::new("kubeadm/issue-certificate", context).with(given(moment, kubeadm, machine, cluster)))

@@ -79,6 +79,12 @@ pub fn named(kubeadm: &Kubeadm) -> Vec<String> {
     paths
 }
 
+/// Paths in the certificate directory, relative to it.
+pub fn relative(kubeadm: &Kubeadm, paths: &[String]) -> Vec<String> {
+    let inside = format!("{}/", directory(kubeadm));
+    paths.iter().filter_map(|path| path.strip_prefix(&inside)).map(str::to_owned).collect()
+}
+
 fn besides_etcd(kubeadm: &Kubeadm, etcd: &EtcdSettings, names: &[&str]) -> Vec<String> {
     // A file that is called after its machine has no name that kubeadm gives.
     let theirs = of_etcd(etcd, "");

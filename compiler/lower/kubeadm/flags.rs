@@ -2,7 +2,7 @@
 //!
 //! A flag that is in neither was written into a manifest by hand. Does not know what any flag means.
 
-use serde_json::{Value, json};
+use serde_json::Value;
 
 use super::files;
 use crate::model::Kubeadm;
@@ -10,20 +10,19 @@ use crate::model::Kubeadm;
 /// The parts, as the configuration names them.
 pub const PARTS: [&str; 3] = ["apiServer", "controllerManager", "scheduler"];
 
-/// `named` is what the parts must run with, in lines `apiServer.extraArgs: name=value`; `usual` what kubeadm may have given to each besides, in
-/// words `name=value`. How much is logged, `-v`, is in neither.
-pub fn value(kubeadm: &Kubeadm) -> Value {
-    let (mut named, mut usual) = (Vec::new(), Vec::new());
+/// The file for `control_plane_compare_flags`. A line `spec apiServer.extraArgs: name=value` is a flag that a component must run with, and a line
+/// that begins with `kubeadm` one that kubeadm may have added. The log level, `-v`, is in neither.
+pub fn expected(kubeadm: &Kubeadm) -> Vec<String> {
+    let mut lines = Vec::new();
     for part in PARTS {
         let arguments: Vec<_> = arguments(kubeadm, part).into_iter().filter(|(name, _)| name.len() > 1).collect();
-        named.extend(arguments.iter().map(|(name, value)| format!("{part}.extraArgs: {name}={value}")));
+        lines.extend(arguments.iter().map(|(name, value)| format!("spec {part}.extraArgs: {name}={}", value.replace(['\n', '\r'], " "))));
         // What the configuration names wins over what kubeadm would give.
         let is_named = |own: &str| arguments.iter().any(|(name, _)| name == own);
         let own = of_kubeadm(kubeadm, part).into_iter().filter(|(name, _)| !is_named(name));
-        let words: Vec<String> = own.map(|(name, value)| format!("{name}={value}")).collect();
-        usual.push(json!({ "part": part, "words": words.join(" ") }));
+        lines.extend(own.map(|(name, value)| format!("kubeadm {part}.extraArgs: {name}={}", value.replace(['\n', '\r'], " "))));
     }
-    json!({ "named": named.join("\n"), "usual": usual })
+    lines
 }
 
 /// `extraArgs`: a map, and from v1beta4 on a list of names and values.

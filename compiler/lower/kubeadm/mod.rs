@@ -18,12 +18,13 @@ pub use holdings::Machines;
 
 use serde_json::{Map, Value, json};
 
+use super::settings::{Settings, flag, optional};
 use crate::ir::Action;
 use crate::lower::artifact::{Artifact, ArtifactKind, Body, Destination};
 use crate::lower::moment::Moment;
 use crate::lower::shared;
 use crate::lower::sheet::Sheet;
-use crate::model::{EtcdProcess, Host, JoinAddress, Kubeadm, MachineName, OperatingSystem};
+use crate::model::{EtcdProcess, Front, JoinAddress, Kubeadm, MachineName, OperatingSystem};
 
 /// Where the plan lays kubeadm's configuration for its phases.
 const CONFIGURATION: &str = "/etc/kubernetes/replank/kubeadm.yaml";
@@ -223,7 +224,7 @@ fn clean_up(moment: &Moment<'_>, kubeadm: &Kubeadm, machine: &MachineName) -> Sh
     let title = if was_node || has_own_kubelet {
         let mut context = context(moment);
         context.insert("has_own_kubelet".into(), json!(has_own_kubelet));
-        context.insert("files".into(), json!(files::of_nobody(kubeadm, &moment.migration.cluster.etcd, machine)));
+        context.insert("files".into(), json!(files::relative(kubeadm, &files::of_nobody(kubeadm, &migration.cluster.etcd, machine))));
         Sheet::new("kubeadm/clean-up", context)
     } else {
         Sheet::new("machine/clean-up-title", moment.context())
@@ -237,8 +238,6 @@ fn server(context: &mut Map<String, Value>, moment: &Moment<'_>, machine: &Machi
     context.insert("datastore_members".into(), datastore.iter().map(|name| moment.member(name)).collect());
     context.insert("own_url".into(), json!(moment.api_url(machine)));
     let host = moment.join_host(&JoinAddress::VirtualIp).or(moment.join_host(&JoinAddress::LoadBalancer)).unwrap_or_default();
-    let check = if matches!(Host::of(&host), Host::Name(_)) { "-checkhost" } else { "-checkip" };
-    context.insert("certificate_check".into(), json!(check));
     context.insert("certificate_address".into(), json!(host));
     context
         .insert("lets_go".into(), json!(moment.migration.cluster.balancer.is_none() && moment.step.standing.virtual_ip.contains(machine)));
@@ -261,29 +260,23 @@ fn context(moment: &Moment<'_>) -> Map<String, Value> {
 
 /// What is the same for every step.
 pub fn surroundings(moment: &Moment<'_>, kubeadm: &Kubeadm) -> Map<String, Value> {
-    let etcd = &moment.migration.cluster.etcd;
     let (name, address) = endpoint::name_and_address(moment, kubeadm);
     let setting = |pointer| kubeadm.configuration.pointer(pointer).and_then(Value::as_str).filter(|text| is_part_of_an_image_name(text));
     let value = json!({
         "version": kubeadm.version.value.to_string(),
-        "configuration": CONFIGURATION, "discovery": DISCOVERY,
+        "configuration": CONFIGURATION,
         "certificates": files::directory(kubeadm),
         "files": {
-            "of_a_control_plane": files::of_a_control_plane(kubeadm, etcd),
-            "of_a_node": files::of_a_node(kubeadm, etcd),
             "towards_etcd": files::towards_etcd(kubeadm),
             "named": files::named(kubeadm),
         },
         "labels": kubeadm.labels(), "taints": kubeadm.taints(),
-        "knows_docker": kubeadm.knows_docker(),
         "calls_crictl": kubeadm.calls_crictl(),
         "etcd_image": kubeadm.is_stacked.then(|| json!({ "repository": setting("/etcd/local/imageRepository"), "tag": setting("/etcd/local/imageTag") })),
         "endpoint_name": name, "endpoint_address": address,
         "kube_vip": endpoint::kube_vip(kubeadm),
-        "cri_socket": kubeadm.cri_socket,
         "endpoint": moment.join_url(&moment.migration.target.join_address.value),
         "image_repository": kubeadm.configuration.get("imageRepository"),
-        "cluster_name": kubeadm.configuration.get("clusterName").and_then(Value::as_str).unwrap_or("kubernetes"),
     });
     [("kubeadm".to_owned(), value)].into_iter().collect()
 }
@@ -291,4 +284,23 @@ pub fn surroundings(moment: &Moment<'_>, kubeadm: &Kubeadm) -> Map<String, Value
 /// Other text is not put into a command; kubeadm refuses it at the join.
 fn is_part_of_an_image_name(text: &str) -> bool {
     !text.is_empty() && text.chars().all(|letter| letter.is_ascii_alphanumeric() || "._:/-".contains(letter))
+}
+
+/// What the functions for kubeadm read.
+pub fn settings(moment: &Moment<'_>, kubeadm: &Kubeadm) -> Settings {
+    let etcd = &moment.migration.cluster.etcd;
+    let mut settings = vec![
+        ("PLAN_KUBEADM_VERSION", kubeadm.version.value.to_string()),
+        ("PLAN_KUBEADM_CLUSTER_NAME", kubeadm.configuration.get("clusterName").and_then(Value::as_str).unwrap_or("kubernetes").to_owned()),
+        ("PLAN_KUBEADM_ENDPOINT", moment.join_url(&moment.migration.target.join_address.value)),
+        ("PLAN_KUBEADM_CRI_SOCKET", optional(kubeadm.cri_socket.as_ref().map(|path| format!("unix://{path}")))),
+        ("PLAN_KUBEADM_KNOWS_DOCKER", flag(kubeadm.knows_docker())),
+        ("PLAN_KUBEADM_PKI", files::directory(kubeadm).to_owned()),
+        ("PLAN_KUBEADM_NODE_FILES", files::relative(kubeadm, &files::of_a_node(kubeadm, etcd)).join(" ")),
+        ("PLAN_KUBEADM_CONTROL_PLANE_FILES", files::relative(kubeadm, &files::of_a_control_plane(kubeadm, etcd)).join(" ")),
+    ];
+    if let Front::KubeVip(kube_vip) = &kubeadm.front {
+        settings.extend([("PLAN_VIP", kube_vip.address.to_string()), ("PLAN_KUBE_VIP_MANIFEST", kube_vip.manifest.to_string())]);
+    }
+    settings
 }

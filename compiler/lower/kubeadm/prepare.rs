@@ -27,20 +27,24 @@ pub fn workstation(moment: &Moment<'_>, kubeadm: &Kubeadm) -> Sheet {
         matches!(step.action, Action::AddControlPlane { .. } | Action::RepointControlPlane { .. })
             || matches!(&step.action, Action::JoinCluster { roles, .. } if roles.contains(&MachineRole::ControlPlane))
     };
-    context.insert("writes_manifests".into(), json!(moment.later.iter().any(writes)));
+    let writes_manifests = moment.later.iter().any(writes);
+    context.insert("writes_manifests".into(), json!(writes_manifests));
     context.insert("servers".into(), moment.machines(&moment.step.standing.api));
     let is_reconfigured = |name: &&MachineName| {
         let restarts = |step: &Step| matches!(step.action, Action::RepointControlPlane { .. } | Action::RepointWorker { .. });
         moment.later.iter().any(|step| restarts(step) && step.action.machine() == Some(*name))
     };
     context.insert("reconfigured_servers".into(), moment.machines(moment.step.standing.api.iter().filter(is_reconfigured)));
-    context.insert("flags".into(), flags::value(kubeadm));
     let publishes = moment.later.iter().any(|step| matches!(step.action, Action::PublishControlPlane { .. }));
     context.insert("monitoring".into(), if publishes { objects::monitoring(moment, kubeadm, &[]) } else { json!([]) });
+    let mut sheet = Sheet::new("kubeadm/prepare-workstation", context).with(own);
+    if writes_manifests {
+        sheet = sheet.with(shared::workstation::list("control-plane-flags", ArtifactKind::SettingList, &flags::expected(kubeadm)));
+    }
     shared::workstation::prepare(moment)
-        .join(Sheet::new("kubeadm/prepare-workstation", context).with(own))
+        .join(sheet)
         .join(endpoint::prove(moment, kubeadm))
-        .join(if kubeadm.is_stacked { stacked::prove(moment, kubeadm) } else { Sheet::default() })
+        .join(if kubeadm.is_stacked { stacked::prove(kubeadm) } else { Sheet::default() })
         .join(shared::load_balancer::prove(moment))
 }
 

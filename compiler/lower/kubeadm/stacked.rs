@@ -5,7 +5,7 @@
 
 use serde_json::{Map, Value, json};
 
-use super::{DISCOVERY, JOIN, configuration, context, endpoint, files, flags, objects, on_machine, serving_without};
+use super::{DISCOVERY, JOIN, configuration, context, endpoint, flags, objects, on_machine, serving_without};
 use crate::ir::{Action, MachineRole};
 use crate::lower::artifact::Body;
 use crate::lower::moment::Moment;
@@ -13,22 +13,11 @@ use crate::lower::shared;
 use crate::lower::sheet::Sheet;
 use crate::model::{Kubeadm, MachineName};
 
-/// What kubeadm gives to every member, in one release or another (`getEtcdCommand` in cmd/kubeadm/app/phases/etcd/local.go).
-const USUAL: &[&str] = &[
-    "snapshot-count=10000",
-    "listen-metrics-urls=http://127.0.0.1:2381",
-    "listen-metrics-urls=http://[::1]:2381",
-    "experimental-watch-progress-notify-interval=5s",
-    "watch-progress-notify-interval=5s",
-    "feature-gates=InitialCorruptCheck=true",
-];
-
 /// Members run as kubeadm would set new ones up, and get an etcdctl beside them.
-pub fn prove(moment: &Moment<'_>, kubeadm: &Kubeadm) -> Sheet {
+pub fn prove(kubeadm: &Kubeadm) -> Sheet {
     let named: Vec<String> = flags::arguments(kubeadm, "etcd/local").iter().map(|(name, value)| format!("{name}={value}")).collect();
-    let own = shared::etcd_flags::own(&moment.migration.cluster.etcd);
     let mut context = Map::new();
-    context.insert("member_flags".into(), json!({ "named": named.join("\n"), "usual": USUAL, "own": own }));
+    context.insert("member_flags".into(), json!(named));
     Sheet::new("kubeadm-stacked/prove", context)
 }
 
@@ -37,7 +26,7 @@ pub fn join(moment: &Moment<'_>, kubeadm: &Kubeadm, machine: &MachineName, roles
     if !roles.contains(&MachineRole::ControlPlane) {
         return super::add_worker(moment, kubeadm, machine, &moment.migration.target.join_address.value);
     }
-    let mut context = of_a_member(moment, kubeadm, machine, moment.etcd_witness());
+    let mut context = of_a_member(moment, machine, moment.etcd_witness());
     context.insert("joined".into(), moment.members(moment.step.standing.etcd.iter().chain([machine])));
     context.insert("learner".into(), json!(kubeadm.joins_as_learner()));
     context.insert("own_url".into(), json!(moment.api_url(machine)));
@@ -59,7 +48,7 @@ pub fn leave(moment: &Moment<'_>, kubeadm: &Kubeadm, machine: &MachineName, heir
     if !moment.step.standing.api.contains(machine) {
         return super::remove_node(moment, kubeadm, machine, cordoned);
     }
-    let mut context = of_a_member(moment, kubeadm, machine, heir);
+    let mut context = of_a_member(moment, machine, heir);
     context.insert("leaving".into(), json!(cordoned));
     context.insert("serving".into(), serving_without(moment, machine));
     context.insert("comes_back".into(), json!(migration.is_rebuilt(machine)));
@@ -69,11 +58,10 @@ pub fn leave(moment: &Moment<'_>, kubeadm: &Kubeadm, machine: &MachineName, heir
     endpoint::with_kube_vip(moment, kubeadm, changes_members(moment, kubeadm, machine, sheet))
 }
 
-fn of_a_member(moment: &Moment<'_>, kubeadm: &Kubeadm, machine: &MachineName, heir: Option<&MachineName>) -> Map<String, Value> {
+fn of_a_member(moment: &Moment<'_>, machine: &MachineName, heir: Option<&MachineName>) -> Map<String, Value> {
     let mut context = context(moment);
     context.insert("member".into(), moment.member(machine));
     context.insert("heir".into(), heir.map_or(Value::Null, |name| moment.member(name)));
-    context.insert("member_files".into(), json!(files::of_a_stacked_member(kubeadm)));
     context
 }
 

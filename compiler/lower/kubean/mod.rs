@@ -101,7 +101,7 @@ fn prepare_installer(moment: &Moment<'_>, kubean: &Kubean) -> Sheet {
     context.insert("at_once".into(), json!(shared::workstation::ASKED_AT_ONCE));
     let sheet = with_list(Sheet::new("kubean/prepare-installer", context), moment, kubean, &moment.step.standing.inventory);
     let sheet = sheet.with(inventory::vars_conf(kubean));
-    if machines.is_empty() { sheet } else { sheet.with(shared::workstation::machines(machines)) }
+    if machines.is_empty() { sheet } else { sheet.with(machine_list(machines)) }
 }
 
 fn import_packages(moment: &Moment<'_>, kubean: &Kubean, os: &OperatingSystem) -> Sheet {
@@ -151,7 +151,10 @@ fn asked(words: &'static str, moment: &Moment<'_>, member: &MachineName) -> Shee
 
 fn back_up_control_plane(moment: &Moment<'_>) -> Sheet {
     let mut context = context(moment);
-    context.insert("balancer_ready".into(), json!(shared::unmanaged_balancer::ready(moment)));
+    context.insert(
+        "balancer_ready".into(),
+        json!(moment.load_balancer().map(|_| moment.ready(&moment.join_url(&crate::model::JoinAddress::LoadBalancer)))),
+    );
     Sheet::new("kubean/back-up-control-plane", context)
 }
 
@@ -240,7 +243,7 @@ fn leave(moment: &Moment<'_>, kubean: &Kubean, machine: &MachineName, leader_to:
     let has_playbook_before = kubean.hooks.iter().any(|hook| hook.around == Around::Remove && hook.moment == PlaybookMoment::Before);
     context.insert("drains_before_operation".into(), json!(drains && !has_playbook_before));
     context.insert("at_once".into(), json!(shared::workstation::ASKED_AT_ONCE));
-    let sheet = Sheet::new("kubean/leave", context).with(shared::workstation::machines(listed(moment)));
+    let sheet = Sheet::new("kubean/leave", context).with(machine_list(listed(moment)));
     with_operation(sheet, moment, kubean)
 }
 
@@ -332,6 +335,13 @@ pub fn surroundings(kubean: &Kubean) -> Map<String, Value> {
         "repository": kubean.offline.as_ref().map(|offline| offline.repository.as_str()),
     });
     [("kubean".to_owned(), value)].into_iter().collect()
+}
+
+/// One line for each machine: its name, its address, and the ssh command that reaches it.
+fn machine_list<'a>(machines: impl IntoIterator<Item = &'a crate::model::Machine>) -> super::artifact::Artifact {
+    let line = |machine: &crate::model::Machine| format!("{} {} {}", machine.name, machine.address, super::moment::ssh(machine));
+    let lines: Vec<String> = machines.into_iter().map(line).collect();
+    shared::workstation::list("machines", super::artifact::ArtifactKind::MachineList, &lines)
 }
 
 #[cfg(test)]

@@ -28,7 +28,7 @@ pub fn back_up(moment: &Moment<'_>, member: &MachineName) -> Sheet {
     let is_read = |name: &MachineName| etcd.api == EtcdApi::V2 && name == member;
     let leaving = standing.iter().filter(|name| is_read(name) || !moment.migration.target.is_etcd_member(name));
     context.insert("leaving".into(), leaving.filter(|_| is_apart).map(|name| json!({ "machine": moment.machine(name) })).collect());
-    context.insert("own_settings".into(), etcd_flags::own(etcd));
+    context.insert("own_settings".into(), json!(etcd_flags::own(etcd)));
     context.insert("own_flags".into(), json!(etcd_flags::names(etcd)));
     Sheet::new(words(moment, ["etcd/back-up", "etcd-v2/back-up"]), context)
 }
@@ -61,6 +61,7 @@ pub fn rewrite_unit(moment: &Moment<'_>, machine: &MachineName) -> Sheet {
     let is_made_by_plan = moment.before.iter().any(has_joined);
     let is_pod = matches!(moment.migration.cluster.etcd.process, EtcdProcess::StaticPod(_));
     context.insert("ships_pod".into(), json!(is_pod && is_made_by_plan));
+    context.insert("has_other_pods".into(), json!(is_pod && members.len() > 1));
     context.insert("keeps_manifest".into(), json!(is_pod && !is_made_by_plan));
     match (is_made_by_plan, is_pod) {
         (true, _) => {

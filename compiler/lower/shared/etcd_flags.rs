@@ -4,8 +4,6 @@
 
 use std::net::IpAddr;
 
-use serde_json::Value;
-
 use crate::lower::moment::{Moment, bracketed};
 use crate::model::{EtcdProcess, EtcdSettings, EtcdTls, FlagName, MachineName, Port};
 
@@ -94,7 +92,7 @@ const ARCHITECTURE: &str = "unsupported-arch";
 const METRICS: &str = "listen-metrics-urls";
 
 /// The flags that each member has for itself. All others are the same at every member, or some would serve what others do not.
-pub fn own(etcd: &EtcdSettings) -> Value {
+pub fn own(etcd: &EtcdSettings) -> Vec<&'static str> {
     let tls = match &etcd.tls {
         EtcdTls::None => &[],
         EtcdTls::Files(_) => TLS,

@@ -83,7 +83,7 @@ pub fn own_url(moment: &Moment<'_>) -> String {
     format!("https://{loopback}:{}", migration.cluster.endpoint_port())
 }
 
-fn is_whole(balancer: &Balancer) -> bool {
+pub fn is_whole(balancer: &Balancer) -> bool {
     match balancer.configuration {
         BalancerConfiguration::Whole => true,
         BalancerConfiguration::Included => false,

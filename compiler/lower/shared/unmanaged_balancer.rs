@@ -11,11 +11,6 @@ use crate::lower::moment::{Moment, bracketed};
 use crate::lower::sheet::Sheet;
 use crate::model::{JoinAddress, Machine, MachineName};
 
-/// The command that prints `ok` when the API is available through the load balancer, with a certificate that includes its address.
-pub fn ready(moment: &Moment<'_>) -> Option<String> {
-    moment.load_balancer().map(|_| moment.ready(&moment.join_url(&JoinAddress::LoadBalancer)))
-}
-
 /// Somebody makes it route to `upstreams`. `advertised` is the address that the API server of a machine gives as its own.
 pub fn awaited(moment: &Moment<'_>, upstreams: &[MachineName], advertised: impl Fn(&Machine) -> IpAddr) -> Sheet {
     let server = |name: &MachineName| {

@@ -14,7 +14,7 @@ use crate::lower::sheet::Sheet;
 use crate::model::{Cluster, MachineName, SecretReference, VirtualIp};
 
 /// The first release whose `--config-test` looks at everything, beside one that runs (keepalived's ChangeLog, July and August 2018).
-const OLDEST: &str = "2.0.10";
+pub const OLDEST: &str = "2.0.10";
 
 pub fn daemon(cluster: &Cluster) -> Daemon<'_> {
     let manifest = cluster.virtual_ip.as_ref().and_then(|virtual_ip| virtual_ip.manifest.as_ref());

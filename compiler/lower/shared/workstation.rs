@@ -4,7 +4,7 @@ use serde_json::{Map, Value, json};
 
 use crate::ir::{Action, Step};
 use crate::lower::artifact::{Artifact, ArtifactKind, Body, Destination};
-use crate::lower::moment::{Moment, ssh};
+use crate::lower::moment::{Moment, row};
 use crate::lower::sheet::Sheet;
 use crate::model::{JoinAddress, Machine, MachineName, Topology};
 
@@ -30,21 +30,18 @@ pub fn prepare(moment: &Moment<'_>) -> Sheet {
     let mut context = moment.context();
     // Whether the cluster still knows a machine that does not answer is of no interest yet.
     context.insert("failed_nodes".into(), json!(failed));
-    context.insert("count_of_machines".into(), json!(taking_part.len()));
-    context.insert("count_of_nodes".into(), json!(nodes.len()));
-    context.insert("at_once".into(), json!(ASKED_AT_ONCE));
     context.insert("kubectl_is_of_today".into(), json!(migration.facts().takes_a_kubectl_of_today));
     Sheet::new("workstation/prepare", context).with(machines(taking_part)).with(list("nodes", ArtifactKind::NodeList, &nodes))
 }
 
-/// One line for each machine: its name, its `address`, and the ssh command, which may name another address.
+/// One line for each machine: its name, its `address`, its ssh login, which may name another address, and its ssh port.
 pub fn machines<'a>(machines: impl IntoIterator<Item = &'a Machine>) -> Artifact {
-    let lines: Vec<String> = machines.into_iter().map(|machine| format!("{} {} {}", machine.name, machine.address, ssh(machine))).collect();
+    let lines: Vec<String> = machines.into_iter().map(|machine| format!("{} {}", machine.name, row(machine))).collect();
     list("machines", ArtifactKind::MachineList, &lines)
 }
 
 /// A list that the step reads where it lies: in a command, ten thousand lines would be more than a code host shows of a page.
-fn list(name: &'static str, kind: ArtifactKind, lines: &[String]) -> Artifact {
+pub fn list(name: &'static str, kind: ArtifactKind, lines: &[String]) -> Artifact {
     let destination = Destination::Piped { into: format!("workstation/{name}") };
     let context: Map<String, Value> = [("lines".to_owned(), json!(lines))].into_iter().collect();
     Artifact { name, kind, destination, body: Body::Template { template: "list", context } }
@@ -60,7 +57,6 @@ pub fn repoint(moment: &Moment<'_>, join: &JoinAddress) -> Sheet {
     let staying = from.filter(|name| leaving.is_none() && moment.migration.target.is_control_plane(name));
     let url = moment.join_url(join);
     context.insert("has_certificates".into(), json!(url.starts_with("https:")));
-    context.insert("join_ready".into(), json!(moment.ready(&url)));
     context.insert("join_url".into(), json!(url));
     context.insert("leaving".into(), leaving.map_or(Value::Null, |name| moment.machine(name)));
     context.insert("comes_back".into(), json!(leaving.is_some_and(|name| moment.migration.is_rebuilt(name))));

@@ -108,7 +108,12 @@ fn resolve_parts(context: &mut Context<'_>) -> Option<Migration> {
     machines.sort_unstable_keys();
     let unsettled = written.spec.unsettled;
     let cluster = cluster?;
+    let spec_version = match written.api_version {
+        crate::spec::v1alpha1::ApiVersion::V1 => super::SpecVersion::V1,
+        crate::spec::v1alpha1::ApiVersion::V1alpha1 => super::SpecVersion::V1alpha1,
+    };
     Some(Migration {
+        spec_version,
         name: name?,
         title,
         cluster,

@@ -74,6 +74,12 @@ pub struct PlanDocument {
     /// The machines that are nodes before the first step, also those that have failed or take no pods. Since 1.9.
     #[serde(default)]
     pub nodes: Vec<String>,
+    /// The `apiVersion` of the spec. With `replank/v1` the scripts of the steps load `lib/`; otherwise each is complete. Since 1.12.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub spec_version: Option<String>,
+    /// The variables that the library reads in every step. Since 1.12.
+    #[serde(default, skip_serializing_if = "IndexMap::is_empty")]
+    pub settings: IndexMap<String, String>,
     /// The cluster before the first step.
     pub before: FrameDocument,
     /// In the order in which they are done, one at a time.

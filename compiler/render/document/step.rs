@@ -1,5 +1,6 @@
 //! A step of `plan.json`: its commands, its files, and what it says.
 
+use indexmap::IndexMap;
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
@@ -23,6 +24,9 @@ pub struct StepDocument {
     /// What an installer runs in this step. Since 1.2.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub operation: Option<OperationDocument>,
+    /// Settings that the library reads in this step, besides those of the plan. Since 1.12.
+    #[serde(default, skip_serializing_if = "IndexMap::is_empty")]
+    pub settings: IndexMap<String, String>,
     pub preconditions: Vec<Command>,
     pub run: Vec<Command>,
     pub verify: Vec<Command>,
@@ -72,6 +76,7 @@ impl StepDocument {
     pub fn with_words(mut self, words: StepWords) -> Self {
         self.add_impact_of(&words);
         self.title = words.title;
+        self.settings = words.settings;
         self.preconditions = words.preconditions;
         self.run = words.run;
         self.verify = words.verify;
@@ -139,6 +144,7 @@ pub struct StepWords {
     pub run: Vec<Command>,
     pub verify: Vec<Command>,
     pub rollback: Vec<Command>,
+    pub settings: IndexMap<String, String>,
     pub rollback_leaves: Vec<String>,
     pub no_way_back: Option<Text>,
     pub trouble: Vec<Trouble>,
@@ -157,6 +163,7 @@ impl StepWords {
         let command = |command: &Command| Command {
             on: turn(&command.on),
             note: command.note.as_ref().map(text),
+            call: command.call.as_ref().map(|call| call.iter().map(|word| turn(word)).collect()),
             shell: turn(&command.shell),
             expect: command.expect.as_deref().map(turn),
             timeout_seconds: command.timeout_seconds,
@@ -172,6 +179,7 @@ impl StepWords {
             run: commands(&self.run),
             verify: commands(&self.verify),
             rollback: commands(&self.rollback),
+            settings: self.settings.iter().map(|(name, value)| (name.clone(), turn(value))).collect(),
             rollback_leaves: self.rollback_leaves.iter().map(|path| turn(path)).collect(),
             no_way_back: self.no_way_back.as_ref().map(text),
             trouble: self.trouble.iter().map(trouble).collect(),
@@ -232,7 +240,10 @@ pub struct Command {
     pub on: String,
     #[serde(skip_serializing_if = "Option::is_none")]
     pub note: Option<Text>,
-    /// For bash. Fails by its exit code.
+    /// A function of the library in `lib/`, and its arguments. Absent for the commands of hooks. Since 1.12.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub call: Option<Vec<String>>,
+    /// For bash. Fails by its exit code. It needs no other script: the definitions that `call` needs are part of it.
     pub shell: String,
     /// A regular expression (POSIX extended, as `grep -E` reads it) that some line of standard output must match.
     #[serde(skip_serializing_if = "Option::is_none")]

@@ -5,6 +5,7 @@ mod review;
 mod run;
 mod runbook;
 mod sections;
+mod step_script;
 
 use std::collections::BTreeMap;
 
@@ -46,11 +47,18 @@ pub fn render(
     Ok(pages)
 }
 
-/// What carries out a plan that was written without it, by path.
+/// What carries out a plan that was written without it, by path. Commands are taken from their `shell`: the library of this release may differ from
+/// that of the plan.
 ///
 /// # Errors
 /// Only for a bug of ours.
 pub fn run_files(engine: &Engine, plan: &PlanDocument) -> Result<BTreeMap<String, String>, RenderError> {
+    let mut plan = PlanDocument { spec_version: None, ..plan.clone() };
+    for step in &mut plan.steps {
+        let commands = [&mut step.preconditions, &mut step.run, &mut step.verify, &mut step.rollback];
+        commands.into_iter().flatten().for_each(|command| command.call = None);
+    }
+    let plan = &plan;
     let texts = plan.steps.iter().map(super::json::step).collect::<Result<Vec<_>, _>>()?;
     let texts: Vec<&str> = texts.iter().map(String::as_str).collect();
     let said = Said::all(plan, &plan.steps, &texts);

@@ -2,17 +2,18 @@
 //!
 //! Commands are copied word for word. Does not know what any command does.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use indexmap::IndexMap;
 use rayon::prelude::*;
-use serde_json::{Map, Value, json};
+use serde_json::{Map, json};
 
-use super::alike::{ADDRESS, LOGIN, NAME, Said};
+use super::alike::Said;
 use super::sections::Section;
-use crate::render::document::{Command, MachineDocument, PlanDocument, SshDocument, StepDocument};
+use super::step_script::{self, Script};
+use crate::render::document::{PlanDocument, StepDocument};
 use crate::render::engine::{Context, Engine};
-use crate::render::{RenderError, yaml};
+use crate::render::{RenderError, library, yaml};
 
 /// Templates that only need to know who made them.
 const WHOLE: &[(&str, &str)] = &[
@@ -27,6 +28,11 @@ const INVENTORY: &str = "ansible/inventory.yml";
 /// Lists the steps for run.sh.
 const INDEX: &str = "steps/index";
 
+/// What run.sh prints when a step fails.
+const HELP: &str = "steps/help";
+
+const SETTINGS: &str = "settings.sh";
+
 /// How the file with the commands of a step is called.
 const SCRIPT: &str = "step.sh";
 
@@ -39,7 +45,7 @@ pub fn scripts(steps: &[StepDocument], sections: &[Section]) -> IndexMap<String,
 
 /// Whether a file below `steps/` is one that a step installs or applies: those that carry the plan out are made from plan.json.
 pub fn is_artifact(path: &str) -> bool {
-    path.starts_with("steps/") && path != INDEX && !path.ends_with("/step.sh")
+    path.starts_with("steps/") && path != INDEX && path != HELP && !path.ends_with("/step.sh")
 }
 
 /// Every file, by path.
@@ -52,12 +58,10 @@ pub fn render(
     let head = Context::new(&json!({
         "generator": plan.generator, "migration": plan.migration, "title": plan.title,
     }));
-    let script = |section: &Section| {
-        let steps = said.get(section.range()).unwrap_or_default();
-        let text = engine.render("run/step.sh.j2", &Context::new(&step(plan, steps)?).over(&head))?;
-        Ok((format!("steps/{}/{SCRIPT}", steps.first().map_or("", |first| &first.outline.id)), text))
-    };
-    let mut files = sections.par_iter().map(script).collect::<Result<BTreeMap<_, _>, RenderError>>()?;
+    let script = |section: &Section| step_script::render(engine, plan, said.get(section.range()).unwrap_or_default(), &head);
+    let scripts = sections.par_iter().map(script).collect::<Result<Vec<_>, RenderError>>()?;
+    let mut files = if step_script::loads_library(plan) { shared(engine, plan, &scripts, &head)? } else { BTreeMap::new() };
+    files.extend(scripts.into_iter().map(|script| (format!("steps/{}/{SCRIPT}", script.first), script.text)));
     for (path, template) in WHOLE {
         files.insert((*path).to_owned(), engine.render(template, &head)?);
     }
@@ -71,46 +75,21 @@ pub fn render(
     Ok(files)
 }
 
-/// What the file of a step says, or that of a batch: the first step, with the words of the columns in the place of its machine's.
-fn step(plan: &PlanDocument, steps: &[Said<'_>]) -> Result<Value, RenderError> {
-    let bug = || RenderError("a section of the plan has no step".into());
-    let first = steps.first().ok_or_else(bug)?;
-    if steps.len() == 1 {
-        let step = first.whole().ok_or_else(bug)?;
-        let reached = reached(&step, |name| plan.machines.get(name).cloned());
-        return Ok(json!({ "step": step, "reached": reached, "rows": [] }));
+/// What the short scripts load: the library files that they use, the settings that those read, and the help texts.
+fn shared(engine: &Engine, plan: &PlanDocument, scripts: &[Script], head: &Context) -> Result<BTreeMap<String, String>, RenderError> {
+    let used: BTreeSet<&str> = scripts.iter().flat_map(|script| &script.files).copied().chain([library::RUNNER]).collect();
+    let read: BTreeSet<&str> = scripts.iter().flat_map(|script| &script.settings).copied().collect();
+    let mut files = BTreeMap::new();
+    for name in used.iter().copied().chain([library::LOADER]) {
+        let (path, text) = library::file(name)?;
+        files.insert(path, text.to_owned());
     }
-    let step = first.alike().and_then(|alike| alike.example()).ok_or_else(bug)?;
-    let (_, machine) = first.machine().ok_or_else(bug)?;
-    let own = MachineDocument {
-        address: ADDRESS.into(),
-        ssh: SshDocument { address: machine.ssh.address.as_ref().map(|_| LOGIN.into()), ..machine.ssh.clone() },
-        ..machine.clone()
-    };
-    let reached = reached(&step, |name| if name == NAME { Some(own.clone()) } else { plan.machines.get(name).cloned() });
-    let row = |said: &Said<'_>| {
-        let (name, machine) = said.machine()?;
-        Some(json!({ "name": name, "address": machine.address, "ssh": machine.ssh.address }))
-    };
-    // The header names the step itself.
-    let step = StepDocument { id: first.outline.id.clone(), ..step };
-    Ok(json!({ "step": step, "reached": reached, "rows": steps.iter().filter_map(row).collect::<Vec<_>>() }))
-}
-
-/// The machines on which a step runs commands, and how ssh reaches them.
-fn reached(step: &StepDocument, machine: impl Fn(&str) -> Option<MachineDocument>) -> Vec<Value> {
-    let mut names: Vec<&str> = Vec::new();
-    for Command { on, .. } in [&step.preconditions, &step.run, &step.verify, &step.rollback].into_iter().flatten() {
-        if !names.contains(&on.as_str()) {
-            names.push(on);
-        }
-    }
-    let reach = |name: &str| {
-        let machine = machine(name)?;
-        let address = machine.ssh.address.unwrap_or(machine.address);
-        Some(json!({ "name": name, "login": format!("{}@{address}", machine.ssh.user), "port": machine.ssh.port }))
-    };
-    names.into_iter().filter_map(reach).collect()
+    let machines: IndexMap<&String, String> = plan.machines.iter().map(|(name, machine)| (name, library::machine_row(machine))).collect();
+    let values = json!({ "files": used, "settings": step_script::settings(plan, |name| read.contains(name)), "machines": machines });
+    files.insert(SETTINGS.to_owned(), engine.render("run/settings.sh.j2", &Context::new(&values).over(head))?);
+    let lines: Vec<&String> = scripts.iter().flat_map(|script| &script.help).collect();
+    files.insert(HELP.to_owned(), engine.render("run/help.j2", &Context::new(&json!({ "lines": lines })))?);
+    Ok(files)
 }
 
 /// Every machine of the plan, and the workstation, which is where the playbook runs.

@@ -31,9 +31,12 @@ pub use storage::{Application, Data, Operated, Operator, Owner, Volume};
 pub use systemd::{Component, Dns, Flannel, Setting, Systemd};
 pub use topology::{End, Leftovers, Machine, MachineOs, Pods, Rebuilt, Ssh, State, Temporary};
 
-/// The version of this format.
+/// The version of this format. Both have the same keys. With `replank/v1` the steps of the plan call a shared library; with `replank/v1alpha1` each
+/// `step.sh` contains the functions that it calls, and runs when it is copied to a machine alone.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 pub enum ApiVersion {
+    #[serde(rename = "replank/v1")]
+    V1,
     #[serde(rename = "replank/v1alpha1")]
     V1alpha1,
 }

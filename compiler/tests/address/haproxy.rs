@@ -1,7 +1,7 @@
 //! HAProxy that leads to the API: whatever else it serves stops the plan before anything changes.
 
 use super::machine::Machine;
-use super::{SWAP, command, step};
+use super::{SWAP, script, step};
 
 const API: &str = "defaults\n\tmode tcp\nfrontend api  # ours\n\tbind *:443\n\tdefault_backend servers\nbackend servers\n\tserver a 192.0.2.11:6443 check\n";
 
@@ -16,7 +16,7 @@ fn with(text: &str) -> Machine {
 
 fn looks() -> &'static str {
     let spec = SWAP.replace("{port: 443}", "{program: haproxy, port: 443}");
-    command(&step(&spec, "10-prepare/virtual-ip").preconditions, "a", "haproxy -v")
+    script(&step(&spec, "10-prepare/virtual-ip").preconditions, "a", "balancer_assert_only_api")
 }
 
 #[test]
@@ -47,11 +47,11 @@ fn whatever_else_it_serves_and_rules_about_who_may_come_are_found() {
 #[test]
 fn a_reload_is_done_only_when_a_new_worker_runs() {
     let spec = SWAP.replace("{port: 443}", "{program: haproxy, port: 443}");
-    let reloads = command(&step(&spec, "47-start-load-balancers/a").run, "a", "systemctl reload");
+    let reloads = script(&step(&spec, "47-start-load-balancers/a").run, "a", "balancer_apply");
     for (ignored, is_done) in [(0, true), (1, true), (3, false)] {
         let machine = with(API);
         machine.write("asked", "");
-        machine.program("sleep", "");
+        machine.program("haproxy", "");
         machine.program("pgrep", &format!("echo 8; [ \"$(wc -l < asked)\" -le {ignored} ] || echo 9"));
         assert_eq!((machine.run(reloads).status.success(), machine.read("asked").lines().count()), (is_done, 3.min(ignored + 1)));
     }

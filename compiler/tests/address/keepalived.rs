@@ -3,7 +3,7 @@
 use std::process::Command;
 
 use super::machine::Machine;
-use super::{SWAP, command, step};
+use super::{SWAP, script, step};
 
 /// As most instructions have it, with what people add.
 const ORDINARY: &str = "! Configuration File for keepalived
@@ -40,7 +40,7 @@ vrrp_instance VI_1
 
 /// The command that looks at a candidate: a stays, c leaves.
 fn looks_at(machine: &str) -> &'static str {
-    command(&step(SWAP, "10-prepare/virtual-ip").preconditions, machine, "keepalived.conf")
+    script(&step(SWAP, "10-prepare/virtual-ip").preconditions, machine, "keepalived_assert_settings")
 }
 
 fn with(conf: &str) -> Machine {
@@ -83,7 +83,7 @@ fn as_root_an_ordinary_configuration_is_no_obstacle() {
         for name in ["a", "c"] {
             let machine = with(&text);
             is_known_to_keepalived(&machine);
-            assert!(machine.succeeds(looks_at(name)).contains("as assumed, priority 120"));
+            machine.succeeds(looks_at(name));
         }
     }
 }
@@ -144,10 +144,11 @@ fn whatever_else_keepalived_does_is_found_before_anything_changes() {
             "virtual_server=192.0.2.100 5432",
         ),
     ];
+    assert!(with(&changed("priority 120", "priority 150")).fails(looks_at("a")).contains("expected a priority below 150, found 150"));
     for (text, found) in cases {
         for name in ["a", "c"] {
             let said = with(&text).fails(looks_at(name));
-            assert!(said.contains(&format!("\n{found}")), "{name}: {found}: {said}");
+            assert!(said.contains(&format!("not in the spec: {found}")), "{name}: {found}: {said}");
             assert!(!said.contains("1111"), "a password is printed: {said}");
         }
     }
@@ -157,7 +158,7 @@ fn whatever_else_keepalived_does_is_found_before_anything_changes() {
 fn keepalived_that_reads_another_file_is_found() {
     let machine = with(ORDINARY);
     machine.write("proc/7/cmdline", "/usr/sbin/keepalived\0-D\0-f\0/srv/keepalived.conf\0");
-    assert!(machine.fails(looks_at("c")).contains("keepalived reads /srv/keepalived.conf"));
+    assert!(machine.fails(looks_at("c")).contains("found /srv/keepalived.conf"));
 }
 
 #[test]
@@ -166,7 +167,7 @@ fn a_password_that_would_part_the_candidates_is_found() {
     machine.write("etc/keepalived/vrrp-password", "1111\n");
     machine.succeeds(looks_at("a"));
     machine.write("etc/keepalived/vrrp-password", "2222\n");
-    assert!(machine.fails(looks_at("a")).contains("another password than that in /etc/keepalived/vrrp-password"));
+    assert!(machine.fails(looks_at("a")).contains("the password in /etc/keepalived/vrrp-password, found another one"));
 }
 
 /// Debian 10 and 11, Ubuntu 20.04 and Enterprise Linux 8 have releases from 2.0.10 to 2.1.5.
@@ -178,30 +179,30 @@ fn the_keepalived_of_an_older_system_is_no_obstacle() {
         machine
     };
     for version in ["2.0.10", "2.0.20", "2.1.5", "2.2.4"] {
-        assert!(looks(version).succeeds(looks_at("a")).contains("as assumed"));
+        looks(version).succeeds(looks_at("a"));
     }
-    assert!(looks("1.3.5").fails(looks_at("a")).contains("keepalived 1.3.5 is too old: 2.0.10 is needed\n"));
+    assert!(looks("1.3.5").fails(looks_at("a")).contains("expected keepalived 2.0.10 or later, found 1.3.5\n"));
 }
 
 #[test]
 fn keepalived_in_a_pod_is_said_to_be_one() {
     let machine = with(ORDINARY);
     machine.write("units/keepalived", "");
-    assert!(machine.fails(looks_at("a")).contains("runs here, and not as keepalived.service: in a pod"));
+    assert!(machine.fails(looks_at("a")).contains("found keepalived in a pod"));
     machine.remove("proc/7/comm");
-    assert!(machine.fails(looks_at("a")).contains("keepalived does not run here"));
+    assert!(machine.fails(looks_at("a")).contains("found no keepalived"));
 }
 
 /// What a package brings is no obstacle to a newcomer, and what somebody uses is.
 #[test]
 fn a_newcomer_must_have_no_keepalived_that_somebody_uses() {
-    let prepare = command(&step(SWAP, "10-prepare/d").preconditions, "d", "keepalived --version");
+    let prepare = script(&step(SWAP, "10-prepare/d").preconditions, "d", "keepalived_assert_unused");
     let machine = with(ORDINARY);
-    assert!(machine.fails(prepare).contains("another keepalived runs here"));
+    assert!(machine.fails(prepare).contains("found one that runs"));
     machine.write("units/keepalived", "enabled\n");
-    assert!(machine.fails(prepare).contains("another keepalived runs here"), "in a pod, which reads the same file");
+    assert!(machine.fails(prepare).contains("found one that runs"), "in a pod, which reads the same file");
     machine.remove("proc/7/comm");
-    assert!(machine.fails(prepare).contains("keepalived starts with this machine"));
+    assert!(machine.fails(prepare).contains("found one that starts at boot"));
     machine.write("units/keepalived", "");
     machine.succeeds(prepare);
     machine.write("units/keepalived", "enabled\n");

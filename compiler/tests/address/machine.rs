@@ -6,6 +6,7 @@ use std::os::unix::fs::PermissionsExt;
 use std::path::PathBuf;
 use std::process::{Command, Output};
 
+use crate::calls::FAST_CLOCK;
 use crate::confined::Confined;
 
 /// Paths of a machine that lie below its directory.
@@ -76,14 +77,18 @@ impl Machine {
 
     fn moved(&self, text: &str) -> String {
         let root = self.0.path().to_str().unwrap();
-        let text = BELOW.iter().fold(text.to_owned(), |text, path| text.replace(path, &format!("{root}{path}")));
-        text.replace("-C / ", &format!("-C {root} "))
+        BELOW.iter().fold(text.to_owned(), |text, path| text.replace(path, &format!("{root}{path}")))
     }
 
     pub fn run(&self, shell: &str) -> Output {
         let search = format!("{}:{}", self.path("bin").display(), std::env::var("PATH").unwrap());
         let mut command = Command::new("bash");
-        command.arg("-c").arg(self.moved(shell)).env("PATH", search).env("STATE", self.0.path()).env("HOME", self.path("home"));
+        command
+            .arg("-c")
+            .arg(format!("{FAST_CLOCK}{}", self.moved(shell)))
+            .env("PATH", search)
+            .env("STATE", self.0.path())
+            .env("HOME", self.path("home"));
         command.current_dir(self.0.path()).confined_output()
     }
 

@@ -10,9 +10,10 @@ mod nginx;
 
 use replank::pipeline::{Compiled, compile};
 use replank::render::Language;
-use replank::render::document::{Command, StepDocument};
+use replank::render::document::StepDocument;
 use replank::source::SourceFile;
 
+use crate::calls::script;
 use crate::compiled::document;
 
 /// c leaves, d joins, a and b stay.
@@ -25,11 +26,4 @@ fn compiled(spec: &str) -> Compiled {
 #[track_caller]
 fn step(spec: &str, id: &str) -> &'static StepDocument {
     document(&compiled(spec)).steps.iter().find(|step| step.id == id).unwrap_or_else(|| panic!("there is no step {id}"))
-}
-
-/// The command on a machine that says something.
-#[track_caller]
-fn command<'c>(commands: &'c [Command], on: &str, says: &str) -> &'c str {
-    let found = commands.iter().find(|command| command.on == on && command.shell.contains(says));
-    &found.unwrap_or_else(|| panic!("nobody says {says} on {on}")).shell
 }

@@ -1,7 +1,7 @@
 //! The plan changes no host name: a node is called what its own configuration says, and where the host name counts a person is asked.
 
 use super::machine::Machine;
-use super::{SWAP, command, step};
+use super::{SWAP, script, step};
 
 const EXAMPLES: [&str; 3] = [
     include_str!("../../../examples/k3s-external-etcd/migration.yaml"),
@@ -17,7 +17,7 @@ fn no_command_changes_a_host_name() {
         for step in &plan.steps {
             for command in step.preconditions.iter().chain(&step.run).chain(&step.verify).chain(&step.rollback) {
                 let asks = command.shell.lines().filter(|line| line.contains("set-hostname"));
-                assert!(asks.clone().all(|line| line.contains("echo \"its host name is $name")), "{}: {}", step.id, command.shell);
+                assert!(asks.clone().all(|line| line.contains("|| fail \"the host name $THIS_HOST\"")), "{}: {}", step.id, command.shell);
             }
         }
     }
@@ -35,13 +35,13 @@ fn a_node_is_called_what_its_own_configuration_says() {
 #[test]
 fn a_person_is_asked_where_the_host_name_counts() {
     let step = step(OCBOOT, "10-prepare/lzx-test-add-node");
-    let looks = command(&step.preconditions, "lzx-test-add-node", "set-hostname");
+    let looks = script(&step.preconditions, "lzx-test-add-node", "assert_hostname");
     let machine = Machine::new();
     machine.program("hostname", "echo db-7.example.org");
     assert!(
-        machine.fails(looks).contains(
-            "its host name is db-7.example.org: if nothing else here goes by that, run hostnamectl set-hostname lzx-test-add-node"
-        )
+        machine
+            .fails(looks)
+            .contains("found db-7.example.org; unless other services use it, run hostnamectl set-hostname lzx-test-add-node")
     );
     machine.program("hostname", "echo lzx-test-add-node");
     machine.succeeds(looks);

@@ -1,7 +1,9 @@
 //! nginx that leads to the API: whatever else it serves stops the plan before anything changes, on machines that stay and on those that leave.
 
 use super::machine::Machine;
-use super::{SWAP, command, step};
+use super::{SWAP, script, step};
+use crate::calls::lines;
+use crate::kubeadm::compiled::in_order;
 
 const HEAD: &str = "user root;\npid /run/nginx.pid;\ninclude /etc/nginx/modules-enabled/*.conf;\nevents {}\n";
 
@@ -48,7 +50,7 @@ fn with(stream: &str, http: &str) -> Machine {
 
 /// The command that looks at a load balancer: a stays, c leaves.
 fn looks_at(machine: &str) -> &'static str {
-    command(&step(SWAP, "10-prepare/virtual-ip").preconditions, machine, "nginx -T")
+    script(&step(SWAP, "10-prepare/virtual-ip").preconditions, machine, "balancer_assert_only_api")
 }
 
 #[test]
@@ -66,7 +68,7 @@ fn as_root_whatever_else_nginx_serves_is_found_before_anything_changes() {
         ("    server { listen 80; proxy_pass 192.0.2.30:80; }\n", "server at 80, which routes to 192.0.2.30:80"),
         (
             "    upstream db { server 192.0.2.31:5432; }\n    server { listen 5432; proxy_pass db; }\n",
-            "server at 5432, which routes to db\nupstream db",
+            "server at 5432, which routes to db, upstream db",
         ),
         ("    server { listen 192.0.2.11:443; proxy_pass 192.0.2.30:443; }\n", "server at 192.0.2.11:443, which routes to 192.0.2.30:443"),
         ("    server { listen 53 udp; proxy_pass apiserver; }\n", "server at 53 udp, which routes to apiserver"),
@@ -79,7 +81,10 @@ fn as_root_whatever_else_nginx_serves_is_found_before_anything_changes() {
     for (machine, found) in cases {
         for name in ["a", "c"] {
             let said = machine.fails(looks_at(name));
-            assert!(said.contains(&format!("nginx has more than the API, which the plan would take away:\n{found}")), "{name}: {said}");
+            assert!(
+                said.contains(&format!("expected nginx to serve only the API from /etc/nginx/nginx.conf, found {found}")),
+                "{name}: {said}"
+            );
         }
     }
 }
@@ -98,33 +103,33 @@ fn as_root_rules_about_who_may_come_are_found() {
 fn as_root_a_page_that_somebody_has_made_is_a_service() {
     let machine = with("", PAGES[0]);
     machine.write("var/www/html/price list.html", "");
-    assert!(machine.fails(looks_at("c")).contains("\npage /var/www/html/price list.html"));
+    assert!(machine.fails(looks_at("c")).contains("found page /var/www/html/price list.html"));
 }
 
 #[test]
 fn as_root_nginx_that_does_not_lead_to_the_api_is_found() {
     let machine = with("", "");
     machine.write("etc/nginx/nginx.conf", HEAD);
-    assert!(machine.fails(looks_at("a")).contains("nothing there passes connections at port 443 on"));
+    assert!(machine.fails(looks_at("a")).contains("expected nginx to forward port 443"));
 }
 
 /// Packages of Debian start nginx with their page as soon as they are installed.
 #[test]
 fn as_root_a_newcomer_may_serve_the_page_of_its_distribution_and_nothing_else() {
-    let prepare = command(&step(SWAP, "10-prepare/d").preconditions, "d", "nginx -V");
+    let prepare = script(&step(SWAP, "10-prepare/d").preconditions, "d", "balancer_assert_possible");
     let machine = with("", PAGES[0]);
     assert!(machine.fails(prepare).contains("server at 443"), "another cluster's API");
     machine.write("etc/nginx/nginx.conf", &format!("{HEAD}http {{ {OWN_FILES} include /etc/nginx/sites-enabled/*; }}\n"));
     machine.succeeds(prepare);
     machine.write("listens", "State\nLISTEN 0 511 0.0.0.0:443 users:((\"nginx\",pid=9))\n");
-    assert!(machine.fails(prepare).contains("port 443 is taken"), "by an nginx in a container");
+    assert!(machine.fails(prepare).contains("expected port 443 to be free"), "by an nginx in a container");
 }
 
 /// Where only one file is the plan's, the others are none of its business.
 #[test]
 fn as_root_a_file_of_the_plan_has_nothing_but_the_api() {
     let spec = SWAP.replace("{port: 443}", "{port: 443, configuration: included}");
-    let looks = |machine: &str| command(&step(&spec, "10-prepare/virtual-ip").preconditions, machine, "kube-apiserver.conf");
+    let looks = |machine: &str| script(&step(&spec, "10-prepare/virtual-ip").preconditions, machine, "balancer_assert_only_api");
     let machine = with("    server { listen 80; proxy_pass 192.0.2.30:80; }\n", "server { listen 8080; }");
     machine.write("etc/nginx/stream.d/kube-apiserver.conf", API);
     machine.succeeds(looks("a"));
@@ -132,10 +137,7 @@ fn as_root_a_file_of_the_plan_has_nothing_but_the_api() {
     machine.write("etc/nginx/stream.d/kube-apiserver.conf", &format!("{API}server {{ listen 5432; proxy_pass 192.0.2.31:5432; }}\n"));
     for name in ["a", "c"] {
         let said = machine.fails(looks(name));
-        assert!(
-            said.contains("/etc/nginx/stream.d/kube-apiserver.conf has more than the API") && said.contains("server at 5432"),
-            "{said}"
-        );
+        assert!(said.contains("only the API from /etc/nginx/stream.d/kube-apiserver.conf") && said.contains("server at 5432"), "{said}");
     }
 }
 
@@ -143,10 +145,11 @@ fn as_root_a_file_of_the_plan_has_nothing_but_the_api() {
 #[test]
 fn as_root_nginx_that_serves_others_is_neither_configured_anew_nor_ended() {
     let spec = SWAP.replace("virtualIp: [a, b, c]", "virtualIp: [a, b]").replace("virtualIp: [a, b, d]", "virtualIp: [a, b]");
-    let removed = command(&step(&spec, "70-remove-nodes/c").run, "c", "kubeadm reset");
-    let led_elsewhere = command(&step(&spec, "47-start-load-balancers/a").preconditions, "a", "nginx -T");
+    let removal = &step(&spec, "70-remove-nodes/c").run;
+    in_order(&lines(removal), &["c: balancer_retire check\n", "c: kubeadm_leave"]);
+    let removed = script(removal, "c", "balancer_retire");
+    let led_elsewhere = script(&step(&spec, "47-start-load-balancers/a").preconditions, "a", "balancer_assert_only_api");
     let machine = with("    server { listen 80; proxy_pass 192.0.2.30:80; }\n", "");
-    machine.program("kubeadm", "echo \"$*\" >> \"$STATE/asked\"");
     assert!(machine.fails(removed).contains("server at 80") && machine.fails(led_elsewhere).contains("server at 80"));
     assert_eq!(machine.read("asked"), "cat nginx\n");
 }

@@ -17,17 +17,21 @@ fn program(machine: &Machine, name: &str) -> String {
     to.to_str().unwrap().to_owned()
 }
 
-/// The look at who uses a program. The member that is asked has another release.
-fn look(machine: &Machine) -> std::process::Output {
-    let question = commands(&plan(&[]), PREPARE, "preconditions", "uses the program that will be replaced").concat();
-    let (mine, theirs) = ("theirs=$(ssh", "theirs=$(echo another-release; : ssh");
-    assert_eq!(question.matches(mine).count(), 1);
-    machine.run(&[question.replace(mine, theirs)])
+/// The member `a` has its programs in srv/etcd, and they are of another release.
+fn with_member() -> Machine {
+    let machine = Machine::new();
+    machine.write("bin/ssh", "#!/bin/bash\ncase $* in *@192.0.2.11*) sed s,/opt/etcd,/srv/etcd,g ;; *) cat ;; esac | bash -c \"${!#}\"\n");
+    for name in ["etcd", "etcdctl"] {
+        machine.write(&format!("srv/etcd/{name}"), "of the cluster");
+    }
+    machine
 }
 
 #[test]
 fn a_program_that_another_service_uses_is_not_replaced() {
-    let mut machine = Machine::new();
+    let question = commands(&plan(&[]), PREPARE, "preconditions", "uses the program that will be replaced");
+    let look = |machine: &Machine| machine.run(&question);
+    let mut machine = with_member();
     done(&look(&machine));
     let etcd = program(&machine, "opt/etcd/etcd");
     done(&look(&machine));
@@ -41,24 +45,15 @@ fn a_program_that_another_service_uses_is_not_replaced() {
 
 #[test]
 fn an_idle_program_is_kept_and_comes_back() {
-    let machine = Machine::new();
+    let (plan, machine) = (plan(&[]), with_member());
     for name in ["etcd", "etcdctl"] {
         machine.write(&format!("opt/etcd/{name}"), "of before");
     }
-    let bring = commands(&plan(&[]), PREPARE, "run", "Copy the cluster's own").concat();
-    // Here the other machine has its programs in another folder.
-    let theirs = bring
-        .replace("192.0.2.11 \"cat $program\"", "192.0.2.11 \"cat ${program/opt/srv}\"")
-        .replace("192.0.2.11 \"sha256sum $program\"", "192.0.2.11 \"sha256sum ${program/opt/srv}\"");
-    assert_ne!(theirs, bring);
-    for name in ["etcd", "etcdctl"] {
-        machine.write(&format!("srv/etcd/{name}"), "of the cluster");
-    }
     for _ in 0..2 {
-        done(&machine.run(std::slice::from_ref(&theirs)));
+        done(&machine.run(&commands(&plan, PREPARE, "run", "Copy the cluster's own")));
         assert_eq!(machine.read("opt/etcd/etcd"), "of the cluster");
     }
-    done(&machine.run(&commands(&plan(&[]), PREPARE, "rollback", "programs")));
+    done(&machine.run(&commands(&plan, PREPARE, "rollback", "programs")));
     assert_eq!([machine.read("opt/etcd/etcd"), machine.read("opt/etcd/etcdctl")], ["of before", "of before"]);
 }
 
@@ -71,7 +66,7 @@ fn a_unit_that_lies_there_is_named_and_so_is_what_would_add_to_the_new_one() {
     refused(&machine.run(&question), "etcd.service.d/limits.conf");
     fs::remove_file(file).unwrap();
     machine.write("etc/systemd/system/etcd.service", "[Service]\nExecStart=/opt/other\n");
-    refused(&machine.run(&question), "declare \"leftovers: remove\" for d");
+    refused(&machine.run(&question), "set leftovers: remove for d");
 }
 
 #[test]
@@ -81,7 +76,7 @@ fn data_that_another_etcd_works_on_is_not_moved_with_an_older_installation() {
     let mut machine = Machine::new();
     machine.write("etc/systemd/system/etcd.service", "[Service]\nExecStart=/opt/other\n");
     machine.start_etcd("etcd", "var/lib/etcd", &[], &[]);
-    refused(&machine.run(&aside), "another process keeps its data in");
+    refused(&machine.run(&aside), "expected no process with data in");
     assert!(machine.path("var/lib/etcd/member/snap/db").exists());
     let mut machine = Machine::new();
     machine.write("etc/systemd/system/etcd.service", "[Service]\nExecStart=/opt/other\n");

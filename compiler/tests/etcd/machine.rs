@@ -54,7 +54,8 @@ case $1 in
       esac
     done ;;
   cat) cat "$unit" ;;
-  is-active) if [ "$pid" = 0 ]; then echo inactive; exit 3; fi; echo active ;;
+  is-active) if [ "$2" = --quiet ]; then exec > /dev/null; fi
+    if [ "$pid" = 0 ]; then echo inactive; exit 3; fi; echo active ;;
   disable | stop) if [ "$pid" != 0 ]; then kill "$pid"; echo 0 > "$ROOT/state/MainPID"; fi ;;
 esac
 "#;
@@ -70,7 +71,13 @@ pub struct Machine {
 impl Machine {
     pub fn new() -> Self {
         let machine = Self { folder: tempfile::tempdir().unwrap(), children: Vec::new() };
-        for (name, text) in [("systemctl", SYSTEMCTL), ("ssh", SSH), ("ip", "#!/bin/sh\necho here\n"), ("ss", "#!/bin/sh\necho State\n")] {
+        for (name, text) in [
+            ("systemctl", SYSTEMCTL),
+            ("ssh", SSH),
+            ("chown", "#!/bin/sh\n"),
+            ("ip", "#!/bin/sh\necho here\n"),
+            ("ss", "#!/bin/sh\necho State\n"),
+        ] {
             let path = machine.write(&format!("bin/{name}"), text);
             fs::set_permissions(path, fs::Permissions::from_mode(0o755)).unwrap();
         }
@@ -99,7 +106,7 @@ impl Machine {
         let folders = ["/etc", "/run", "/var", "/opt", "/usr/local", "/usr/lib", "/lib"];
         let mut placed = String::new();
         for (at, letter) in text.char_indices() {
-            let begins = !placed.ends_with(|before: char| before.is_alphanumeric() || "._-/*$]".contains(before));
+            let begins = !placed.ends_with(|before: char| before.is_alphanumeric() || "._-/*$])".contains(before));
             let ends = |rest: &str| rest.is_empty() || rest.starts_with(['/', ' ', ',', '}', ';', '\'', '"', '\n']);
             if letter == '/' && begins && folders.iter().any(|folder| text[at..].strip_prefix(folder).is_some_and(ends)) {
                 placed.push_str(self.folder.path().to_str().unwrap());

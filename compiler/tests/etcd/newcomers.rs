@@ -18,14 +18,14 @@ fn a_member_agrees_with_the_spec_by_value_and_both_ways() {
     machine.is_service(pid);
     let run = |flags: &str| machine.run(&comparison(flags));
     let all = "quota-backend-bytes: 4294967296, enable-v2: true, heartbeat-interval: 150";
-    assert!(done(&run(all)).contains("etcd on a runs as the spec says"));
+    done(&run(all));
     // flannel and whoever else asks the v2 API gets no answer from a newcomer without it.
     refused(
         &run("quota-backend-bytes: 4294967296, heartbeat-interval: 150"),
-        "under `cluster.etcd.flags`, or take it away here first:\nenable-v2=true\n",
+        "not in the spec: enable-v2=true\nexpected etcd on a to run with the settings of the spec",
     );
     refused(&run(&all.replace("4294967296", "8589934592")), "quota-backend-bytes=4294967296");
-    refused(&run(&format!("{all}, snapshot-count: 5000")), "does not run with it:\nsnapshot-count=5000\n");
+    refused(&run(&format!("{all}, snapshot-count: 5000")), "only in the spec: snapshot-count=5000\n");
 }
 
 #[test]
@@ -48,8 +48,8 @@ fn where_etcd_reads_a_configuration_its_flags_are_those_of_that_file() {
 fn newcomers_tell_of_themselves_where_the_others_do() {
     let plan = plan(&[("etcd: {tls: none", "etcd: {flags: {listen-metrics-urls: \"http://192.0.2.11:2381\"}, tls: none")]);
     assert!(plan.file("steps/30-grow-etcd/d/etcd.service").contains("--listen-metrics-urls http://192.0.2.14:2381 "));
-    let on_b = commands(&plan, STEP, "preconditions", "b runs with the flags").concat();
-    assert!(on_b.contains("'listen-metrics-urls=http://192.0.2.12:2381'"), "{on_b}");
+    let before = plan.calls(STEP, "preconditions");
+    assert!(before.contains("b: etcd_assert_flags listen-metrics-urls=http://192.0.2.12:2381\n"), "{before}");
 }
 
 #[test]
@@ -66,7 +66,7 @@ fn data_that_will_be_deleted_is_that_of_the_member() {
     let pid = machine.start_etcd("etcd", "mnt/etcd", &[], &[]);
     machine.is_service(pid);
     machine.write("var/lib/etcd/member/snap/db", "of another etcd");
-    refused(&look(&machine), "set `cluster.etcd.dataDir`");
+    refused(&look(&machine), "set cluster.etcd.dataDir");
     let pid = machine.start_etcd("etcd", "var/lib/etcd-a", &[], &[]);
     machine.is_service(pid);
     std::fs::remove_dir_all(machine.path("var/lib/etcd")).unwrap();

@@ -128,6 +128,6 @@ fn a_list_that_is_put_together_from_parts_is_named_and_left_alone() {
     let machine = with(unit, &[], &[]);
     let plan = plan(&[]);
     done(&machine.run(&all(&plan, "run")));
-    refused(&machine.run(&all(&plan, "verify")), "the list of members is in none of these files:");
+    refused(&machine.run(&all(&plan, "verify")), "expected the final member list in the settings of etcd, found none in /");
     assert_eq!(machine.read("etc/systemd/system/etcd.service"), unit);
 }

@@ -1,9 +1,11 @@
 //! What an earlier run has made or kept counts for nothing in this one; and nothing goes before the cluster has proved that it does without it.
 
 use std::fs::{self, File};
+use std::os::unix::fs::PermissionsExt;
 use std::time::{Duration, SystemTime};
 
 use super::machine::{Machine, commands, done, plan};
+use crate::kubeadm::compiled::in_order;
 
 const ADD: &str = "30-grow-etcd/d";
 const UNIT: &str = "etc/systemd/system/etcd.service";
@@ -24,10 +26,10 @@ fn with_member(begun_after: bool) -> Machine {
 
 /// The way back on the machine itself, where the cluster says that it is no member.
 fn undo(machine: &Machine) -> String {
-    let undo = commands(&plan(&[]), ADD, "rollback", "Remove what this step created").concat();
-    let question = "members=$(etcdctl member list)";
-    assert_eq!(undo.matches(question).count(), 1);
-    done(&machine.run(&[undo.replace(question, "members=")]))
+    let etcdctl =
+        machine.write("opt/etcd/etcdctl", "#!/bin/sh\necho 'a1, started, a, http://192.0.2.11:2380, http://192.0.2.11:2379, false'\n");
+    fs::set_permissions(etcdctl, fs::Permissions::from_mode(0o755)).unwrap();
+    done(&machine.run(&commands(&plan(&[]), ADD, "rollback", "Remove what this step created")))
 }
 
 #[test]
@@ -84,13 +86,9 @@ fn the_final_unit_is_taken_back_once_and_kept_anew() {
 fn data_goes_after_the_others_have_taken_a_write_without_it() {
     let v2 = crate::systemd::example();
     let v3 = plan(&[]);
-    for (plan, step, write) in [(&v3, "80-swap-etcd/c", "etcdctl put"), (&v2, "80-swap-etcd/etcd-old-1", "etcdctl set")] {
-        let run = plan.part(step, "run");
-        let at = |text: &str| run.find(text).unwrap_or_else(|| panic!("{text}: {run}"));
-        assert!(at("member remove") < at(write) && at(write) < at("rm -rf -- '/var/lib/etcd/member'"), "{step}");
-    }
-    for (plan, step) in [(&v3, ADD), (&v2, "30-grow-etcd/etcd-new-1")] {
-        let back = plan.part(step, "rollback");
-        assert!(back.find("rolled back").unwrap() < back.find("rm -rf -- '/var/lib/etcd/member'").unwrap(), "{step}");
-    }
+    in_order(&v3.calls("80-swap-etcd/c", "run"), &["etcd_remove_member c ", "etcd_assert_writable a,b,d\n", "c: etcd_uninstall "]);
+    in_order(&v3.calls(ADD, "rollback"), &["etcd_remove_member d ", "etcd_assert_writable a,b,c\n", "d: etcd_undo_start "]);
+    let deletes = "rm -rf -- '/var/lib/etcd/member'";
+    in_order(&v2.calls("80-swap-etcd/etcd-old-1", "run"), &["member remove", "etcdctl set", deletes]);
+    in_order(&v2.calls("30-grow-etcd/etcd-new-1", "rollback"), &["rolled back", deletes]);
 }

@@ -37,9 +37,9 @@ fn a_release_that_brings_removed_members_back_is_found_before_anything_changes()
         let asks = commands(&plan, "20-back-up/etcd", "preconditions", "can change members safely");
         let machine = Machine::new();
         for (releases, refusal, said) in [
-            (["3.4.23", "3.5.3", "3.5.10"], None, "3 members, 1 hash"),
+            (["3.4.23", "3.5.3", "3.5.10"], None, "upgrade etcd 3.5.10 to 3.5.26"),
             (["3.5.1", "3.5.2", "3.5.2"], None, "etcd 3.5.2 may lose writes"),
-            (["3.5.1", "3.5.0", "3.5.1"], Some("etcd 3.5.0 lets members come back"), ""),
+            (["3.5.1", "3.5.0", "3.5.1"], Some("does not revive removed members, found 3.5.0"), ""),
         ] {
             members(&machine, releases, [1, 1, 1]);
             match refusal {
@@ -47,8 +47,11 @@ fn a_release_that_brings_removed_members_back_is_found_before_anything_changes()
                 Some(refusal) => refused(&machine.run(&asks), refusal),
             }
         }
+        let compares = commands(&plan, "20-back-up/etcd", "preconditions", "hold the same data");
+        done(&machine.run(&compares));
         members(&machine, ["3.5.1"; 3], [1, 2, 1]);
-        assert!(!machine.run(&asks).status.success(), "a newcomer copies from one of them, and nobody knows from which");
+        // A new member copies the data from any of them.
+        refused(&machine.run(&compares), "expected one hash of all etcd members at revision 7");
     }
 }
 
@@ -61,7 +64,7 @@ fn a_snapshot_that_could_not_be_read_back_is_found_before_it_is_taken() {
         program(&machine, "opt/etcd/etcdctl", "printf '\\t%s\\n' 'snapshot save' 'snapshot status'");
         done(&machine.run(&asks));
         program(&machine, "opt/etcd/etcdctl", "printf '\\t%s\\n' 'snapshot save'");
-        refused(&machine.run(&asks), "put etcdutl, of the release of etcd that runs, into");
+        refused(&machine.run(&asks), "put etcdutl of the running etcd release into");
         program(&machine, "opt/etcd/etcdutl", "exit 0");
         done(&machine.run(&asks));
     }

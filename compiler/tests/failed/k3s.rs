@@ -1,7 +1,7 @@
 //! k3s over an external etcd.
 
 use super::said::{nobody_asks, order, tolerance};
-use crate::kubeadm::compiled::{Compiled, changed, in_order, of};
+use crate::kubeadm::compiled::{Compiled, changed, of};
 
 /// Three machines are servers and members, two are workers; one of each is in reserve.
 pub const SPEC: &str = "apiVersion: replank/v1alpha1
@@ -56,9 +56,8 @@ fn a_worker_is_replaced() {
         &plan,
         &["20-back-up/etcd", "25-recover-failed/w-1.fence", "25-recover-failed/w-1.node", "60-add-workers/w-3", "90-clean-up/w-1"],
     );
-    let removal = plan.part("25-recover-failed/w-1.node", "run");
-    in_order(&removal, &["delete node 'w-1'", "--wait=false", "w-1.node-password.k3s", "the node is gone"]);
-    assert!(!removal.contains("drain") && !removal.contains("member"), "{removal}");
+    let removal = plan.calls("25-recover-failed/w-1.node", "run");
+    assert_eq!(removal, "workstation: node_delete_with_password w-1\nworkstation: node_wait_deleted w-1\n");
     assert!(plan.steps().all(|step| step["id"] != "25-recover-failed/w-1"), "it was no member of etcd");
 }
 
@@ -88,7 +87,7 @@ fn the_first_of_three_is_replaced() {
         plan.file("steps/45-repoint-control-plane/b/config.yaml")
             .contains("http://192.0.2.12:2379,http://192.0.2.13:2379,http://192.0.2.14:2379")
     );
-    assert!(plan.part("25-recover-failed/a", "preconditions").contains("nobody has confirmed within the last day that a is off"));
+    assert!(plan.calls("25-recover-failed/a", "preconditions").contains("workstation: fence_assert_off a\n"));
 }
 
 #[test]
@@ -154,8 +153,8 @@ fn two_members_of_five_go_one_after_the_other() {
     nobody_asks(&plan, "a", "192.0.2.11");
     nobody_asks(&plan, "w-1", "192.0.2.21");
     assert_eq!(["20-back-up/etcd", "25-recover-failed/a", "25-recover-failed/w-1"].map(|step| tolerance(&plan, step)), [0, 0, 1]);
-    let others = plan.part("25-recover-failed/a", "preconditions");
-    assert!(others.contains("known=' http://192.0.2.11:2380 http://192.0.2.21:2380'"), "{others}");
+    let others = plan.calls("25-recover-failed/a", "preconditions");
+    assert!(others.contains("etcd_assert_healthy b,c,w-2 a,w-1\n"), "{others}");
 }
 
 /// The old machines are replaced by new ones, and one of the old ones dies before its turn.
@@ -187,7 +186,7 @@ fn volumes_of_a_dead_worker_are_recreated() {
     nobody_asks(&plan, "w-1", "192.0.2.21");
     order(&plan, &["25-recover-failed/w-1.node", "60-add-workers/w-3", "61-recover-volumes/cache/data-cache-0"]);
     // It stands in nobody's way that the volume lay there.
-    assert!(plan.part("25-recover-failed/w-1.node", "preconditions").contains("$2 != \"shop/data-cache-0\""));
+    assert!(plan.calls("25-recover-failed/w-1.node", "preconditions").contains("node_assert_no_volumes w-1 shop/data-cache-0\n"));
 }
 
 /// The highest priority of all was that of the dead one, which is free for the next.

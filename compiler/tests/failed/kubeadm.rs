@@ -1,7 +1,7 @@
 //! kubeadm over an external etcd, behind nginx and a virtual IP.
 
 use super::said::{nobody_asks, order, tolerance};
-use crate::kubeadm::compiled::{Compiled, EXAMPLE, changed, in_order, of};
+use crate::kubeadm::compiled::{Compiled, EXAMPLE, changed, of};
 
 /// The example, whose old masters stay as workers, with one that has failed and leaves.
 pub fn spec(edits: &[(&str, &str)]) -> String {
@@ -39,9 +39,8 @@ fn the_first_master_died_before_the_others_move() {
         ],
     );
     assert_eq!(["20-back-up/etcd", "25-recover-failed/oldmaster-1", "30-grow-etcd/master-1"].map(|step| tolerance(&plan, step)), [0, 0, 1]);
-    let removal = plan.part("25-recover-failed/oldmaster-1.node", "run");
-    in_order(&removal, &["delete node 'oldmaster-1'", "the node is gone"]);
-    assert!(!removal.contains("kubeadm reset") && !removal.contains("node-password"), "{removal}");
+    let removal = plan.calls("25-recover-failed/oldmaster-1.node", "run");
+    assert_eq!(removal, "workstation: node_start_deletion oldmaster-1\nworkstation: node_wait_deleted oldmaster-1\n");
 }
 
 #[test]

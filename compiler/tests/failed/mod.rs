@@ -3,4 +3,4 @@
 pub mod k3s;
 mod kubeadm;
 mod refused;
-mod said;
+pub mod said;

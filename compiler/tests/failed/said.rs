@@ -1,37 +1,42 @@
 //! What holds for every plan with a machine that has failed, whatever it was.
 
 use replank::render::is_artifact;
-use serde_json::Value;
 
+use crate::calls::commands;
 use crate::kubeadm::compiled::Compiled;
 
 const PARTS: [&str; 4] = ["preconditions", "run", "verify", "rollback"];
 
-/// The commands of all steps, with the step and the machine on which each runs.
-fn commands(plan: &Compiled) -> impl Iterator<Item = (&str, &str, &str)> {
-    plan.steps().flat_map(commands_of)
-}
-
-fn commands_of(step: &Value) -> impl Iterator<Item = (&str, &str, &str)> {
-    let all = PARTS.iter().flat_map(|part| step[*part].as_array().into_iter().flatten());
-    all.map(move |command| (text(&step["id"]), text(&command["on"]), text(&command["shell"])))
-}
-
-fn text(value: &Value) -> &str {
-    value.as_str().unwrap()
+/// Whether a function uses its argument at this position, counted from 1, without connecting to the machine that it names.
+fn is_only_named(function: &str, position: usize) -> bool {
+    match function {
+        "workstation_assert_nodes"
+        | "kubeadm_assert_no_clients"
+        | "api_assert_endpoint"
+        | "fence_wait_for_confirmation"
+        | "fence_withdraw"
+        | "node_assert_no_volumes"
+        | "node_assert_absent"
+        | "node_assert_stays_absent"
+        | "node_start_deletion"
+        | "node_delete_with_password"
+        | "node_wait_deleted"
+        | "etcd_assert_not_member"
+        | "etcd_remove_member"
+        | "k3s_await_member_removal" => position == 1,
+        "etcd_assert_healthy" | "etcd_assert_writable" | "etcd_assert_registered" => position > 1,
+        _ => false,
+    }
 }
 
 /// Ways in which a command speaks to an address: it would wait there for a machine that does not answer.
-fn contacts(shell: &str, address: &str) -> Option<String> {
+fn contacts(line: &str, address: &str) -> bool {
     let reached = [format!("@{address}"), format!("/dev/tcp/{address}/"), format!("ping -c 2 -W 2 '{address}'")];
     let urls = [format!("https://{address}:"), format!("http://{address}:")];
     let asks = ["--endpoints=", "--server=", "--peers=", "curl "];
-    let speaks = |line: &str| {
-        reached.iter().any(|way| line.contains(way))
-            || line.split_whitespace().any(|word| asks.iter().any(|ask| word.starts_with(ask)) && urls.iter().any(|url| word.contains(url)))
-            || (line.contains("curl ") && urls.iter().any(|url| line.contains(url)))
-    };
-    shell.lines().find(|line| speaks(line)).map(str::to_owned)
+    reached.iter().any(|way| line.contains(way))
+        || line.split_whitespace().any(|word| asks.iter().any(|ask| word.starts_with(ask)) && urls.iter().any(|url| word.contains(url)))
+        || (line.contains("curl ") && urls.iter().any(|url| line.contains(url)))
 }
 
 /// Nobody runs a command on the machine, copies a file there, or asks it anything; only the steps about itself look whether it is silent.
@@ -43,17 +48,29 @@ pub fn nobody_asks(plan: &Compiled, machine: &str, address: &str) {
         format!("25-recover-failed/{machine}.node"),
         format!("90-clean-up/{machine}"),
     ];
-    for (step, on, shell) in commands(plan) {
-        assert_ne!(on, machine, "{step}:\n{shell}");
-        if let Some(line) = contacts(shell, address) {
-            let looks = about_itself.iter().any(|own| own == step) && (line.contains("/dev/tcp/") || line.contains("ping "));
-            assert!(looks, "{step} speaks to {machine}: {line}");
+    for (step, part) in plan.steps().flat_map(|step| PARTS.map(|part| (step, part))).filter(|(step, part)| step[*part].is_array()) {
+        let id = step["id"].as_str().unwrap();
+        let is_own = about_itself.iter().any(|own| own == id);
+        for command in commands(&step[part]) {
+            assert_ne!(command.on, machine, "{id}");
+            let Some(call) = &command.call else {
+                for line in command.shell.lines().filter(|line| contacts(line, address)) {
+                    assert!(is_own && (line.contains("/dev/tcp/") || line.contains("ping ")), "{id} contacts {machine}: {line}");
+                }
+                continue;
+            };
+            let probes = is_own && ["fence_assert_silent", "fence_assert_off"].contains(&call[0].as_str());
+            for (position, word) in call.iter().enumerate() {
+                let is_named = word.contains(address) || word.split(',').any(|name| name == machine);
+                assert!(!is_named || probes || is_only_named(&call[0], position), "{id} contacts {machine}: {call:?}");
+            }
+            let setting = command.shell.lines().find(|line| line.starts_with("PLAN_") && line.contains(address));
+            assert_eq!(setting, None, "{id}: {call:?}");
         }
     }
     // What is installed on machines names it no more. What is compared with the cluster of today still does.
-    let pages = |path: &str| {
-        !is_artifact(path) || path.ends_with("compare-settings.sh") || path.ends_with("workstation/cluster-configuration.yaml")
-    };
+    let pages =
+        |path: &str| !is_artifact(path) || path.ends_with("k3s-settings") || path.ends_with("workstation/cluster-configuration.yaml");
     for (path, text) in plan.files.iter().filter(|(path, _)| !pages(path)) {
         assert!(!text.contains(address), "{path} names {machine}:\n{text}");
     }

@@ -1,34 +1,35 @@
 //! The runbook of a fleet: every step stands in it once, in parts that code hosts show, and each machine has its own commands.
 
 use std::collections::BTreeMap;
-use std::io::Write;
 use std::path::Path;
-use std::process::{Command, Stdio};
+use std::process::Command;
 
 use replank::pipeline::Compiled;
+use replank::write::{Force, replace};
 
 use super::{compiled, fleet, with_workers};
 
-/// What the step.sh of a step prints of it.
-fn printed(compiled: &Compiled, id: &str, what: &str) -> String {
-    let script = &compiled.tree.files[&compiled.tree.document().unwrap().scripts[id]];
-    let name = id.rsplit('/').next().unwrap();
-    let mut bash = Command::new("bash").args(["-s", "--", what, name]).stdin(Stdio::piped()).stdout(Stdio::piped()).spawn().unwrap();
-    // Whoever stops reading has ended, which its status says.
-    let _ = bash.stdin.take().unwrap().write_all(script.as_bytes());
-    let output = bash.wait_with_output().unwrap();
-    assert!(output.status.success(), "{id}: {output:?}");
-    String::from_utf8(output.stdout).unwrap()
+/// Writes the plan, and returns a function for what the step.sh of a step prints.
+fn printer(compiled: &Compiled) -> impl Fn(&str, &str) -> String + use<> {
+    let (directory, scripts) = (tempfile::tempdir().unwrap(), compiled.tree.document().unwrap().scripts);
+    replace(&directory.path().join("plan"), &compiled.tree, Force::No).unwrap();
+    move |id, what| {
+        let script = directory.path().join("plan").join(&scripts[id]);
+        let output = Command::new("bash").arg(script).args([what, id.rsplit('/').next().unwrap()]).output().unwrap();
+        assert!(output.status.success(), "{id}: {output:?}");
+        String::from_utf8(output.stdout).unwrap()
+    }
 }
 
 #[test]
 fn a_machine_in_a_batch_gets_the_commands_that_it_would_have_alone() {
     let (few, many) = (compiled(&with_workers(&fleet(9))), compiled(&with_workers(&fleet(24))));
     assert!(!few.tree.files["RUNBOOK.md"].contains("«name»"), "nine machines are told one by one");
+    let (few, many) = (printer(&few), printer(&many));
     for id in ["10-prepare/w-0", "10-prepare/w-8", "60-add-workers/w-1", "60-add-workers/w-8"] {
         for what in ["show", "list"] {
-            let printed = printed(&many, id, what);
-            assert_eq!(printed, self::printed(&few, id, what), "{id}");
+            let printed = many(id, what);
+            assert_eq!(printed, few(id, what), "{id}");
             assert!(!printed.contains('«'), "{printed}");
         }
     }
@@ -62,8 +63,9 @@ fn machines_with_an_address_for_ssh_alone_are_a_batch_with_a_column_more() {
     });
     let compiled = compiled(&text);
     assert!(compiled.tree.files["RUNBOOK.md"].contains("| «ssh» |"));
-    assert!(printed(&compiled, "60-add-workers/w-7", "list").contains("\troot@172.100.0.8 22\t"));
-    assert!(printed(&compiled, "60-add-workers/w-7", "show").contains("addr show to '10.100.0.8'"));
+    let printed = printer(&compiled);
+    assert!(printed("60-add-workers/w-7", "list").contains("\troot@172.100.0.8 22\t"));
+    assert!(printed("60-add-workers/w-7", "show").contains("PLAN_MACHINES[w-7]='10.100.0.8 root@172.100.0.8 22'"));
 }
 
 /// The parts of a language.

@@ -6,37 +6,36 @@ use std::path::Path;
 use std::process::{Command, Output};
 
 use replank::pipeline::Compiled;
-use replank::render::document;
 use replank::write::{Force, replace};
 
 use super::{compiled, fleet, with_workers};
+use crate::calls::script;
 use crate::confined::Confined;
 
 const FIRST: &str = "10-prepare/workstation";
+const ASKS: &str = "workstation_assert_machines";
 
-/// Answers for every machine but those at these addresses.
+/// Prints the login of every machine but those at these addresses.
 fn ssh_that_fails_at(folder: &Path, addresses: &[&str]) {
     let cases: String = addresses.iter().map(|address| format!("  *@{address}\\ *) exit 255 ;;\n")).collect();
     let program = folder.join("ssh");
-    fs::write(&program, format!("#!/bin/sh\ncase \"$* \" in\n{cases}  *) exit 0 ;;\nesac\n")).unwrap();
+    fs::write(&program, format!("#!/bin/sh\ncase \"$* \" in\n{cases}  *) shift $(($# - 2)); echo \"$1\" ;;\nesac\n")).unwrap();
     fs::set_permissions(&program, fs::Permissions::from_mode(0o755)).unwrap();
 }
 
-fn question(compiled: &Compiled) -> document::Command {
-    let document = compiled.tree.document().unwrap();
-    let step = document.steps.iter().find(|step| step.id == FIRST).unwrap();
-    let asks = |command: &&document::Command| command.shell.contains(&format!("steps/{FIRST}/machines"));
-    step.preconditions.iter().find(asks).unwrap().clone()
-}
-
-/// What the question says where these machines do not answer.
-fn asked(compiled: &Compiled, silent: &[&str]) -> Output {
+/// Runs a precondition of the first step, while these addresses do not respond.
+fn asked(compiled: &Compiled, silent: &[&str], function: &str) -> Output {
     let directory = tempfile::tempdir().unwrap();
     ssh_that_fails_at(directory.path(), silent);
     let plan = directory.path().join("plan");
     replace(&plan, &compiled.tree, Force::No).unwrap();
     let path = format!("{}:{}", directory.path().display(), std::env::var("PATH").unwrap());
-    Command::new("bash").args(["-c", &question(compiled).shell]).env("PATH", path).current_dir(plan).confined_output()
+    let first = compiled.tree.document().unwrap().steps.into_iter().find(|step| step.id == FIRST).unwrap();
+    Command::new("bash")
+        .args(["-c", script(&first.preconditions, "workstation", function)])
+        .env("PATH", path)
+        .current_dir(plan)
+        .confined_output()
 }
 
 fn lines(bytes: &[u8]) -> Vec<String> {
@@ -46,30 +45,32 @@ fn lines(bytes: &[u8]) -> Vec<String> {
 }
 
 #[test]
-fn every_machine_is_asked_and_the_last_line_counts_them() {
+fn every_machine_is_asked() {
     let compiled = compiled(&with_workers(&fleet(30)));
-    let output = asked(&compiled, &[]);
+    let output = asked(&compiled, &[], ASKS);
     assert!(output.status.success(), "{output:?}");
-    let mut expected: Vec<String> = compiled.migration.machines.keys().map(|name| format!("{name} answers")).collect();
-    expected.push(question(&compiled).expect.unwrap());
+    let mut expected: Vec<String> = compiled.migration.machines.values().map(|machine| format!("root@{}", machine.address)).collect();
     expected.sort_unstable();
     assert_eq!(lines(&output.stdout), expected);
-    assert!(expected.contains(&format!("all {} machines answer", compiled.migration.machines.len())), "{expected:?}");
 }
 
 #[test]
 fn machines_that_do_not_answer_stop_the_plan_and_all_of_them_are_named() {
-    let output = asked(&compiled(&with_workers(&fleet(30))), &["10.100.0.4", "10.100.0.21"]);
+    let output = asked(&compiled(&with_workers(&fleet(30))), &["10.100.0.4", "10.100.0.21"], ASKS);
     assert!(!output.status.success(), "{output:?}");
-    assert_eq!(lines(&output.stderr), ["w-20 does not answer as 10.100.0.21", "w-3 does not answer as 10.100.0.4"]);
-    assert!(!lines(&output.stdout).iter().any(|line| line.starts_with("all ")), "{output:?}");
+    let errors = lines(&output.stderr);
+    let expected: Vec<&str> = errors.iter().filter_map(|line| line.split(',').next()).collect();
+    assert_eq!(
+        expected,
+        ["expected an ssh connection to w-20", "expected an ssh connection to w-3", "expected on_machine to succeed for all machines"]
+    );
 }
 
 #[test]
 fn a_question_without_its_list_fails() {
     let mut compiled = compiled(&with_workers(&fleet(12)));
     compiled.tree.files.remove(&format!("steps/{FIRST}/machines")).unwrap();
-    let output = asked(&compiled, &[]);
+    let output = asked(&compiled, &[], ASKS);
     assert!(!output.status.success() && lines(&output.stdout).is_empty(), "{output:?}");
 }
 
@@ -78,10 +79,9 @@ fn a_list_that_was_cut_does_not_give_what_is_expected() {
     let mut compiled = compiled(&with_workers(&fleet(12)));
     let list = compiled.tree.files.get_mut(&format!("steps/{FIRST}/machines")).unwrap();
     *list = list.lines().take(10).map(|line| format!("{line}\n")).collect();
-    let output = asked(&compiled, &[]);
-    let said = lines(&output.stdout);
-    assert!(said.contains(&"all 8 machines answer".to_owned()), "{output:?}");
-    assert!(!said.contains(&question(&compiled).expect.unwrap()), "{output:?}");
+    let output = asked(&compiled, &[], "workstation_assert_plan_unchanged");
+    assert!(!output.status.success(), "{output:?}");
+    assert_eq!(lines(&output.stdout), [format!("steps/{FIRST}/machines: FAILED")]);
 }
 
 #[test]

@@ -53,6 +53,7 @@ impl Story {
             minimum_etcd_tolerance: book.located("/spec/policy/minimumEtcdTolerance", "1", 1),
         };
         let migration = Migration {
+            spec_version: replank::model::SpecVersion::V1,
             name: MigrationName::parse("story").unwrap(),
             title: "A story".into(),
             cluster,

@@ -1,14 +1,12 @@
 //! Where nodes join: an address in front of the servers that somebody else manages, and one that the spec does not know.
 
 use std::net::TcpListener;
-use std::path::Path;
 
-use super::node::{Node, outcome};
+use super::node::{EXPECTED, Node};
 use super::{SWAP, edited};
 use crate::kubeadm::compiled::{Compiled, in_order};
 
 const DATASTORE: &str = "        datastore: embedded\n";
-const SCRIPT: &str = "steps/20-back-up/control-plane/compare-settings.sh";
 
 fn behind_a_balancer() -> Compiled {
     let balancer = format!("{DATASTORE}        loadBalancer: {{address: lb.example.org, port: 443}}\n");
@@ -22,7 +20,7 @@ fn nodes_join_at_the_load_balancer_and_stay_there() {
     assert!(agent.contains("server: https://lb.example.org:443\n"), "{agent}");
     assert!(plan.file("steps/40-add-control-plane/server-4/config.yaml").contains("- lb.example.org\n"));
     assert!(!plan.steps().any(|step| step["id"].as_str().unwrap().starts_with("65-")), "nobody is led elsewhere");
-    assert!(plan.part("20-back-up/control-plane", "preconditions").contains("--server=https://lb.example.org:443"));
+    assert!(plan.calls("20-back-up/control-plane", "preconditions").contains("api_assert_ready https://lb.example.org:443\n"));
 }
 
 /// Whoever manages it changes it; a step waits, and proves it.
@@ -41,8 +39,8 @@ fn a_server_is_behind_the_load_balancer_from_its_join_until_just_before_it_leave
 fn a_server_is_recognised_by_the_address_that_it_advertises() {
     let own = "        loadBalancer: {address: lb.example.org}\n        machineConfig: {server-4: {node-external-ip: 203.0.113.14}}\n";
     let plan = edited(SWAP, &[(DATASTORE, &format!("{DATASTORE}{own}")), ("    joinAddress: virtualIp\n", "")]);
-    let asks = plan.part("75-swap-control-plane/server-1.withdraw/load-balancer", "run");
-    assert!(asks.contains("wanted=('203.0.113.14' '10.30.0.15' '10.30.0.16')"), "{asks}");
+    let asks = plan.calls("75-swap-control-plane/server-1.withdraw/load-balancer", "run");
+    assert_eq!(asks, "workstation: external_balancer_assert_routes confirmed lb.example.org 6443 203.0.113.14 10.30.0.15 10.30.0.16\n");
 }
 
 /// Somebody answers at an address that is no server's: the plan would lead the node away from there.
@@ -54,17 +52,17 @@ fn a_node_that_joins_at_an_unknown_address_stops_the_plan() {
     let said = |unit: &str, server: &str| {
         let node = Node::new();
         node.unit(unit, &[server]);
-        outcome(&node.run(plan.file(SCRIPT), &[unit, "agent-1", "10.30.0.21"], Path::new("/")))
+        node.compare(&plan, "agent-1", "10.30.0.21", unit)
     };
     for unit in ["k3s", "k3s-agent"] {
         let refused = said(unit, &alive).unwrap_err();
-        assert!(refused.contains("write it under `loadBalancer`"), "{refused}");
+        assert!(refused.contains("write it under loadBalancer"), "{refused}");
         for known in ["https://server-2:6443", "https://server-2.example.org:6443", "https://10.30.0.11:6443", "https://127.0.0.1:6443"] {
             assert!(said(unit, &format!("--server={known}")).is_ok(), "{unit} at {known}");
         }
     }
     // A server that has joined since names another newcomer, and is compared once more.
-    assert!(plan.file(SCRIPT).contains(" server-4 10.30.0.14 "), "{}", plan.file(SCRIPT));
+    assert!(plan.file(EXPECTED).contains(" server-4 10.30.0.14 "), "{}", plan.file(EXPECTED));
     drop(listener);
     assert!(said("k3s-agent", &alive).is_ok(), "with a dead address nothing is lost");
 }
@@ -72,8 +70,8 @@ fn a_node_that_joins_at_an_unknown_address_stops_the_plan() {
 /// Where the virtual IP is said to be their address, those agents are asked that stay as they are.
 #[test]
 fn agents_that_are_left_alone_are_asked_where_they_join() {
-    let before = edited(SWAP, &[]).part("20-back-up/control-plane", "preconditions");
-    assert!(before.contains("bash -s -- k3s-agent $name $address joins"), "{before}");
+    let before = edited(SWAP, &[]).calls("20-back-up/control-plane", "preconditions");
+    assert!(before.contains("workstation: k3s_assert_agent_settings joins\n"), "{before}");
 }
 
 #[test]

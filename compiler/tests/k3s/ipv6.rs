@@ -10,8 +10,6 @@ fn the_holder_of_the_virtual_ip_connects_from_its_own_address_and_urls_match_the
     // keepalived marks an IPv6 address as deprecated with this prefix length alone.
     let configuration = plan.file("steps/50-move-virtual-ip/phy-1/keepalived.conf");
     assert!(configuration.contains("fd00:20::100/128 dev "), "{configuration}");
-    let expected: Vec<_> =
-        plan.steps().flat_map(|step| step["verify"].as_array().unwrap()).filter_map(|command| command["expect"].as_str()).collect();
-    let urls: Vec<_> = expected.into_iter().filter(|expected| expected.contains("https://")).collect();
-    assert_eq!(urls, [r"^https://\[fd00:20::100\]:10443$"]);
+    let verify = plan.calls("65-repoint-clients/workstation", "verify");
+    assert!(verify.contains(" 'https://[fd00:20::100]:10443'\n"), "{verify}");
 }

@@ -1,8 +1,6 @@
 //! Settings of single machines: who gets them, and with what a running machine is compared.
 
-use std::path::Path;
-
-use super::node::{Node, outcome};
+use super::node::Node;
 use super::{SWAP, edited};
 use crate::kubeadm::compiled::{Compiled, in_order};
 
@@ -16,7 +14,6 @@ const SETTINGS: &str = "        datastore: embedded
           server-5: {advertise-address: 10.31.0.15}
           agent-1: {selinux: false, flannel-iface: eth1}
 ";
-const SCRIPT: &str = "steps/20-back-up/control-plane/compare-settings.sh";
 
 fn plan() -> Compiled {
     edited(SWAP, &[(DATASTORE, SETTINGS)])
@@ -34,8 +31,8 @@ fn a_machine_has_its_own_settings_in_place_of_those_of_its_role() {
 /// Where a server publishes its API is asked of the cluster after another one has left.
 #[test]
 fn the_api_is_looked_for_where_each_server_publishes_it() {
-    let verify = plan().part("75-swap-control-plane/server-1", "verify");
-    assert!(verify.contains("10.30.0.16 10.31.0.15 203.0.113.4 "), "{verify}");
+    let verify = plan().calls("75-swap-control-plane/server-1", "verify");
+    assert!(verify.contains("api_assert_endpoints 10.30.0.16 10.31.0.15 203.0.113.4\n"), "{verify}");
 }
 
 #[test]
@@ -45,11 +42,11 @@ fn a_running_machine_is_compared_with_its_own_settings() {
         let node = Node::new();
         node.unit(unit, flags);
         let address = format!("10.30.0.{}", if unit == "k3s" { "11" } else { "21" });
-        outcome(&node.run(plan.file(SCRIPT), &[unit, machine, &address], Path::new("/")))
+        node.compare(&plan, machine, &address, unit)
     };
     let server = ["--node-label=rack=1", "--tls-san=api.example.org", "--node-external-ip=203.0.113.1"];
-    assert_eq!(compare("k3s", "server-1", &server), Ok("k3s runs as the spec says\n".into()));
-    assert!(compare("k3s", "server-2", &server).unwrap_err().contains("node-external-ip=203.0.113.1 (if it is this machine's alone"));
+    assert_eq!(compare("k3s", "server-1", &server), Ok(String::new()));
+    assert!(compare("k3s", "server-2", &server).unwrap_err().contains("node-external-ip=203.0.113.1 (if only this machine has it"));
     assert!(compare("k3s", "server-1", &server[..2]).unwrap_err().contains("node-external-ip=203.0.113.1"));
     assert!(compare("k3s-agent", "agent-1", &["--flannel-iface=eth1"]).is_ok());
     assert!(compare("k3s-agent", "agent-1", &["--flannel-iface=eth1", "--selinux"]).unwrap_err().contains("selinux=true"));
@@ -71,9 +68,14 @@ fn networks_of_two_families_go_with_two_addresses_of_every_node() {
 /// The password that the cluster keeps of a node shuts out another machine of its name, server or agent.
 #[test]
 fn a_name_that_was_used_before_is_free_for_whoever_joins() {
-    for id in ["40-add-control-plane/server-4", "60-add-workers/agent-2"] {
-        let run = plan().part(id, "run");
-        in_order(&run, &["if [ \"$found\" = 0 ]; then", ".node-password.k3s' --ignore-not-found", "systemctl restart --no-block k3s"]);
+    let plan = plan();
+    in_order(&plan.calls("40-add-control-plane/server-4", "run"), &["k3s_free_node_name server-4\n", "server-4: k3s_join_server\n"]);
+    in_order(&plan.calls("60-add-workers/agent-2", "run"), &["k3s_free_node_name agent-2\n", "agent-2: k3s_start k3s-agent "]);
+    let frees = plan.script("60-add-workers/agent-2", "run", "workstation", "k3s_free_node_name");
+    for (nodes, is_deleted) in [("agent-1", true), ("agent-2", false)] {
+        let node = Node::new();
+        node.program("kubectl", &format!("case $* in *' delete '*) echo \"$*\" ;; *) echo {nodes} ;; esac"));
+        assert_eq!(node.run(&frees).unwrap().contains("delete secret agent-2.node-password.k3s --ignore-not-found"), is_deleted);
     }
 }
 
@@ -81,22 +83,22 @@ fn a_name_that_was_used_before_is_free_for_whoever_joins() {
 #[test]
 fn ports_are_looked_at_when_an_older_k3s_is_gone() {
     let plan = edited(SWAP, &[("{address: 10.30.0.14}", "{address: 10.30.0.14, leftovers: remove}")]);
-    let ports = "for port in 2379 2380 6443";
-    assert!(!plan.part("10-prepare/server-4", "preconditions").contains(ports));
-    assert!(plan.part("10-prepare/server-4", "verify").contains(ports));
-    assert!(plan.part("10-prepare/server-5", "preconditions").contains(ports));
+    let ports = "assert_ports_free 2379 2380 6443";
+    assert!(!plan.calls("10-prepare/server-4", "preconditions").contains(ports));
+    assert!(plan.calls("10-prepare/server-4", "verify").contains(ports));
+    assert!(plan.calls("10-prepare/server-5", "preconditions").contains(ports));
 }
 
 /// The command asks a server since April 2024: the usual one, or the one where this server joined.
 #[test]
 fn a_snapshot_is_asked_of_the_server_on_which_it_is_looked_for() {
     for (version, asked) in [
-        ("v1.28.8+k3s1", "etcd-snapshot save --name"),
-        ("v1.30.2+k3s1", "etcd-snapshot save --server=https://10.30.0.11:10443 --name"),
-        ("v1.31.4+k3s1", "etcd-snapshot save --etcd-server=https://10.30.0.11:10443 --name"),
+        ("v1.28.8+k3s1", ""),
+        ("v1.30.2+k3s1", " --server=https://10.30.0.11:10443"),
+        ("v1.31.4+k3s1", " --etcd-server=https://10.30.0.11:10443"),
     ] {
         let port = format!("{DATASTORE}        httpsListenPort: 10443\n");
-        let run = edited(SWAP, &[("v1.31.4+k3s1", version), (DATASTORE, &port)]).part("20-back-up/etcd", "run");
-        assert!(run.contains(asked), "{version}: {run}");
+        let run = edited(SWAP, &[("v1.31.4+k3s1", version), (DATASTORE, &port)]).calls("20-back-up/etcd", "run");
+        assert!(run.starts_with(&format!("server-1: k3s_snapshot{asked}\n")), "{version}: {run}");
     }
 }

@@ -4,13 +4,16 @@
 use replank::render::is_artifact;
 use serde_json::Value;
 
+use super::node::Node;
 use super::{DEAD, GROW, SWAP, edited};
+use crate::failed::said::nobody_asks;
 use crate::kubeadm::compiled::{Compiled, in_order, of};
 
 const DIED: &str = "lzx-ha-env";
 const FENCE: &str = "25-recover-failed/lzx-ha-env.fence";
 const FORGET: &str = "25-recover-failed/lzx-ha-env";
 const NEWCOMER: &str = "40-add-control-plane/lzx-test-add-node";
+const SURVIVORS: &str = "lzx-ha-env-2,lzx-ha-env-3";
 const PARTS: [&str; 4] = ["preconditions", "run", "verify", "rollback"];
 
 fn text(value: &Value, key: &str) -> String {
@@ -34,7 +37,7 @@ fn a_dead_node_is_not_drained_but_deleted() {
     for (id, _, shell) in about_it {
         assert!(!shell.contains(" drain "), "{id}: {shell}");
     }
-    in_order(&plan.part(FORGET, "run"), &["delete node 'lzx-ha-env' --ignore-not-found"]);
+    assert!(plan.calls(FORGET, "run").contains("workstation: node_delete_with_password lzx-ha-env\n"));
 }
 
 /// Whatever waits ends by itself: no step is one that a person has to interrupt.
@@ -59,8 +62,8 @@ fn nothing_is_ended_by_a_person_at_the_keyboard() {
 fn a_live_server_is_drained_in_words_that_every_kubectl_knows() {
     for version in ["v1.22.17+k3s1", "v1.31.4+k3s1"] {
         let plan = edited(SWAP, &[("v1.31.4+k3s1", version)]);
-        let run = plan.part("75-swap-control-plane/server-2", "run");
-        in_order(&run, &["drain 'server-2' --ignore-daemonsets --delete-emptydir-data --timeout=900s", "echo 'server-2 is drained'"]);
+        let drain = plan.script("75-swap-control-plane/server-2", "run", "workstation", "node_drain");
+        in_order(&drain, &[r#"drain "$1" --ignore-daemonsets --delete-emptydir-data --timeout=900s"#, "\nnode_drain server-2"]);
     }
 }
 
@@ -68,14 +71,27 @@ fn a_live_server_is_drained_in_words_that_every_kubectl_knows() {
 #[test]
 fn the_dead_member_is_removed_by_hand_only_if_it_stays() {
     let plan = of(DEAD);
-    let run = plan.part(FORGET, "run");
-    in_order(&run, &["delete node 'lzx-ha-env'", "for _ in $(seq 24)", "member list", "https://192.168.0.254:2380", "sleep 5"]);
-    in_order(&run, &["if [ -z \"$id\" ]; then echo 'lzx-ha-env is no member'; exit 0; fi", "member remove \"$id\""]);
-    // Asked of those that answer, and proved afterwards.
-    assert!(run.contains("--endpoints='https://192.168.0.244:2379,https://192.168.0.243:2379'"), "{run}");
     in_order(
-        &plan.part(FORGET, "verify"),
-        &["member list", "'lzx-ha-env is still a member'", "exit 1", "endpoint health", "put 'replank/"],
+        &plan.calls(FORGET, "run"),
+        &["node_delete_with_password lzx-ha-env\n", &format!("k3s_await_member_removal {DIED} {SURVIVORS}\n")],
+    );
+    let awaits = plan.script(FORGET, "run", "lzx-ha-env-2", "k3s_await_member_removal");
+    // k3s removes the member after two requests for the list, or never.
+    for (lists, is_removed_by_plan) in [(2, false), (99, true)] {
+        let node = Node::new();
+        let member = "a1, started, old, https://192.168.0.254:2380, https://192.168.0.254:2379, false";
+        let etcdctl = format!(
+            "echo \"$*\" >> ROOT/asked\nif [ $(wc -l < ROOT/asked) -le {lists} ] && ! grep -q remove ROOT/asked; then echo '{member}'; fi"
+        );
+        node.executable("/usr/local/bin/etcdctl", &etcdctl);
+        node.run(&awaits).unwrap();
+        let asked = node.read("/asked").unwrap();
+        assert_eq!(asked.contains("member remove a1\n"), is_removed_by_plan, "{asked}");
+        assert!(asked.lines().all(|line| line.contains("--endpoints=https://192.168.0.244:2379,https://192.168.0.243:2379 ")), "{asked}");
+    }
+    in_order(
+        &plan.calls(FORGET, "verify"),
+        &[&format!("etcd_assert_not_member {DIED} {SURVIVORS}\n"), &format!("etcd_assert_writable {SURVIVORS} ")],
     );
 }
 
@@ -85,45 +101,36 @@ fn the_dead_member_is_gone_before_the_newcomer_joins() {
     let plan = of(DEAD);
     assert!(plan.place(FENCE) < plan.place(FORGET));
     assert!(plan.place(FORGET) < plan.place(NEWCOMER));
-    let before = plan.part(NEWCOMER, "preconditions");
-    assert!(before.contains("member list") && before.contains("endpoint health"), "{before}");
+    assert!(plan.calls(NEWCOMER, "preconditions").contains(&format!("etcd_assert_healthy {SURVIVORS} lzx-test-add-node\n")));
 }
 
 /// The hash of a node's password outlives the node for a while, and shuts out another machine of its name.
 #[test]
 fn a_password_is_forgotten_with_its_node_and_for_no_other() {
-    let plan = of(DEAD);
-    let secret = |name: &str| format!("delete secret '{name}.node-password.k3s' --ignore-not-found");
-    in_order(&plan.part(FORGET, "run"), &["delete node 'lzx-ha-env'", &secret(DIED)]);
-    // Of the newcomer's name there is a password only where an older machine had it: not while its node is there.
-    in_order(&plan.part(NEWCOMER, "run"), &["if [ \"$found\" = 0 ]; then", &secret("lzx-test-add-node")]);
-    for name in ["lzx-ha-env-2", "lzx-ha-env-3"] {
-        assert!(!plan.everything().contains(&secret(name)), "{name} stays");
+    let (plan, node) = (of(DEAD), Node::new());
+    node.program("kubectl", "echo \"$*\"");
+    let asked = node.run(&plan.script(FORGET, "run", "workstation", "node_delete_with_password")).unwrap();
+    in_order(&asked, &["delete node lzx-ha-env --ignore-not-found", "delete secret lzx-ha-env.node-password.k3s --ignore-not-found"]);
+    for (id, _, shell) in commands(&plan).iter().filter(|(_, _, shell)| shell.contains("node-password")) {
+        assert!(shell.ends_with(" lzx-ha-env") || shell.ends_with(" lzx-test-add-node"), "{id}: {shell}");
     }
+    assert!(plan.calls(NEWCOMER, "run").contains("k3s_free_node_name lzx-test-add-node\n"));
 }
 
 /// The document asks one survivor for the address, on an interface that may be another one there.
 #[test]
 fn every_survivor_is_asked_whether_it_holds_the_address() {
     let plan = of(DEAD);
+    assert_eq!(plan.calls("10-prepare/virtual-ip", "run"), format!("workstation: vip_assert_holder {SURVIVORS}\n"));
     let looks = plan.part("10-prepare/virtual-ip", "run");
-    for address in ["192.168.0.244", "192.168.0.243"] {
-        assert!(looks.contains(address), "{address}: {looks}");
-    }
-    assert!(looks.contains("192.168.0.66") && !looks.contains("192.168.0.254"), "{looks}");
-    assert!(!looks.contains("show dev"), "on whichever interface: {looks}");
+    assert!(looks.contains("PLAN_VIP=192.168.0.66\n") && !looks.contains("show dev"), "on whichever interface: {looks}");
 }
 
 /// A machine that does not answer is asked nothing: no command runs there, and nothing logs in there.
 #[test]
 fn no_step_asks_the_dead_machine() {
     let plan = of(DEAD);
-    for (id, on, shell) in commands(&plan) {
-        assert_ne!(on, DIED, "{id}: {shell}");
-        let logs_in = shell.lines().any(|line| line.contains("ssh ") && line.contains("192.168.0.254"));
-        assert!(!logs_in, "{id}: {shell}");
-        assert!(!shell.contains("https://192.168.0.254:6443") && !shell.contains("https://192.168.0.254:2379"), "{id}: {shell}");
-    }
+    nobody_asks(&plan, DIED, "192.168.0.254");
     assert!(!plan.files.keys().any(|path| is_artifact(path) && path.contains(&format!("/{DIED}/"))), "{:?}", plan.files.keys());
 }
 
@@ -131,10 +138,14 @@ fn no_step_asks_the_dead_machine() {
 #[test]
 fn a_person_confirms_that_the_dead_machine_is_off() {
     let plan = of(DEAD);
-    in_order(&plan.part(FENCE, "run"), &["power off", "until [", "nobody has confirmed it within four hours"]);
-    assert!(plan.part(FENCE, "verify").contains("/dev/tcp/192.168.0.254/"));
-    in_order(&plan.part(FORGET, "preconditions"), &["lzx-ha-env.is-off", "/dev/tcp/192.168.0.254/"]);
-    assert!(plan.part("90-clean-up/lzx-ha-env", "run").contains("/dev/tcp/192.168.0.254/"));
+    for (id, part, function) in [
+        (FENCE, "run", "fence_wait_for_confirmation"),
+        (FENCE, "verify", "fence_assert_silent"),
+        (FORGET, "preconditions", "fence_assert_off"),
+        ("90-clean-up/lzx-ha-env", "run", "fence_assert_silent"),
+    ] {
+        assert!(plan.calls(id, part).starts_with(&format!("workstation: {function} {DIED}\n")), "{id}: {part}");
+    }
 }
 
 /// The document prints the configuration, in which passwords stand.
@@ -162,8 +173,10 @@ fn a_snapshot_and_the_token_are_kept_first() {
         let plan = of(base);
         let first = plan.steps().position(|step| !text(step, "id").starts_with("10-") && !text(step, "id").starts_with("20-")).unwrap();
         assert!(plan.place("20-back-up/etcd") < first && plan.place("20-back-up/control-plane") < first);
-        in_order(&plan.part("20-back-up/etcd", "run"), &["k3s etcd-snapshot save", "snapshot status", "replank-backups"]);
-        assert!(plan.part("20-back-up/control-plane", "run").contains("var/lib/rancher/k3s/server/token"));
+        in_order(&plan.calls("20-back-up/etcd", "run"), &[": k3s_snapshot", "workstation: etcd_fetch_snapshot "]);
+        in_order(&plan.part("20-back-up/etcd", "run"), &["k3s etcd-snapshot save", r#"etcd_assert_snapshot "$file""#]);
+        let backup = plan.script("20-back-up/control-plane", "run", "workstation", "k3s_back_up");
+        assert!(backup.contains("archive_paths /var/lib/rancher/k3s/server/{token,"), "{backup}");
     }
     // Taken on one that answers.
     let plan = of(DEAD);
@@ -179,12 +192,13 @@ fn nobody_founds_a_cluster_and_nobody_asks_the_first_one() {
         assert!(!file.contains("cluster-init") && !file.contains("192.168.0.254"), "{path}: {file}");
     }
     for id in ["45-repoint-control-plane/lzx-ha-env-2", "45-repoint-control-plane/lzx-ha-env-3"] {
+        assert!(plan.calls(id, "run").ends_with(": k3s_reconfigure_without_restart\n"), "{id}");
         let run = plan.part(id, "run");
-        in_order(&run, &["systemctl daemon-reload", "--(server|cluster-init|cluster-reset|token)"]);
+        in_order(&run, &["  k3s_reconfigure\n", "  k3s_assert_no_flags\n", "--(server|cluster-init|cluster-reset|token)"]);
         assert!(!run.contains("systemctl restart") && !run.contains("systemctl stop"), "{id}: {run}");
     }
-    let unit = plan.part(NEWCOMER, "run");
-    assert!(unit.contains("--(server|cluster-init|cluster-reset|token)"), "{unit}");
+    let joins = plan.script(NEWCOMER, "run", "lzx-test-add-node", "k3s_join_server");
+    assert!(joins.contains("  k3s_write_unit\n  k3s_assert_no_flags\n  systemctl restart"), "{joins}");
 }
 
 /// Where the first server grows into three, what it was begun with goes as well, and the others are asked at one that stays.
@@ -205,15 +219,24 @@ fn the_first_of_three_is_begun_like_the_others() {
 #[test]
 fn a_live_server_leaves_etcd_before_it_stops() {
     let plan = of(SWAP);
-    let run = plan.part("75-swap-control-plane/server-2", "run");
-    in_order(&run, &["drain 'server-2'", "snapshot save", "member remove \"$id\"", "disable --now k3s", "delete node 'server-2'"]);
+    let calls = [
+        "node_drain server-2\n",
+        "etcd_snapshot\n",
+        "etcd_remove_member server-2 ",
+        "server-2: k3s_stop_server\n",
+        "node_delete_with_password server-2\n",
+    ];
+    in_order(&plan.calls("75-swap-control-plane/server-2", "run"), &calls);
 }
 
 /// A machine that has data of a cluster goes on with them, whatever its configuration says.
 #[test]
 fn data_of_another_cluster_are_found_before_a_server_joins() {
-    let before = of(DEAD).part(NEWCOMER, "preconditions");
-    assert!(before.contains("test ! -e /var/lib/rancher/k3s/server/db/etcd"), "{before}");
+    let (check, node) = (of(DEAD).script(NEWCOMER, "preconditions", "lzx-test-add-node", "k3s_assert_can_join"), Node::new());
+    node.program("timeout", "exit 0");
+    node.run(&check).unwrap();
+    node.write("/var/lib/rancher/k3s/server/db/etcd/name", "");
+    assert!(node.run(&check).unwrap_err().contains("found data of an older cluster"));
 }
 
 /// The document reuses the dead machine's name for another one; replank lets a new one come under its own, and the same one come back.
@@ -244,9 +267,8 @@ fn the_same_machine_comes_back_under_its_name() {
 /// What counts the members says how many: an answer without the number would pass for any cluster.
 #[test]
 fn a_backup_asks_how_many_members_vote() {
-    for (base, voters) in [(DEAD, 2), (GROW, 1), (SWAP, 3)] {
-        let plan = of(base);
-        let asked = plan.steps().find(|step| step["id"] == "20-back-up/etcd").unwrap()["preconditions"][0]["expect"].clone();
-        assert_eq!(asked, format!("^{voters} members, all voting and started"));
+    for (base, members) in [(DEAD, "lzx-ha-env-2,lzx-ha-env-3 lzx-ha-env"), (GROW, "server-1"), (SWAP, "server-1,server-2,server-3")] {
+        let before = of(base).calls("20-back-up/etcd", "preconditions");
+        assert!(before.contains(&format!(": etcd_assert_healthy {members}\n")), "{before}");
     }
 }

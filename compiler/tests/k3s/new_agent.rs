@@ -23,6 +23,6 @@ spec:
 fn it_is_not_asked_for_its_settings_before_it_has_joined() {
     let plan = of(SPEC);
     assert!(plan.steps().any(|step| step["id"] == "85-settle-control-plane/joins"));
-    let backup = plan.step("20-back-up/control-plane").to_string();
-    assert!(!backup.contains("control-plane/machines"), "the source has no agent to ask: {backup}");
+    let backup = plan.calls("20-back-up/control-plane", "preconditions");
+    assert!(!backup.contains("k3s_assert_agent_settings"), "the source has no agent to ask: {backup}");
 }

@@ -2,13 +2,17 @@
 
 use std::fs;
 use std::os::unix::fs::PermissionsExt;
-use std::path::{Path, PathBuf};
+use std::path::PathBuf;
 use std::process::{Command, Output};
 
+use crate::calls::FAST_CLOCK;
 use crate::confined::Confined;
+use crate::kubeadm::compiled::Compiled;
+
+pub const EXPECTED: &str = "steps/20-back-up/control-plane/k3s-settings";
 
 /// What the commands name, each a folder of its own below the machine's.
-const PLACES: [&str; 5] = ["/etc/", "/usr/local/bin/", "/var/lib/", "/var/backups/", "/proc/self/"];
+const PLACES: [&str; 5] = ["/etc/", "/usr/local/bin", "/var/lib/", "/var/backups/", "/proc/self/"];
 
 pub struct Node(tempfile::TempDir);
 
@@ -23,6 +27,10 @@ impl Node {
         // Whoever is reached by ssh is this machine, and so is whoever asks.
         node.program("ssh", "for last; do :; done\nexec bash -c \"$last\"");
         node.program("ip", "echo held");
+        node.program("chown", "");
+        // Only a listener of the test responds.
+        node.program("timeout", "[[ $* == */dev/tcp/127.0.0.2/* ]] && exec \"${@:2}\"");
+        node.program("ping", "exit 1");
         node.program(
             "systemctl",
             "if [ \"$1\" = cat ]; then for file in ROOT/etc/systemd/system/$2.service ROOT/etc/systemd/system/$2.service.d/*.conf; do\n\
@@ -70,16 +78,24 @@ impl Node {
         PLACES.iter().fold(text.to_owned(), |text, place| text.replace(place, &format!("{root}{place}")))
     }
 
-    pub fn run(&self, script: &str, arguments: &[&str], folder: &Path) -> Output {
+    pub fn run(&self, script: &str) -> Result<String, String> {
         let path = format!("{}:{}", self.path("programs").display(), std::env::var("PATH").unwrap());
         let mut command = Command::new("bash");
-        command.arg("-c").arg(self.here(script)).arg("bash").args(arguments);
-        command.current_dir(folder).env("HOME", self.path("home")).env("PATH", path).confined_output()
+        command.arg("-c").arg(format!("{FAST_CLOCK}{}", self.here(script)));
+        outcome(&command.current_dir(self.0.path()).env("HOME", self.path("home")).env("PATH", path).confined_output())
+    }
+
+    /// Runs `k3s_compare_settings` of a plan as the machine with this name and address.
+    pub fn compare(&self, plan: &Compiled, name: &str, address: &str, arguments: &str) -> Result<String, String> {
+        self.write(EXPECTED, &self.here(plan.file(EXPECTED)));
+        let script = plan.script("20-back-up/control-plane", "preconditions", "workstation", "k3s_assert_settings");
+        let (definitions, _) = script.rsplit_once('\n').unwrap();
+        self.run(&format!("{definitions}\nTHIS_HOST={name} THIS_ADDRESS={address}\nk3s_compare_settings {arguments} < {EXPECTED}"))
     }
 }
 
 /// What a command said, if it succeeded, or why it did not.
-pub fn outcome(output: &Output) -> Result<String, String> {
+fn outcome(output: &Output) -> Result<String, String> {
     let text = |bytes: &[u8]| String::from_utf8_lossy(bytes).into_owned();
     if output.status.success() { Ok(text(&output.stdout)) } else { Err(text(&output.stderr)) }
 }

@@ -1,26 +1,23 @@
 //! What lies beside k3s on a machine, or is expected of a machine that joins: commands of plans, carried out on machines that are folders.
 
-use std::path::Path;
 use std::process::Command;
 use std::sync::LazyLock;
 
-use super::node::{Node, outcome};
+use super::node::Node;
 use super::{DEAD, SWAP};
-use crate::kubeadm::compiled::{Compiled, of};
+use crate::calls::{commands, is_call_of};
+use crate::kubeadm::compiled::{Compiled, in_order, of};
 
 const SPEC: &str = include_str!("../../../examples/k3s-replace-one/migration.yaml");
 
 static REPLACE_ONE: LazyLock<Compiled> = LazyLock::new(|| of(SPEC));
 static REPLACE_ALL: LazyLock<Compiled> = LazyLock::new(|| of(SWAP));
 
-/// The commands of a step that say this, one after the other.
+/// Runs the call of a function in a step.
 #[track_caller]
-fn run(node: &Node, plan: &Compiled, (id, part): (&str, &str), saying: &str) -> Result<String, String> {
-    let commands = plan.step(id)[part].as_array().unwrap().iter().filter_map(|command| command["shell"].as_str());
-    let chosen: Vec<String> =
-        commands.filter(|shell| shell.contains(saying)).map(|shell| format!("(\n{shell}\n)\n[ $? = 0 ] || exit 1")).collect();
-    assert!(!chosen.is_empty(), "no command of {id} says {saying}");
-    outcome(&node.run(&chosen.join("\n"), &[], Path::new("/")))
+fn run(node: &Node, plan: &Compiled, (id, part): (&str, &str), function: &str) -> Result<String, String> {
+    let found = commands(&plan.step(id)[part]).into_iter().find(|command| is_call_of(command, function));
+    node.run(&found.unwrap_or_else(|| panic!("{id} does not call {function}")).shell)
 }
 
 /// k3s's data on a disk of its own, and the script as it was until August 2024.
@@ -31,6 +28,7 @@ fn with_disk() -> Node {
     node.program("mountpoint", "[ -e ROOT/mounted ]");
     node.program("mount", "[ \"$1\" = /var/lib/rancher/k3s ] && touch ROOT/mounted");
     node.program("mkdir", "");
+    node.program("systemd-escape", "echo var-lib-rancher-k3s.mount");
     node.program("ps", "");
     let script = node.here("do_unmount_and_remove() { rm -f ROOT/mounted; }\ndo_unmount_and_remove '/var/lib/rancher/k3s'\nexit 1");
     node.executable("/usr/local/bin/k3s-killall.sh", &script);
@@ -39,16 +37,19 @@ fn with_disk() -> Node {
 
 #[test]
 fn a_disk_that_k3s_has_for_itself_is_mounted_again() {
-    for (plan, id) in [(&*REPLACE_ONE, "70-remove-nodes/node-3"), (&*REPLACE_ALL, "75-swap-control-plane/server-2")] {
+    for (plan, id, stop) in
+        [(&*REPLACE_ONE, "70-remove-nodes/node-3", "k3s_stop"), (&*REPLACE_ALL, "75-swap-control-plane/server-2", "k3s_stop_server")]
+    {
         let node = with_disk();
-        let said = run(&node, plan, (id, "run"), "k3s-killall.sh");
-        assert!(said.as_ref().is_ok_and(|said| said.contains("k3s is stopped")), "{id}: {said:?}");
+        node.executable("/usr/local/bin/k3s-killall.sh", "rm ROOT/mounted; touch ROOT/killed; exit 1");
+        run(&node, plan, (id, "run"), stop).unwrap();
+        assert!(node.read("/killed").is_some(), "{id}");
         assert!(node.read("/mounted").is_some(), "{id}");
     }
     // Also where the machine was restarted, or the step broken off, before the way back.
     let node = with_disk();
     std::fs::remove_file(node.path("/mounted")).unwrap();
-    run(&node, &REPLACE_ONE, ("70-remove-nodes/node-3", "rollback"), "systemctl enable k3s").unwrap();
+    run(&node, &REPLACE_ONE, ("70-remove-nodes/node-3", "rollback"), "k3s_undo_stop").unwrap();
     assert!(node.read("/mounted").is_some());
 }
 
@@ -61,11 +62,11 @@ fn a_disk_that_nobody_could_mount_again_stops_the_step() {
         &node.here("/dev/sdb1 /var/lib/rancher/k3s ext4 rw 0 0\noverlay /var/lib/rancher/k3s/x overlay rw 0 0\n"),
     );
     node.write("/etc/fstab", "");
-    let said = run(&node, &REPLACE_ONE, step, "k3s alone is hit").unwrap_err();
-    assert!(said.contains("nothing says how to mount it again"), "{said}");
+    let said = run(&node, &REPLACE_ONE, step, "k3s_assert_killall_is_safe").unwrap_err();
+    assert!(said.contains("/etc/fstab for "), "{said}");
     // A later script leaves disks alone.
     node.executable("/usr/local/bin/k3s-killall.sh", "do_unmount_and_remove '/run/k3s'");
-    run(&node, &REPLACE_ONE, step, "k3s alone is hit").unwrap();
+    run(&node, &REPLACE_ONE, step, "k3s_assert_killall_is_safe").unwrap();
 }
 
 #[test]
@@ -76,16 +77,16 @@ fn a_script_that_would_hit_others_is_not_run() {
     node.program("ps", &format!("echo '/var/lib/rancher/k3s/data/a/bin/{shim} k8s.io -address /run/k3s/containerd/containerd.sock'\necho '/usr/bin/{shim} moby -id b'"));
     node.unit("k3s", &[]);
     node.unit("k3s-edge", &[]);
-    run(&node, &REPLACE_ONE, step, "k3s alone is hit").unwrap();
+    run(&node, &REPLACE_ONE, step, "k3s_assert_killall_is_safe").unwrap();
     node.write("/active", "k3s-edge.service\n");
-    assert!(run(&node, &REPLACE_ONE, step, "k3s alone is hit").unwrap_err().contains("would stop k3s-edge.service as well"));
+    assert!(run(&node, &REPLACE_ONE, step, "k3s_assert_killall_is_safe").unwrap_err().contains("would stop, found k3s-edge.service"));
     node.write("/active", "k3s.service\n");
     node.program("ps", &format!("echo '/usr/bin/{shim} default -id c'"));
-    assert!(run(&node, &REPLACE_ONE, step, "k3s alone is hit").unwrap_err().contains("-id c"));
+    assert!(run(&node, &REPLACE_ONE, step, "k3s_assert_killall_is_safe").unwrap_err().contains("-id c"));
     node.program("ps", "");
     std::fs::create_dir_all(node.path("/var/lib/rancher/k3s/etcd")).unwrap();
     std::os::unix::fs::symlink(node.path("/var/lib/rancher/k3s/etcd"), node.path("/var/lib/etcd")).unwrap();
-    assert!(run(&node, &REPLACE_ONE, step, "k3s alone is hit").unwrap_err().contains("move the data of etcd first"));
+    assert!(run(&node, &REPLACE_ONE, step, "k3s_assert_killall_is_safe").unwrap_err().contains("linked into it; move it first"));
 }
 
 /// A machine with an older k3s on its own disk keeps nothing of it, and what was laid ready is kept.
@@ -96,7 +97,7 @@ fn leftovers_go_from_a_disk_as_well() {
     node.write("/var/lib/rancher/k3s/server/db/etcd/member/wal", "old");
     node.write("/etc/rancher/k3s/registries.yaml", "mirrors: {}\n");
     node.executable("/usr/local/bin/k3s-uninstall.sh", "rm -f \"$0\"");
-    run(&node, &plan, ("10-prepare/node-4", "run"), "k3s-uninstall.sh").unwrap();
+    run(&node, &plan, ("10-prepare/node-4", "run"), "k3s_remove_leftovers").unwrap();
     assert!(!node.path("/var/lib/rancher/k3s/server").exists() && !node.path("/etc/rancher/k3s").exists());
     assert!(node.path("/var/backups/replank/replace-node-3/10-prepare.node-4.etc-rancher.tar.gz").exists());
 }
@@ -118,17 +119,16 @@ fn a_server_that_joins_has_the_same_parts_switched_off() {
     let step = ("40-add-control-plane/node-4", "run");
     let node = two_machines();
     std::fs::create_dir_all(node.path("/var/lib/rancher/k3s/server")).unwrap();
-    assert!(run(&node, &REPLACE_ONE, step, "*.skip").unwrap().contains("switched off by file: nothing"));
+    run(&node, &REPLACE_ONE, step, "k3s_copy_skip_files").unwrap();
     assert!(!node.path("/newcomer/var").exists());
     let files = ["manifests/traefik.yaml.skip", "manifests/metrics-server/auth.yaml.skip"]
         .map(|file| format!("/var/lib/rancher/k3s/server/{file}"));
     files.iter().for_each(|file| node.write(file, ""));
     node.write("/var/lib/rancher/k3s/server/manifests/traefik.yaml", "");
-    run(&node, &REPLACE_ONE, step, "*.skip").unwrap();
+    run(&node, &REPLACE_ONE, step, "k3s_copy_skip_files").unwrap();
     assert!(files.iter().all(|file| node.path(&format!("/newcomer{file}")).exists()));
     assert!(!node.path("/newcomer/var/lib/rancher/k3s/server/manifests/traefik.yaml").exists());
-    let install = REPLACE_ONE.part(step.0, step.1);
-    assert!(install.find("*.skip") < install.find("systemctl restart --no-block k3s"), "{install}");
+    in_order(&REPLACE_ONE.calls(step.0, step.1), &["k3s_copy_skip_files node-1 node-4\n", "node-4: k3s_start k3s "]);
 }
 
 #[test]
@@ -137,29 +137,24 @@ fn a_machine_that_joins_gets_its_images_where_the_others_do() {
     let (registries, secret) = ("/etc/rancher/k3s/registries.yaml", "configs:\n  r:\n    auth: {password: geheim}\n");
     let node = two_machines();
     node.write(registries, secret);
-    let said = run(&node, &REPLACE_ONE, step, "cat > /etc/rancher/k3s/registries").unwrap();
-    assert!(!said.contains("geheim"), "{said}");
-    let new = "/newcomer/etc/rancher/k3s/registries.replank-new";
-    assert_eq!(node.read(new).as_deref(), Some(secret));
-    // On the newcomer itself: taken, unless somebody has laid others ready.
-    let newcomer = Node::new();
-    newcomer.write("/etc/rancher/k3s/registries.replank-new", secret);
-    run(&newcomer, &REPLACE_ONE, step, "images come from").unwrap();
-    assert_eq!(newcomer.read(registries).as_deref(), Some(secret));
-    newcomer.write("/etc/rancher/k3s/registries.replank-new", "mirrors: {}\n");
-    run(&newcomer, &REPLACE_ONE, step, "images come from").unwrap();
-    assert_eq!(newcomer.read(registries).as_deref(), Some(secret));
-    newcomer.write(registries, "configs:\n  r:\n    tls:\n      ca_file: /nowhere/ca.crt\n");
-    assert!(run(&newcomer, &REPLACE_ONE, step, "images come from").unwrap_err().contains("missing: /nowhere/ca.crt"));
+    let (copy, theirs) = (|| run(&node, &REPLACE_ONE, step, "k3s_copy_registries"), format!("/newcomer{registries}"));
+    assert!(!copy().unwrap().contains("geheim"));
+    assert_eq!(node.read(&theirs).as_deref(), Some(secret));
+    // A configuration that the machine has already stays.
+    node.write(registries, "mirrors: {}\n");
+    copy().unwrap();
+    assert_eq!(node.read(&theirs).as_deref(), Some(secret));
+    node.write(&theirs, "configs:\n  r:\n    tls:\n      ca_file: /nowhere/ca.crt\n");
+    assert!(copy().unwrap_err().contains("expected the file /nowhere/ca.crt"));
 }
 
 #[test]
 fn a_configuration_that_was_laid_ready_is_not_overwritten() {
     let step = ("10-prepare/node-4", "preconditions");
     let node = Node::new();
-    run(&node, &REPLACE_ONE, step, "nothing is in the way").unwrap();
+    run(&node, &REPLACE_ONE, step, "k3s_assert_absent").unwrap();
     node.write("/etc/rancher/k3s/config.yaml", "selinux: true\n");
-    assert!(run(&node, &REPLACE_ONE, step, "nothing is in the way").unwrap_err().contains("copy its settings into the spec"));
+    assert!(run(&node, &REPLACE_ONE, step, "k3s_assert_absent").unwrap_err().contains("copy its settings into the spec"));
 }
 
 /// Whoever answers at the address of a dead machine may be another one that was given it since.
@@ -170,12 +165,12 @@ fn a_dead_machine_may_have_lost_its_address() {
     let node = Node::new();
     // Everything answers.
     node.program("timeout", "exit 0");
-    let steps = [("25-recover-failed/lzx-ha-env.fence", "verify"), ("25-recover-failed/lzx-ha-env", "preconditions")];
-    for step in steps {
+    let (fence, forget) = (("25-recover-failed/lzx-ha-env.fence", "verify"), ("25-recover-failed/lzx-ha-env", "preconditions"));
+    for (step, function) in [(fence, "fence_assert_silent"), (forget, "fence_assert_off")] {
         node.write(word, "lzx-ha-env\n");
-        assert!(run(&node, &plan, step, ".is-off").unwrap_err().contains("answers at port"), "{step:?}");
+        assert!(run(&node, &plan, step, function).unwrap_err().contains("a response from 192.168.0.254 at port"), "{step:?}");
         node.write(word, "lzx-ha-env\nits address belongs to another machine\n");
-        run(&node, &plan, step, ".is-off").unwrap();
+        run(&node, &plan, step, function).unwrap();
     }
 }
 
@@ -185,18 +180,18 @@ fn a_machine_that_was_repaired_and_failed_again_is_asked_about_again() {
     let plan = of(DEAD);
     let word = "/home/replank-backups/replace-dead-server/lzx-ha-env.is-off";
     let node = Node::new();
-    // Nobody waits for four hours here.
-    node.program("sleep", "exit 1");
-    let ask = || run(&node, &plan, ("25-recover-failed/lzx-ha-env.fence", "run"), "WHAT_TO_DO");
+    let waits = plan.script("25-recover-failed/lzx-ha-env.fence", "run", "workstation", "fence_wait_for_confirmation");
+    let ask = || node.run(&format!("sleep() {{ SECONDS=$((SECONDS + 3600)); }}\n{waits}"));
     let given = |when: &str| {
         node.write(word, "lzx-ha-env\n");
         assert!(Command::new("touch").args(["-d", when]).arg(node.path(word)).status().unwrap().success());
     };
-    assert!(ask().is_err());
+    assert!(ask().unwrap_err().contains("expected a confirmation within 4 hours"));
     given("1 minute ago");
-    assert!(ask().unwrap().contains("a person says that lzx-ha-env is off"));
+    ask().unwrap();
     given("1 hour ago");
-    assert!(ask().is_err());
-    let forget = plan.part("25-recover-failed/lzx-ha-env", "preconditions");
-    assert!(forget.contains("nobody has confirmed within the last day"), "{forget}");
+    assert!(ask().unwrap_err().contains("expected a confirmation within 4 hours"));
+    given("25 hours ago");
+    let refusal = run(&node, &plan, ("25-recover-failed/lzx-ha-env", "preconditions"), "fence_assert_off").unwrap_err();
+    assert!(refusal.contains("expected a confirmation from the last 24 hours"), "{refusal}");
 }

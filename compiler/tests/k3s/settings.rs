@@ -1,13 +1,11 @@
 //! Before anything changes, k3s of every node is compared with the spec by value: ordinary clusters pass, however they were set up, and a value
 //! that the plan would lose stops it.
 
-use std::path::Path;
 use std::sync::LazyLock;
 
-use super::node::{Node, outcome};
+use super::node::Node;
 use crate::kubeadm::compiled::{Compiled, changed, of};
 
-const SCRIPT: &str = "steps/20-back-up/control-plane/compare-settings.sh";
 const SPEC: &str = include_str!("../../../examples/k3s-replace-one/migration.yaml");
 const SETTINGS: &str = "        datastore: external
         serverConfig:
@@ -25,19 +23,18 @@ const EACH: [&str; 4] =
 const CONFIG: &str = "/etc/rancher/k3s/config.yaml";
 const VARIABLES: &str = "/etc/systemd/system/k3s.service.env";
 
-fn compare(node: &Node, role: &[&str]) -> Result<String, String> {
-    let arguments = [role[0], "node-1", "192.168.40.11"].into_iter().chain(role[1..].iter().copied()).collect::<Vec<_>>();
+fn compare(node: &Node, arguments: &str) -> Result<String, String> {
     let certificates = [("CAFILE", "ca.crt"), ("CERTFILE", "client.crt"), ("KEYFILE", "client.key")];
     let lines = certificates.map(|(name, file)| format!("K3S_DATASTORE_{name}=/etc/etcd/pki/{file}\n"));
     node.write("/etc/default/k3s", &node.here(&format!("K3S_DATASTORE_ENDPOINT=https://192.168.40.11:2379\n{}", lines.concat())));
-    outcome(&node.run(PLAN.file(SCRIPT), &arguments, Path::new("/")))
+    node.compare(&PLAN, "node-1", "192.168.40.11", arguments)
 }
 
 #[track_caller]
 fn passes(what: &str, prepare: impl Fn(&Node)) {
     let node = Node::new();
     prepare(&node);
-    assert_eq!(compare(&node, &["k3s"]), Ok("k3s runs as the spec says\n".to_owned()), "{what}");
+    assert_eq!(compare(&node, "k3s"), Ok(String::new()), "{what}");
 }
 
 /// Refused with exactly these settings, each on a line of its own.
@@ -45,9 +42,9 @@ fn passes(what: &str, prepare: impl Fn(&Node)) {
 fn stops(what: &str, lost: &[&str], prepare: impl Fn(&Node)) {
     let node = Node::new();
     prepare(&node);
-    let said = compare(&node, &["k3s"]).expect_err(what);
+    let said = compare(&node, "k3s").expect_err(what);
     // Where a setting stands is said behind it.
-    let settings = said.lines().filter(|line| !line.ends_with(':'));
+    let settings = said.lines().filter_map(|line| Some(line.split_once(" in the spec: ")?.1));
     let named: Vec<&str> = settings.map(|line| line.split_once(" in /").map_or(line, |(setting, _)| setting)).collect();
     assert_eq!(named, lost, "{what}: {said}");
 }
@@ -124,20 +121,16 @@ fn a_value_that_would_be_lost_stops_the_plan() {
     stops(
         "addresses of the machine that the spec does not know",
         &[
-            "node-external-ip=203.0.113.7 (if it is this machine's alone: `machineConfig`, under node-1)",
-            "node-ip=2001:db8::11 (if it is this machine's alone: `machineConfig`, under node-1)",
+            "node-external-ip=203.0.113.7 (if only this machine has it: `machineConfig`, under node-1)",
+            "node-ip=2001:db8::11 (if only this machine has it: `machineConfig`, under node-1)",
         ],
         |node| {
             node.unit("k3s", &[&EACH[..], &["--node-ip=192.168.40.11,2001:db8::11", "--node-external-ip=203.0.113.7"]].concat());
         },
     );
-    stops(
-        "another address than the plan reaches it at",
-        &["node-ip=192.168.41.11 (`address` of the machine says 192.168.40.11)"],
-        |node| {
-            node.unit("k3s", &[&EACH[..], &["--node-ip=192.168.41.11"]].concat());
-        },
-    );
+    stops("another address than the plan reaches it at", &["node-ip=192.168.41.11 (its `address` in the spec is 192.168.40.11)"], |node| {
+        node.unit("k3s", &[&EACH[..], &["--node-ip=192.168.41.11"]].concat());
+    });
     stops("a secret, which is not shown", &["agent-token=(not shown)"], |node| {
         node.unit("k3s", &[&EACH[..], &["--agent-token", "geheim"]].concat());
     });
@@ -150,7 +143,7 @@ fn what_is_not_understood_stops_the_plan() {
         let node = Node::new();
         node.unit("k3s", &EACH);
         node.write(CONFIG, text);
-        let said = compare(&node, &["k3s"]).expect_err(text);
+        let said = compare(&node, "k3s").expect_err(text);
         assert!(said.contains(&format!(" of {}", node.path(CONFIG).display())), "{text}: {said}");
     }
     let node = Node::new();
@@ -159,11 +152,11 @@ fn what_is_not_understood_stops_the_plan() {
         "/etc/systemd/system/k3s.service.d/site.conf",
         "[Service]\nExecStart=\nExecStart=/usr/local/bin/k3s server --disable traefik\n",
     );
-    assert!(compare(&node, &["k3s"]).unwrap_err().contains("ExecStart in "));
+    assert!(compare(&node, "k3s").unwrap_err().contains("ExecStart in "));
     let node = Node::new();
     node.unit("k3s", &EACH);
     node.write(VARIABLES, "HTTPS_PROXY='http://user:geheim@proxy:3128'\n");
-    let said = compare(&node, &["k3s"]).unwrap_err();
+    let said = compare(&node, "k3s").unwrap_err();
     assert!(said.contains("HTTPS_PROXY in ") && !said.contains("geheim"), "{said}");
 }
 
@@ -172,9 +165,9 @@ fn what_is_not_understood_stops_the_plan() {
 fn a_machine_that_leaves_is_asked_for_what_others_take_over() {
     let node = Node::new();
     node.unit("k3s", &[&EACH[..], &["--node-external-ip=203.0.113.7", "--node-label=rack=1"]].concat());
-    assert!(compare(&node, &["k3s", "leaves"]).is_ok());
+    assert!(compare(&node, "k3s leaves").is_ok());
     node.unit("k3s", &EACH[1..]);
-    assert!(compare(&node, &["k3s", "leaves"]).unwrap_err().contains("disable=traefik"));
+    assert!(compare(&node, "k3s leaves").unwrap_err().contains("disable=traefik"));
 }
 
 #[test]
@@ -182,20 +175,24 @@ fn agents_are_compared_with_what_the_spec_says_of_agents() {
     let node = Node::new();
     node.unit("k3s-agent", &["--kubelet-arg", "--max-pods=200"]);
     node.write("/etc/systemd/system/k3s-agent.service.env", "K3S_URL='https://node-1:6443'\nK3S_TOKEN='a'\n");
-    assert!(compare(&node, &["k3s-agent"]).is_ok());
+    assert!(compare(&node, "k3s-agent").is_ok());
     node.unit("k3s-agent", &["--kubelet-arg=max-pods=200", "--kubelet-arg=eviction-hard=memory.available<1Gi"]);
-    let said = compare(&node, &["k3s-agent"]).unwrap_err();
-    assert!(said.contains("`agentConfig`") && said.contains("kubelet-arg=eviction-hard=memory.available<1Gi"), "{said}");
+    let said = compare(&node, "k3s-agent").unwrap_err();
+    assert!(said.contains("correct agentConfig in the spec") && said.contains("kubelet-arg=eviction-hard=memory.available<1Gi"), "{said}");
 }
 
 /// Every server is asked, before the first step that changes the cluster, and the agents that are changed later.
 #[test]
 fn everybody_whose_settings_are_written_is_compared_first() {
-    let before = PLAN.part("20-back-up/control-plane", "preconditions");
-    for (machine, leaves) in [("node-1", ""), ("node-2", ""), ("node-3", " leaves")] {
-        let address = format!("192.168.40.1{}", &machine[5..]);
-        assert!(before.contains(&format!("bash -s -- k3s {machine} {address}{leaves}' < {SCRIPT}")), "{machine}: {before}");
+    let before = PLAN.calls("20-back-up/control-plane", "preconditions");
+    for arguments in ["node-1 k3s", "node-2 k3s", "node-3 k3s leaves"] {
+        assert!(before.contains(&format!("workstation: k3s_assert_settings {arguments}\n")), "{arguments}: {before}");
     }
+    // The call on the workstation takes the expected settings to the machine.
+    let node = Node::new();
+    node.unit("k3s", &EACH[1..]);
+    let refusal = compare(&node, "k3s").unwrap_err();
+    assert_eq!(node.run(&PLAN.script("20-back-up/control-plane", "preconditions", "workstation", "k3s_assert_settings")), Err(refusal));
     let moves = of(&changed(
         include_str!("grow.yaml"),
         &[
@@ -204,12 +201,12 @@ fn everybody_whose_settings_are_written_is_compared_first() {
         ],
     ));
     assert!(moves.file("steps/20-back-up/control-plane/machines").lines().any(|line| line.starts_with("agent-1 ")));
-    assert!(moves.part("20-back-up/control-plane", "preconditions").contains("bash -s -- k3s-agent $name $address"));
+    assert!(moves.calls("20-back-up/control-plane", "preconditions").contains("workstation: k3s_assert_agent_settings\n"));
 }
 
 #[test]
 fn a_server_with_another_kind_of_datastore_stops_the_plan_and_its_password_is_not_shown() {
     let node = Node::new();
     node.unit("k3s", &[&EACH[..], &["--datastore-endpoint=mysql://k3s:s3cret@tcp(db:3306)/k3s"]].concat());
-    assert_eq!(compare(&node, &["k3s"]), Err("node-1 uses a datastore of the kind mysql; plans support only etcd\n".to_owned()));
+    assert_eq!(compare(&node, "k3s"), Err("expected etcd as the datastore of node-1, found mysql; plans support only etcd\n".to_owned()));
 }

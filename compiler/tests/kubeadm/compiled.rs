@@ -80,6 +80,34 @@ impl Compiled {
         commands(&self.step(id)[part])
     }
 
+    /// The calls of one part of a step, one per line, each after its machine.
+    #[track_caller]
+    pub fn calls(&self, id: &str, part: &str) -> String {
+        crate::calls::lines(&crate::calls::commands(&self.step(id)[part]))
+    }
+
+    /// The complete script of the first call of a function on a machine.
+    #[track_caller]
+    pub fn script(&self, id: &str, part: &str, on: &str, function: &str) -> String {
+        crate::calls::script(&crate::calls::commands(&self.step(id)[part]), on, function).to_owned()
+    }
+
+    /// The definition of a function that the commands of one part of a step contain.
+    #[track_caller]
+    pub fn function(&self, id: &str, part: &str, name: &str) -> String {
+        let text = self.part(id, part);
+        let from = &text[text.find(&format!("\n{name}() {{")).unwrap_or_else(|| panic!("{part} of {id} does not use {name}")) + 1..];
+        let first = from.lines().next().unwrap();
+        if first.ends_with('}') { first } else { from.split("\n}").next().unwrap() }.to_owned()
+    }
+
+    /// The calls of all steps, rollbacks included.
+    pub fn all_calls(&self) -> String {
+        let parts = ["preconditions", "run", "verify", "rollback"];
+        let lists = self.steps().flat_map(|step| parts.map(|part| &step[part])).filter(|list| list.is_array());
+        lists.map(|list| crate::calls::lines(&crate::calls::commands(list))).collect()
+    }
+
     /// All that a person would carry out, ways back included.
     pub fn everything(&self) -> String {
         let parts = ["preconditions", "run", "verify", "rollback"];

@@ -11,7 +11,13 @@ use super::workers::codes;
 fn no_node_is_deleted_with_its_member_left_behind() {
     let plan = of(&cluster(Front::Unmanaged, "abc", "def").text());
     for name in ["m-a", "m-b", "m-c"] {
-        in_order(&plan.part(&format!("75-swap-control-plane/{name}"), "run"), &["member remove", "is still a member", "delete node"]);
+        in_order(
+            &plan.calls(&format!("75-swap-control-plane/{name}"), "run"),
+            &["etcd_remove_member", "stacked_reset", "node_delete"]
+                .map(|function| format!("{function} {name}"))
+                .each_ref()
+                .map(String::as_str),
+        );
     }
 }
 
@@ -27,7 +33,7 @@ fn stacked_etcd_does_not_become_external() {
 #[test]
 fn a_second_voter_is_a_risk_and_its_ports_are_tried_first() {
     let grows = cluster(Front::Unmanaged, "a", "abc");
-    assert!(of(&grows.text()).part("10-prepare/m-b", "preconditions").contains("/dev/tcp/10.40.0.12/$port"));
+    assert!(of(&grows.text()).calls("10-prepare/m-b", "preconditions").contains("m-a: stacked_assert_not_filtered m-b\n"));
     assert_eq!(codes(&grows.at("v1.18.8").text()), "V211");
 }
 
@@ -76,6 +82,6 @@ fn a_member_on_a_kubelet_of_its_own_is_replaced_without_becoming_a_node() {
     let mut spec = cluster(Front::Unmanaged, "abc", "abc").external("ghi", "hij").spec();
     spec["spec"]["cluster"]["etcd"]["runs"] = json!({"staticPod": {"image": "registry.k8s.io/etcd:3.5.9-0"}});
     spec["spec"]["accept"] = json!([{"risk": "etcd-no-tolerance", "at": "87-settle-etcd", "reason": "members restart"}]);
-    let commands = of(&spec.to_string()).everything();
-    assert!(commands.contains("member add") && !commands.contains("kubeadm join"));
+    let plan = of(&spec.to_string());
+    assert!(plan.all_calls().contains(": etcd_add_member m-j ") && !plan.everything().contains("kubeadm join --config"));
 }

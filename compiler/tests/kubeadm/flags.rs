@@ -25,12 +25,13 @@ fn running(command_lines: &str) -> Machine {
 
 /// What the first step says to a control plane of the source: whether it may go on, and the words.
 fn compared(plan: &Compiled, command_lines: &str) -> (bool, String) {
-    let commands = plan.step("10-prepare/workstation")["preconditions"].as_array().unwrap();
-    let own: Vec<&str> =
-        commands.iter().filter(|command| command["on"] == "oldmaster-1").filter_map(|command| command["shell"].as_str()).collect();
-    let [command] = own.as_slice() else { panic!("{own:?}") };
+    let step = "10-prepare/workstation";
+    let command = plan.script(step, "preconditions", "workstation", "control_plane_assert_flags");
+    let (machine, flags) = (running(command_lines), format!("steps/{step}/control-plane-flags"));
+    machine.write(&flags, plan.file(&flags));
+    machine.program("ssh", "exec bash -c \"${!#}\"");
     // The paths among the flags are text.
-    let output = running(command_lines).run_as_it_is(&command.replace("\"/proc/", "\"$ROOT/proc/"));
+    let output = machine.run_as_it_is(&command.replace("\"/proc/", "\"$ROOT/proc/"));
     (output.status.success(), String::from_utf8_lossy(&output.stderr).into_owned())
 }
 
@@ -44,6 +45,7 @@ fn a_control_plane_as_kubeadm_made_it_is_no_reason_to_stop() {
 #[test]
 fn what_differs_by_machine_by_patch_release_or_in_logging_is_no_reason_to_stop() {
     let (release, schema, lines) = RELEASES[1];
+    let plan = at_release(release, schema);
     for (from, to) in [
         ("--advertise-address=10.200.20.11", "--advertise-address=192.0.2.7"),
         ("--etcd-servers=http://10.200.20.11:2379,", "--etcd-servers="),
@@ -54,13 +56,14 @@ fn what_differs_by_machine_by_patch_release_or_in_logging_is_no_reason_to_stop()
         ("--allow-privileged=true", "--allow-privileged true"),
     ] {
         assert!(lines.contains(from));
-        assert_eq!(compared(&at_release(release, schema), &lines.replace(from, to)), (true, String::new()), "{from} -> {to}");
+        assert_eq!(compared(&plan, &lines.replace(from, to)), (true, String::new()), "{from} -> {to}");
     }
 }
 
 #[test]
 fn a_flag_that_was_written_into_a_manifest_by_hand_stops_the_plan_with_the_key_to_write() {
     for (release, schema, lines) in RELEASES {
+        let plan = at_release(release, schema);
         for (part, own, flag) in [
             ("kube-apiserver", "apiServer", "encryption-provider-config=/etc/kubernetes/enc/enc.yaml"),
             ("kube-apiserver", "apiServer", "audit-log-maxage=30"),
@@ -68,16 +71,12 @@ fn a_flag_that_was_written_into_a_manifest_by_hand_stops_the_plan_with_the_key_t
             ("kube-controller-manager", "controllerManager", "terminated-pod-gc-threshold=10"),
             ("kube-scheduler", "scheduler", "profiling=false"),
         ] {
-            let (goes_on, said) = compared(&at_release(release, schema), &lines.replace(part, &format!("{part} --{flag}")));
-            assert!(!goes_on && said.contains("`cluster.distribution.kubeadm.clusterConfiguration`"), "{release} {flag}: {said}");
-            assert!(said.lines().any(|line| line == format!("{own}.extraArgs: {flag}")), "{said}");
+            let (goes_on, said) = compared(&plan, &lines.replace(part, &format!("{part} --{flag}")));
+            assert!(!goes_on && said.contains("correct cluster.distribution.kubeadm.clusterConfiguration "), "{release} {flag}: {said}");
+            assert!(said.lines().any(|line| line.starts_with(&format!("not in the spec: {own}.extraArgs: {flag}"))), "{said}");
         }
         let other = lines.replace("=NodeRestriction", "=NodeRestriction,PodSecurityPolicy");
-        assert!(
-            compared(&at_release(release, schema), &other)
-                .1
-                .contains("apiServer.extraArgs: enable-admission-plugins=NodeRestriction,PodSec")
-        );
+        assert!(compared(&plan, &other).1.contains("apiServer.extraArgs: enable-admission-plugins=NodeRestriction,PodSec"));
     }
 }
 
@@ -88,7 +87,7 @@ fn a_flag_of_the_configuration_runs_with_its_value_and_may_hold_any_text() {
     let plan = edited(&[(arguments, &more)]);
     let lines = RELEASES[2].2;
     let (goes_on, said) = compared(&plan, lines);
-    assert!(!goes_on && said.contains("does not run with it:\napiServer.extraArgs: audit-log-maxage=30\n"), "{said}");
+    assert!(!goes_on && said.contains("only in the spec: apiServer.extraArgs: audit-log-maxage=30\n"), "{said}");
     assert!(said.contains("apiServer.extraArgs: oidc-groups-prefix=it's $(id) \\ `id`\n"), "{said}");
     let (goes_on, said) = compared(&plan, &lines.replace("kube-apiserver ", "kube-apiserver --audit-log-maxage=7 "));
     assert!(!goes_on && said.contains("audit-log-maxage=7") && said.contains("audit-log-maxage=30"), "{said}");
@@ -102,5 +101,5 @@ fn nobody_is_asked_for_flags_where_no_manifest_is_written() {
         ("    etcd: [master-1, master-2, master-3]", "    etcd: [oldmaster-1, oldmaster-2, oldmaster-3]"),
         ("    virtualIp: [master-1, master-2, master-3]", "    virtualIp: [oldmaster-1, oldmaster-2, oldmaster-3]"),
     ]);
-    assert!(!plan.part("10-prepare/workstation", "preconditions").contains("extraArgs"));
+    assert!(!plan.calls("10-prepare/workstation", "preconditions").contains("control_plane_assert_flags"));
 }

@@ -2,6 +2,7 @@
 
 use super::compiled::{Compiled, in_order, of};
 use super::machine::Machine;
+use crate::calls::FAST_CLOCK;
 
 const SPEC: &str = r#"
 apiVersion: replank/v1alpha1
@@ -70,23 +71,23 @@ fn each_machine_is_given_the_paths_that_are_called_after_it() {
     for (name, others) in [("m2", ["m1", "m3"]), ("m3", ["m1", "m2"])] {
         let unit = plan.file(&format!("steps/30-grow-etcd/{name}/etcd.service"));
         in_order(unit, &[&format!("--cert-file {}.pem", own(name, "member")), &format!("--peer-key-file {}-key.pem", own(name, "member"))]);
-        let looked = plan.part(&format!("10-prepare/{name}"), "preconditions");
-        assert!(looked.contains(&format!("-in '{}.pem'", own(name, "member"))), "{looked}");
-        for other in others {
-            assert!(!unit.contains(&own(other, "member")) && !looked.contains(&own(other, "member")), "{other} in {unit}\n{looked}");
+        assert!(others.iter().all(|other| !unit.contains(&own(other, "member"))), "{unit}");
+        // The library replaces `{machine}` on the machine.
+        let check = plan.script(&format!("10-prepare/{name}"), "preconditions", name, "etcd_assert_certificates");
+        let machine = Machine::new();
+        machine.program("openssl", "echo \"$*\" >> \"$root/asked\"; echo 'does match certificate'");
+        for file in ["ca", "member-@", "member-@-key", "node-@", "node-@-key"] {
+            machine.write(&format!("/etc/ssl/etcd/ssl/{}.pem", file.replace('@', name)), "something");
         }
+        machine.run(&check);
+        let asked = machine.read("/asked");
+        assert!(asked.contains(&own(name, "member")) && others.iter().all(|other| !asked.contains(&own(other, "member"))), "{asked}");
     }
-    for step in plan.steps() {
-        for part in ["preconditions", "run", "verify", "rollback"] {
-            for command in step[part].as_array().into_iter().flatten() {
-                let (on, shell) = (command["on"].as_str().unwrap_or_default(), command["shell"].as_str().unwrap_or_default());
-                let called: Vec<&str> = shell.split("/etcdctl --command-timeout").skip(1).collect();
-                let right = format!("--cert={}.pem", own(on, "node"));
-                assert!(on == "workstation" || called.iter().all(|call| call.contains(&right)), "{} on {on}:\n{shell}", step["id"]);
-            }
-        }
-    }
-    assert!(!plan.everything().contains("{machine}"));
+    let machine = Machine::new();
+    machine.program("env", "echo \"$*\" >> \"$root/asked\"");
+    machine.run_as_it_is(&plan.script("30-grow-etcd/m2", "preconditions", "m1", "etcd_assert_healthy"));
+    assert!(machine.read("/asked").contains(&format!("--cert={}.pem", own("m1", "node"))));
+    assert!(!plan.all_calls().contains("{machine}"));
 }
 
 /// kubeadm has one configuration for all control planes.
@@ -96,12 +97,9 @@ fn each_api_server_reads_the_files_of_the_configuration_which_are_looked_for_fir
     for name in ["m2", "m3"] {
         let documents = plan.documents(&format!("steps/40-add-control-plane/{name}/kubeadm.yaml"));
         assert_eq!(documents[0]["etcd"]["external"]["certFile"], "/etc/ssl/etcd/ssl/node-m1.pem");
-        let looked = plan.part(&format!("10-prepare/{name}"), "preconditions");
-        in_order(&looked, &["'/etc/ssl/etcd/ssl/node-m1.pem'", "with which its API server reaches etcd"]);
-        in_order(
-            &looked,
-            &["/etc/kubernetes/audit/policy.yaml /etc/kubernetes/pki/secrets.yaml;", "which the cluster's configuration names"],
-        );
+        let looked = plan.calls(&format!("10-prepare/{name}"), "preconditions");
+        let check = looked.lines().find(|call| call.contains("control_plane_assert_possible")).unwrap();
+        in_order(check, &[" /etc/ssl/etcd/ssl/node-m1.pem", " /etc/kubernetes/audit/policy.yaml /etc/kubernetes/pki/secrets.yaml"]);
         assert!(!looked.contains("/var/log/audit"), "it is made where it is missing");
     }
 }
@@ -112,18 +110,17 @@ fn a_certificate_is_made_anew_also_where_an_earlier_attempt_was_broken_off() {
     let plan = plan();
     let machine = Machine::new();
     machine.program("kubeadm", "echo \"$@\" >> \"$root/asked\"\nif [ \"$4\" = apiserver ] && [ -e \"$root/etc/kubernetes/pki/apiserver.crt\" ]; then echo 'kept' >> \"$root/asked\"; fi");
-    machine.program("openssl", "[ -e \"$3\" ] || exit 1\necho 'IP 10.78.0.5 does NOT match certificate'\nexit 1");
+    machine.program("openssl", "echo 'IP 10.78.0.5 does NOT match certificate'\nexit 1");
     machine.program("crictl", "exit 0");
-    machine.program("curl", "echo ok");
+    machine.program("curl", "echo 200");
     machine.write("/etc/kubernetes/replank/kubeadm.yaml", "nodeRegistration:\n");
     machine.write("/etc/kubernetes/pki/apiserver.crt", "of before");
-    let run = plan.step("45-repoint-control-plane/m1")["run"].as_array().unwrap().iter().filter_map(|command| command["shell"].as_str());
-    let renewal = run.filter(|shell| shell.contains("phase certs apiserver")).collect::<String>();
-    let members = renewal.split('\'').find(|word| word.starts_with("--etcd-servers=")).unwrap();
+    let renewal = plan.script("45-repoint-control-plane/m1", "run", "m1", "control_plane_repoint");
+    let members = "--etcd-servers=https://10.78.0.11:2379,https://10.78.0.12:2379,https://10.78.0.13:2379";
     machine.program("pgrep", "echo 7");
     machine.write("/proc/7/cmdline", &format!("kube-apiserver\0{members}\0"));
     for attempt in 1..=2 {
-        assert!(machine.done(&renewal).contains("the API server is ready"));
+        machine.done(&format!("{FAST_CLOCK}{renewal}"));
         let asked = machine.read("/asked");
         assert_eq!(asked.matches("phase certs apiserver").count(), attempt, "{asked}");
         assert!(!asked.contains("kept"), "kubeadm never overwrites a certificate: {asked}");

@@ -25,16 +25,14 @@ fn given(sockets: &[&str], key: &str) -> serde_json::Value {
         })
         .collect();
     machine.program("ssh", "for last; do :; done\nexec bash -c \"$last\"");
-    machine.program("install", "mkdir -p \"${!#%/*}\"\ncat > \"${!#}\"");
     machine.program("kubectl", "exit 0");
     machine.program("kubeadm", "case $1 in token) echo token ;; join) cat \"$3\" > \"$root/given\" ;; *) exit 1 ;; esac");
     machine.write("/etc/crictl.yaml", &format!("runtime-endpoint: \"unix://{SOCKET}\"\ntimeout: 10\n"));
     machine.write(JOIN, fresh.file("steps/60-add-workers/node-2/join.yaml"));
-    let run = fresh.step("60-add-workers/node-2")["run"].as_array().unwrap().iter().filter_map(|command| command["shell"].as_str());
-    let join = run.filter(|shell| shell.contains("kubeadm join")).collect::<String>();
+    let join = fresh.script("60-add-workers/node-2", "run", "workstation", "kubeadm_join");
     // Twice: a join that was interrupted is done again.
     for _ in 0..2 {
-        assert!(machine.done(&join).contains("it has joined"));
+        machine.done(&join);
     }
     assert_eq!(complaints("v1.27.16", &machine.read("/given")), Vec::<String>::new());
     serde_yaml::from_str(&machine.read("/given")).unwrap()

@@ -8,8 +8,35 @@ use crate::confined::Confined;
 
 /// What commands may call besides what a test lays there.
 const TOOLS: &[&str] = &[
-    "awk", "bash", "cat", "chmod", "comm", "cut", "diff", "dirname", "env", "grep", "gzip", "ls", "mkdir", "mktemp", "mv", "rm", "rmdir",
-    "sed", "seq", "sort", "tail", "tar", "tee", "tr",
+    "awk",
+    "bash",
+    "cat",
+    "chmod",
+    "comm",
+    "cut",
+    "diff",
+    "dirname",
+    "env",
+    "grep",
+    "gzip",
+    "ls",
+    "mkdir",
+    "mktemp",
+    "mv",
+    "rm",
+    "rmdir",
+    "sed",
+    "seq",
+    "sort",
+    "tail",
+    "tar",
+    "tee",
+    "tr",
+    "cp",
+    "install",
+    "sha256sum",
+    "touch",
+    "wc",
 ];
 /// What belongs to the machine.
 const ROOTS: &[&str] = &["/etc/", "/var/", "/proc/"];
@@ -26,7 +53,7 @@ impl Machine {
             symlink(place.unwrap(), machine.path("/bin").join(tool)).unwrap();
         }
         machine.program("ip", "echo '2: eth0 inet'");
-        for name in ["systemctl", "sleep"] {
+        for name in ["systemctl", "sleep", "chown"] {
             machine.program(name, "exit 0");
         }
         machine.program("pgrep", "exit 1");
@@ -40,6 +67,10 @@ impl Machine {
 
     pub fn program(&self, name: &str, script: &str) {
         let path = self.path("/bin").join(name);
+        // Writing to a link would change the real program.
+        if path.is_symlink() {
+            std::fs::remove_file(&path).unwrap();
+        }
         std::fs::write(&path, format!("#!/bin/bash\nroot='{}'\n{script}\n", self.0.path().display())).unwrap();
         std::fs::set_permissions(path, std::fs::Permissions::from_mode(0o755)).unwrap();
     }
@@ -70,7 +101,9 @@ impl Machine {
         // The programs of this machine, such as iptables, stay out of reach.
         let shell = shell.replace(":/usr/local/sbin:/usr/local/bin:/usr/sbin:/sbin", "");
         let shell = ROOTS.iter().fold(shell, |text, root| text.replace(root, &format!("{own}{root}")));
-        self.run_as_it_is(&shell.replace("tar -C / ", &format!("tar -C {own} ")).replace("cd / ", &format!("cd {own} ")))
+        // The library archives absolute paths, which are below the root already. Inline shell archives relative ones.
+        let shell = if shell.contains("strict_mode") { shell } else { shell.replace("tar -C / ", &format!("tar -C {own} ")) };
+        self.run_as_it_is(&shell.replace("cd / ", &format!("cd {own} ")))
     }
 
     /// The same for commands whose paths are text, and not of this machine, but where they begin with `$ROOT`.

@@ -2,7 +2,7 @@
 
 use std::os::unix::net::UnixListener;
 
-use super::compiled::{Compiled, at_release, changed, of};
+use super::compiled::{Compiled, changed, of};
 use super::machine::Machine;
 
 const DOCKER: &str = "/var/run/docker.sock";
@@ -49,9 +49,7 @@ fn asked_with(plan: &Compiled, version: &str, sockets: &[&str], answers: &str, s
     for program in ["docker", "crictl"] {
         machine.program(program, if program == answers { "exit 0" } else { "exit 1" });
     }
-    let commands =
-        plan.step("10-prepare/node-2")["preconditions"].as_array().unwrap().iter().filter_map(|command| command["shell"].as_str());
-    let own: String = commands.filter(|shell| shell.contains("it can be a node")).collect();
+    let own = plan.script("10-prepare/node-2", "preconditions", "node-2", "kubeadm_assert_can_be_node");
     let output = machine.run(&own);
     (output.status.success(), String::from_utf8_lossy(&output.stderr).into_owned())
 }
@@ -61,7 +59,10 @@ fn asked_with(plan: &Compiled, version: &str, sockets: &[&str], answers: &str, s
 fn docker_is_asked_itself_where_the_release_knows_it() {
     let old = joining("v1.19.16", "v1beta2");
     assert_eq!(asked(&old, "v1.19.16", &[DOCKER, CONTAINERD], "docker"), (true, String::new()));
-    assert_eq!(asked(&old, "v1.19.16", &[DOCKER, CONTAINERD], "crictl"), (false, "docker does not answer\n".into()));
+    assert_eq!(
+        asked(&old, "v1.19.16", &[DOCKER, CONTAINERD], "crictl"),
+        (false, "expected a response of docker, found the error above\n".into())
+    );
     assert_eq!(asked(&old, "v1.19.16", &[CONTAINERD], "crictl"), (true, String::new()));
     let new = joining("v1.27.16", "v1beta3");
     assert_eq!(asked(&new, "v1.27.16", &[DOCKER, CONTAINERD], "crictl"), (true, String::new()));
@@ -85,9 +86,9 @@ fn the_kubelet_has_its_own_address_and_name() {
         assert_eq!(given(right), (true, String::new()), "{right}");
     }
     let (goes_on, said) = given("--node-ip=10.200.20.21");
-    assert!(!goes_on && said.contains("--node-ip=10.200.20.21, which is another machine's"), "{said}");
+    assert!(!goes_on && said.contains("an address of node-2, found --node-ip=10.200.20.21"), "{said}");
     let (goes_on, said) = given("--hostname-override=node-1");
-    assert!(!goes_on && said.contains("--hostname-override=node-1, and its node is called node-2"), "{said}");
+    assert!(!goes_on && said.contains("the node name node-2, found --hostname-override=node-1"), "{said}");
 }
 
 #[test]
@@ -99,9 +100,7 @@ fn a_name_of_the_api_leads_to_the_virtual_ip_on_who_joins() {
             ("    workers: [master-1, master-2, master-3, node-1, node-2]", "    workers: [master-1, master-2, master-3, node-1]"),
         ],
     ));
-    let commands =
-        plan.step("10-prepare/node-2")["preconditions"].as_array().unwrap().iter().filter_map(|command| command["shell"].as_str());
-    let own: String = commands.filter(|shell| shell.contains("getent ahosts 'lb.kubesphere.local'")).collect();
+    let own = plan.script("10-prepare/node-2", "preconditions", "node-2", "assert_resolves");
     let answer = |getent: &str| {
         let machine = Machine::new();
         machine.program("getent", getent);
@@ -109,8 +108,7 @@ fn a_name_of_the_api_leads_to_the_virtual_ip_on_who_joins() {
         (output.status.success(), String::from_utf8_lossy(&output.stderr).into_owned())
     };
     assert_eq!(answer("echo '10.200.20.241   STREAM lb.kubesphere.local'"), (true, String::new()));
-    assert_eq!(answer("exit 2"), (false, "lb.kubesphere.local resolves to nothing here, not to 10.200.20.241\n".into()));
+    assert_eq!(answer("exit 2"), (false, "expected lb.kubesphere.local to resolve to 10.200.20.241, found no address\n".into()));
     assert!(!answer("echo '10.200.20.24   STREAM lb.kubesphere.local'").0);
-    let address = at_release("v1.27.16", "v1beta3");
-    assert!(!address.everything().contains("getent ahosts '10.200.20.241'"));
+    assert!(!joining("v1.27.16", "v1beta3").all_calls().contains("assert_resolves 10.200.20.241"));
 }

@@ -1,6 +1,6 @@
 //! What a step keeps for its way back is that of its own run, and what was brought back is kept anew by the next try.
 
-use super::compiled::{Compiled, example};
+use super::compiled::example;
 use super::machine::Machine;
 use super::reset::on;
 
@@ -47,11 +47,6 @@ fn a_kubelet_that_was_given_back_its_address_is_kept_anew_by_the_next_try() {
     }
 }
 
-/// The commands of a part that run on the workstation.
-fn publish(plan: &Compiled) -> String {
-    on(plan, "85-settle-control-plane/cluster", "run", "workstation")
-}
-
 #[test]
 fn monitoring_keeps_its_further_ports() {
     let machine = Machine::new();
@@ -63,10 +58,7 @@ fn monitoring_keeps_its_further_ports() {
              shift; done"
         ),
     );
-    let own = publish(&example());
-    let command =
-        own.split("[ $? = 0 ] || exit 1\n").find(|command| command.contains("get endpoints kube-apiserver-exporter -o jsonpath")).unwrap();
-    machine.done(command);
+    machine.done(&example().script("85-settle-control-plane/cluster", "run", "workstation", "endpoints_set"));
     let patch: serde_json::Value = serde_json::from_str(&machine.read("/patch")).unwrap();
     let addresses = serde_json::json!([{"ip": "10.200.20.101"}, {"ip": "10.200.20.102"}, {"ip": "10.200.20.103"}]);
     let subset = serde_json::json!({"addresses": addresses, "ports": serde_json::from_str::<serde_json::Value>(ports).unwrap()});

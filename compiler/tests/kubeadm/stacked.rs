@@ -74,7 +74,7 @@ fn each_release_joins_with_a_file_that_it_reads_and_with_a_learner_if_it_has_one
         assert_eq!(complaints(version, plan.file(join)), [""; 0]);
         assert_eq!(plan.documents(join)[0]["controlPlane"]["localAPIEndpoint"]["advertiseAddress"], "10.40.0.14");
         assert_eq!(plan.file("RUNBOOK.md").contains("member as a learner"), is_learner);
-        assert_eq!(plan.part("75-swap-control-plane/m-a", "run").contains("the list names"), lists);
+        assert_eq!(plan.calls("75-swap-control-plane/m-a", "run").contains("kubeadm_write_cluster_status"), lists);
         assert!(!plan.everything().contains("phase etcd"));
     }
 }
@@ -83,9 +83,11 @@ fn each_release_joins_with_a_file_that_it_reads_and_with_a_learner_if_it_has_one
 fn a_machine_is_reset_only_when_another_member_says_that_it_is_none() {
     let plan = of(SPEC);
     let id = "75-swap-control-plane/control-1";
-    in_order(&plan.part(id, "run"), &[" drain ", "kube-apiserver.yaml", "move-leader", "member remove", "kubeadm reset", "delete node"]);
-    let mut run = plan.step(id)["run"].as_array().unwrap().iter().filter_map(|command| command["shell"].as_str());
-    let reset = run.find(|shell| shell.contains("kubeadm reset")).unwrap();
+    let order =
+        ["node_drain", "control_plane_stop", "etcd_move_leader", "etcd_remove_member", "stacked_reset control-1 control-2", "node_delete"];
+    in_order(&plan.calls(id, "run"), &order);
+    let reset = plan.script(id, "run", "workstation", "stacked_reset");
+    let reset = reset.replace("env -i ETCDCTL_API=3 \"$PLAN_ETCD_BIN/etcdctl\"", "etcdctl");
     for (answer, is_reset) in [
         ("echo '2, started, control-2, https://10.40.0.12:2380, , false'", true),
         ("echo '1, started, control-1, https://10.40.0.11:2380, , false'", false),
@@ -93,8 +95,9 @@ fn a_machine_is_reset_only_when_another_member_says_that_it_is_none() {
         ("echo timeout; exit 1", false),
     ] {
         let machine = Machine::new();
-        machine.program("ssh", &format!("case $* in *root@10.40.0.11*) cat > \"$root/reset\" ;; *) {answer} ;; esac"));
-        assert_eq!((machine.run(reset).status.success(), machine.has("/reset")), (is_reset, is_reset), "{answer}");
+        machine.program("ssh", r#"case $* in *root@10.40.0.11*) cat > "$root/reset" ;; *) exec bash -c "${!#}" ;; esac"#);
+        machine.program("etcdctl", answer);
+        assert_eq!((machine.run(&reset).status.success(), machine.has("/reset")), (is_reset, is_reset), "{answer}");
     }
 }
 

@@ -17,13 +17,6 @@ fn replaced() -> Cluster {
     cluster(Front::Haproxy, "abc", "bcd").in_pods()
 }
 
-/// The one command of a part that has these words.
-fn command(step: &str, part: &str, words: &str) -> String {
-    let plan = of(&replaced().text());
-    let mut shells = plan.step(step)[part].as_array().unwrap().iter().filter_map(|command| command["shell"].as_str());
-    shells.find(|shell| shell.contains(words)).unwrap().to_owned()
-}
-
 /// Process 7 is the program of a pod. A second name for the file stands for its mount.
 fn with_a_pod(file: &str) -> Machine {
     let machine = Machine::new();
@@ -35,9 +28,8 @@ fn with_a_pod(file: &str) -> Machine {
     machine.program("pgrep", "echo 7");
     machine.program("systemctl", "exit 3");
     machine.program("kubectl", "");
-    std::fs::remove_file(machine.path("/bin/env")).unwrap();
     machine.program("env", "echo 'HAProxy version 2.8.1'");
-    for tool in ["wc", "xargs", "touch", "date"] {
+    for tool in ["xargs", "date"] {
         machine.program(tool, &format!("exec /usr/bin/{tool} \"$@\""));
     }
     machine
@@ -45,7 +37,10 @@ fn with_a_pod(file: &str) -> Machine {
 
 #[test]
 fn a_pod_that_the_plan_could_not_copy_or_reload_stops_the_first_phase() {
-    let looks = command("10-prepare/virtual-ip", "preconditions", "haproxy.yaml");
+    let plan = of(&replaced().text());
+    let looks = ["pod_assert_expected", "balancer_assert_only_api"]
+        .map(|function| plan.script("10-prepare/virtual-ip", "preconditions", "m-a", function))
+        .join("\n");
     with_a_pod(FILE).done(&looks);
     let replace = |machine: &Machine| {
         machine.write("/edited", "listen api\n bind :8443\n");
@@ -61,12 +56,12 @@ fn a_pod_that_the_plan_could_not_copy_or_reload_stops_the_first_phase() {
         let output = machine.run(&looks);
         assert!(!output.status.success() && String::from_utf8_lossy(&output.stderr).contains(said), "{said}: {output:?}");
     };
-    stops(&replace, "does not see");
-    stops(&another, "another haproxy runs as process 9");
-    stops(&|machine| machine.write(MANIFEST, r#"[{"image": "haproxy"}, {"image": "exporter"}]"#), "further containers");
-    stops(&|machine| machine.write(MANIFEST, "image: haproxy\nhost: 10.40.0.11\n"), "the address of this machine");
-    stops(&|machine| machine.program("systemctl", "exit 0"), "haproxy.service runs here");
-    stops(&|machine| machine.program("env", "echo 'HA-Proxy version 1.8.30'"), "older than 1.9");
+    stops(&replace, "to mount");
+    stops(&another, "another haproxy as process 9");
+    stops(&|machine| machine.write(MANIFEST, r#"[{"image": "haproxy"}, {"image": "exporter"}]"#), "to have one container");
+    stops(&|machine| machine.write(MANIFEST, "image: haproxy\nhost: 10.40.0.11\n"), "10.40.0.11 in its manifest");
+    stops(&|machine| machine.program("systemctl", "exit 0"), "haproxy.service too");
+    stops(&|machine| machine.program("env", "echo 'HA-Proxy version 1.8.30'"), "1.9");
 }
 
 #[test]
@@ -76,8 +71,11 @@ fn the_password_reaches_the_file_that_the_pod_has_mounted_and_only_root_reads_it
     for name in ["keepalived.conf", "check_apiserver.sh"] {
         machine.write(&format!("/etc/keepalived/{name}.replank"), plan.file(&format!("steps/{step}/{name}")));
     }
+    machine.write("/etc/kubernetes/manifests/keepalived.yaml", "image: keepalived\n");
     machine.write("/etc/keepalived/auth.conf", "authentication {\n    auth_pass secret\n}\n");
-    machine.done(&format!("kill() {{ echo \"$*\" > signalled; }}\n{}", command(step, "run", "--config-test")));
+    // The checks after the reload need a real keepalived.
+    let apply = plan.script(step, "run", "m-b", "keepalived_apply").replace("\n  keepalived_settle\n  keepalived_assert_no_fault\n", "\n");
+    machine.done(&format!("kill() {{ echo \"$*\" > signalled; }}\n{}", apply));
     let seen = machine.read(MOUNTED);
     assert!(seen.contains("priority 250") && seen.contains("auth_pass secret") && !seen.contains("include /"), "{seen}");
     assert_eq!(machine.path(file).metadata().unwrap().mode() & 0o777, 0o600);
@@ -89,6 +87,11 @@ fn no_unit_of_either_program_is_started_stopped_or_reloaded() {
     let external = cluster(Front::Keepalived, "ab", "bc").external("g", "h").in_pods();
     for cluster in [replaced(), replaced().first_failed(), replaced().external("ghi", "ghi"), external] {
         let commands = of(&cluster.accepting()).everything();
+        // These settings select the functions of a pod or of a unit.
+        let has_haproxy = commands.contains("PLAN_BALANCER=haproxy");
+        let selects = |line: &&str| line.starts_with("PLAN_KEEPALIVED_RUNNER=") || has_haproxy && line.starts_with("PLAN_BALANCER_RUNNER=");
+        let runners: Vec<_> = commands.lines().filter(selects).collect();
+        assert!(!runners.is_empty() && runners.iter().all(|line| line.contains("pod")), "{runners:?}");
         let is_about_them = |line: &&str| line.contains("systemctl") && (line.contains("keepalived") || line.contains("haproxy"));
         let acts: Vec<_> = commands.lines().filter(is_about_them).filter(|line| !line.contains("systemctl is-")).collect();
         assert_eq!(acts, [""; 0]);

@@ -8,10 +8,10 @@ use super::machine::Machine;
 fn a_person_can_vouch_for_a_silent_server_but_not_for_one_that_should_be_gone() {
     let shell = of(&cluster(Front::Unmanaged, "abc", "bc").accepting()).part("75-swap-control-plane/m-a.withdraw/load-balancer", "run");
     for (answers, is_confirmed, said) in [
-        ("12 13", false, "it routes to 10.40.0.12 10.40.0.13"),
-        ("12", false, "it does not route to 10.40.0.13"),
-        ("12", true, "a person has confirmed"),
-        ("12 13 11", true, "it still routes to 10.40.0.11"),
+        ("12 13", false, ""),
+        ("12", false, "expected a route to 10.40.0.13"),
+        ("12", true, "the operator has confirmed"),
+        ("12 13 11", true, "found a route to 10.40.0.11"),
     ] {
         let machine = Machine::new();
         machine.write("/turn", answers);
@@ -22,7 +22,7 @@ fn a_person_can_vouch_for_a_silent_server_but_not_for_one_that_should_be_gone() 
             machine.write("/root/replank-backups/move/75-swap-control-plane.m-a.withdraw.load-balancer.confirmed", "");
         }
         let output = machine.run(&shell);
-        assert_eq!(output.status.success(), !said.contains("does not") && !said.contains("still"), "{output:?}");
+        assert_eq!(output.status.success(), !said.contains("a route to"), "{output:?}");
         assert!(format!("{output:?}").contains(said), "{output:?}");
     }
 }

@@ -51,7 +51,13 @@ fn workers_join_at_the_endpoint_however_it_is_written() {
         (alone, "10.40.0.11:6443", None),
     ] {
         let plan = of(&spec);
-        assert!(plan.part("60-add-workers/worker-3", "run").contains(&format!("--server=https://{joined} ")), "{joined}");
+        assert!(
+            plan.part("60-add-workers/worker-3", "run")
+                .lines()
+                .any(|line| line.starts_with("PLAN_KUBEADM_ENDPOINT=")
+                    && line.trim_end_matches('\'').ends_with(&format!("https://{joined}"))),
+            "{joined}"
+        );
         assert!(plan.part("60-add-workers/worker-3", "verify").contains(asked.unwrap_or(joined)), "{joined}");
     }
     for wrong in ["https://api.shop.example:6443", "api.shop.example:0", "$(id)", "", "10.40.0.21:8443", "worker-1:8443", "10.40.0.23"] {
@@ -110,9 +116,9 @@ fn a_worker_that_is_more_than_the_spec_says_is_not_drained() {
         ("/etc/kubernetes/manifests/logs.yaml", "image: fluentd", None),
         ("/etc/keepalived/keepalived.conf", "10.40.0.100/24", None),
         ("/etc/kubernetes/manifests/store.yaml", "image: registry.k8s.io/etcd:3.5.21-0", Some("store.yaml")),
-        ("/etc/keepalived/keepalived.conf", "10.40.0.10/24", Some("its keepalived names")),
+        ("/etc/keepalived/keepalived.conf", "10.40.0.10/24", Some("/etc/keepalived")),
         ("/listening", "State\nLISTEN *:2380\n", Some("peer port")),
-        ("/held", "2: eth0 inet 10.40.0.10/32\n", Some("it has 10.40.0.10")),
+        ("/held", "2: eth0 inet 10.40.0.10/32\n", Some("found 10.40.0.10")),
     ] {
         let machine = Machine::new();
         machine.program("getent", "echo '10.40.0.10 STREAM api.shop.example'");
@@ -139,13 +145,13 @@ fn a_cluster_that_differs_from_the_spec_stops_the_first_step() {
     };
     let (stacked, external) = (of(SPEC), of(&with_external_etcd()));
     assert_eq!((stops(&stacked, "control-plane*", "master*"), stops(&external, "local:", "external:")), (None, None));
-    assert!(stops(&external, "", "").unwrap().contains("etcd is stacked"));
+    assert!(stops(&external, "", "").unwrap().contains("found stacked"));
     for (from, to, said) in [
-        ("control-3", "control-3 worker-1", "other control planes"),
-        ("v1.33.5", "v1.33.6", "other control planes"),
-        (":6443", ":443", "cluster-info names"),
-        ("local:", "external:", "etcd is external"),
-        ("/etc/kubernetes/pki", "/etc/kubernetes/ssl", "the certificates are in"),
+        ("control-3", "control-3 worker-1", "the control planes as in the plan"),
+        ("v1.33.5", "v1.33.6", "the control planes as in the plan"),
+        (":6443", ":443", "in cluster-info, found"),
+        ("local:", "external:", "found external"),
+        ("/etc/kubernetes/pki", "/etc/kubernetes/ssl", "found /etc/kubernetes/ssl"),
     ] {
         assert!(stops(&stacked, from, to).unwrap().contains(said), "{to}");
     }

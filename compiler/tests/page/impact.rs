@@ -52,8 +52,7 @@ fn the_summary_lists_every_machine_that_is_added_removed_or_drained() {
 fn pods_are_evicted_where_a_command_drains_a_node() {
     // kubespray drains inside of its playbook.
     for step in PLANS.iter().flat_map(|plan| &plan.steps).filter(|step| step.operation.is_none()) {
-        // A second attempt to join drains only what the first has left.
-        let drains = step.run.iter().any(|command| command.shell.contains(" drain '") && !command.shell.contains("no attempt has failed"));
+        let drains = step.run.iter().any(|command| crate::calls::is_call_of(command, "node_drain"));
         assert_eq!(step.impact().disruptions.contains(&Disruption::PodsEvicted), drains, "{}", step.id);
     }
 }
@@ -69,7 +68,17 @@ fn a_plan_of_an_older_format_gets_the_same_fields_from_its_verbs_and_sentences()
         older.steps.iter().zip(&plan.steps).for_each(|(older, step)| assert_eq!(older.impact, step.impact, "{}", step.id));
     }
     let impacts = || PLANS.iter().flat_map(|plan| &plan.steps).map(|step| step.impact());
-    assert!(BTreeSet::from_iter(impacts().map(|impact| impact.pause)).into_iter().eq([Pause::Yes, Pause::Degraded, Pause::No]));
+    assert!(BTreeSet::from_iter(impacts().map(|impact| impact.pause)).into_iter().eq([Pause::Yes, Pause::Degraded]));
+    // Only older plans forbid a pause.
+    let mut older = PLANS[0].clone();
+    older.format_version = "1.5".into();
+    older
+        .steps
+        .iter_mut()
+        .filter_map(|step| step.words.pause.as_mut())
+        .for_each(|text| text.en = "No. Add the next server at once.".into());
+    upgrade(&mut older).unwrap();
+    assert!(older.steps.iter().any(|step| step.impact().pause == Pause::No));
     let seen = BTreeSet::from_iter(impacts().flat_map(|impact| &impact.disruptions));
     assert!(seen.len() >= 7 && !seen.contains(&Disruption::Other), "{seen:?}");
 }

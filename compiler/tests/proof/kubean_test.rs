@@ -24,6 +24,7 @@ fn plan_of(ids: &[&str]) -> Plan {
 fn begin_with(plan: &mut Plan, step: &str, shell: &str) {
     let command = Command {
         on: "workstation".to_owned(),
+        call: None,
         note: None,
         shell: shell.to_owned(),
         expect: None,

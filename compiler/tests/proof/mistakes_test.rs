@@ -15,8 +15,15 @@ const THIRD: &str = "20-back-up/etcd";
 
 /// A command more, before all others of a step.
 fn begin_with(plan: &mut Plan, step: &str, on: &str, shell: &str) {
-    let command =
-        Command { on: on.to_owned(), note: None, shell: shell.to_owned(), expect: None, timeout_seconds: 120, retry_every_seconds: None };
+    let command = Command {
+        on: on.to_owned(),
+        note: None,
+        call: None,
+        shell: shell.to_owned(),
+        expect: None,
+        timeout_seconds: 120,
+        retry_every_seconds: None,
+    };
     plan.step(step).run.insert(0, command);
 }
 

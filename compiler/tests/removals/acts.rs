@@ -4,7 +4,7 @@
 
 use super::outside;
 use super::settings::Settings;
-use super::walk::Call;
+use super::walk::{Call, SHIPPED};
 use super::words::is_open;
 
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -159,13 +159,14 @@ const HARMLESS: &[&str] = &[
 pub fn of(call: &Call, settings: &Settings<'_>) -> Vec<Act> {
     let Some((first, rest)) = call.words.split_first() else { return Vec::new() };
     let program = first.rsplit('/').next().unwrap_or_default();
-    let source = rest.last().filter(|path| path.starts_with('/')).cloned().unwrap_or_default();
+    let source = rest.last().filter(|path| path.starts_with('/') || *path == SHIPPED).cloned().unwrap_or_default();
     let written = call.writes.iter().filter(|path| (path.starts_with('/') || is_open(path)) && !path.starts_with("/dev/"));
     let mut acts: Vec<Act> = written.map(|path| Act::Replaces(path.clone(), source.clone())).collect();
     let plain: Vec<&str> = rest.iter().map(String::as_str).filter(|word| !word.starts_with('-')).collect();
     let kube_vip = settings.cluster().distribution.kubeadm().and_then(|kubeadm| kubeadm.kube_vip.as_ref());
     match program {
         "rm" | "unlink" | "shred" => acts.extend(plain.iter().map(|path| removes(path))),
+        "cat" if plain.len() == 1 => acts.extend(call.writes.iter().map(|copy| Act::Copies(plain[0].into(), copy.clone()))),
         "truncate" => acts.extend(plain.last().map(|path| removes(path))),
         "find" if rest.iter().any(|word| word == "-delete" || word == "rm") => {
             acts.extend(rest.iter().take_while(|word| !word.starts_with('-')).map(|path| removes(path)));
@@ -229,6 +230,8 @@ pub fn of(call: &Call, settings: &Settings<'_>) -> Vec<Act> {
         "ip" if plain.starts_with(&["link", "delete"]) => acts.push(Act::EndsPods),
         "iptables-restore" | "ip6tables-restore" => acts.push(Act::EndsPods),
         "ip" if plain.iter().any(|word| ["del", "delete", "flush"].contains(word)) => acts.push(Act::Unclear),
+        // etcdutl or etcdctl, whichever is installed.
+        _ if is_open(program) && plain.starts_with(&["snapshot", "status"]) => {}
         _ if HARMLESS.contains(&program) => {}
         _ => acts.extend(outside::of(program, rest, &call.on, settings).unwrap_or(vec![Act::Unclear])),
     }

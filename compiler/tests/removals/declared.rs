@@ -13,6 +13,8 @@ use replank::pipeline::Compiled;
 use super::acts::Act;
 use super::losses::{Part, Taken};
 
+const OF_OCBOOT: [&str; 3] = ["calico.yaml", "traefik-config.yaml", "traefik-ds.yaml"];
+
 /// Every thing that some role needs on its machine, that a command takes away, and that is declared nowhere.
 pub fn missing(compiled: &Compiled, taken: &[Taken]) -> BTreeSet<String> {
     let holdings = holdings(&compiled.migration);
@@ -38,9 +40,11 @@ pub fn missing(compiled: &Compiled, taken: &[Taken]) -> BTreeSet<String> {
 fn item(act: &Act) -> Option<Item> {
     match act {
         // A file on its way to its place.
-        Act::Removes(path) if path.ends_with(".replank-new") => None,
+        Act::Removes(path) if path.ends_with(".replank-new") || path.ends_with(".part") => None,
         // What ocboot has written beside the files of a server: it was not there before, and a rollback takes it back.
-        Act::Removes(path) if path.starts_with("/var/lib/rancher/k3s/server/manifests/{calico,") => None,
+        Act::Removes(path) if path.strip_prefix("/var/lib/rancher/k3s/server/manifests/").is_some_and(|name| OF_OCBOOT.contains(&name)) => {
+            None
+        }
         Act::Removes(path) => Some(Item::path(path.as_str())),
         Act::Stops(unit) | Act::Disables(unit) => Some(Item::unit(unit.trim_end_matches(".service"))),
         _ => None,

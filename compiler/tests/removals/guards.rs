@@ -1,6 +1,6 @@
 //! Conditions in a command that make it harmless: each is recognised by its exact form, and protects one role or one file.
 //!
-//! Whoever writes another form of a guard is told of a loss. Then the form belongs here, with a sentence, and with its test in `reader`.
+//! Whoever writes another form of a guard is told of a loss. Then the form belongs here, with a sentence, and with its test in `reader` or `planted`.
 
 use super::acts::Act;
 use super::needs::Role;
@@ -24,11 +24,11 @@ pub const GUARDS: &[Guard] = &[
     Guard { sentence: "The list of members was asked, and does not have this machine.", holds: is_no_member },
     Guard { sentence: "The list of members has this machine, which has never started, or has lost its data.", holds: has_no_data },
     Guard { sentence: "The file is put there only where none lies.", holds: replaces_nothing },
-    Guard { sentence: "The machine has no kubeconfig of a kubelet, so that it has not joined.", holds: has_not_joined },
     Guard { sentence: "No kubelet runs there with a kubeconfig, so that the machine has not joined.", holds: has_no_kubelet },
     Guard { sentence: "Its API server was asked for a minute, and does not serve.", holds: does_not_serve },
     Guard { sentence: "The service is disabled only where this run has noted that it was not enabled before.", holds: was_not_enabled },
     Guard { sentence: "The disk of k3s's data is mounted again, where k3s' script has unmounted it.", holds: is_mounted_again },
+    Guard { sentence: "The machine has no kubeconfig of a kubelet, so that it has not joined.", holds: has_not_joined },
     Guard { sentence: "The machine has no note that `kubeadm join` has succeeded there.", holds: has_failed_to_join },
 ];
 
@@ -50,6 +50,11 @@ impl Taken<'_> {
         self.settings.peer_url(&self.call.on).trim_start_matches("https:").to_owned()
     }
 
+    /// Whether the function has returned before the call if the machine has this file.
+    fn returns_if_exists(&self, path: &str) -> bool {
+        self.knows(&[&format!("if [ -n \"$(on_machine \"{}\" existing_paths {path})\" ]; then ", self.call.on), "; return; fi"])
+    }
+
     /// Whether one of the conditions has all these parts, in this order.
     fn knows(&self, parts: &[&str]) -> bool {
         let has_all = |known: &str| {
@@ -66,9 +71,11 @@ impl Taken<'_> {
 }
 
 fn is_no_member(taken: &Taken<'_>) -> bool {
+    let assertion = format!(": etcd_assert_not_member {} ", taken.call.on);
+    let is_asserted = taken.call.known.iter().any(|known| known.starts_with("passed on ") && known.contains(&assertion));
     let by_url = taken.knows(&["case the list of members in *', ", &taken.peer(), ",'*)", "exit 1 ;; esac"]);
     let by_number = taken.knows(&["if [ -n \"member:", &taken.peer(), "\" ]; then ", "exit 1; fi"]);
-    taken.role == Role::Member && (by_url || by_number)
+    taken.role == Role::Member && (is_asserted || by_url || by_number)
 }
 
 /// What an unstarted member has on disk nobody has used yet. Of one that has started the machine itself must say that its database is gone.
@@ -82,13 +89,13 @@ fn has_no_data(taken: &Taken<'_>) -> bool {
 
 fn replaces_nothing(taken: &Taken<'_>) -> bool {
     let Act::Replaces(path, _) = taken.act else { return false };
-    let forms = [format!("not: [ -s '{path}' ]"), format!("[ ! -e '{path}' ]"), format!("[ ! -e {path} ]")];
+    let forms =
+        [format!("not: [ -s \"{path}\" ]"), format!("not: [ -s '{path}' ]"), format!("[ ! -e '{path}' ]"), format!("[ ! -e {path} ]")];
     taken.call.known.iter().any(|known| forms.iter().any(|form| **known == **form))
 }
 
 fn has_not_joined(taken: &Taken<'_>) -> bool {
-    let asks = [taken.address(), "test -e /etc/kubernetes/kubelet.conf' </dev/null; then ", "exit 0; fi"];
-    taken.role == Role::Node && taken.knows(&[&["if ssh "], asks.as_slice()].concat())
+    taken.role == Role::Node && taken.returns_if_exists("/etc/kubernetes/kubelet.conf")
 }
 
 fn has_no_kubelet(taken: &Taken<'_>) -> bool {
@@ -115,6 +122,6 @@ fn is_mounted_again(taken: &Taken<'_>) -> bool {
 }
 
 fn has_failed_to_join(taken: &Taken<'_>) -> bool {
-    let asks = ["if ssh ", taken.address(), "test -e /etc/kubernetes/replank/joined' </dev/null; then ", "exit 0; fi"];
-    matches!(taken.role, Role::Server | Role::Node) && taken.knows(&asks)
+    let state = format!("if [ \"$(on_machine \"{}\" stacked_join_state)\" != failed ]; then ", taken.call.on);
+    matches!(taken.role, Role::Server | Role::Node) && taken.knows(&[&state, "; return; fi"])
 }

@@ -11,7 +11,7 @@ use super::guards::{self, Taken as Guarded};
 use super::moments::{self, Roles};
 use super::needs::{self, Role, Thing, covers};
 use super::settings::Settings;
-use super::walk::{Call, Known, Site};
+use super::walk::{Call, Known, SHIPPED, Site};
 use super::words::{HELD_BY, UNKNOWN, is_open};
 
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]
@@ -121,6 +121,7 @@ fn advice(step: &StepDocument) -> Vec<Command> {
     let takes = |text: &&str| ["kubeadm reset", "rm ", "systemctl ", "k3s-"].iter().any(|start| text.starts_with(start));
     let command = |text: &str| Command {
         on: machine.into(),
+        call: None,
         note: None,
         shell: text.into(),
         expect: None,
@@ -129,9 +130,6 @@ fn advice(step: &StepDocument) -> Vec<Command> {
     };
     texts.filter(takes).map(command).collect()
 }
-
-/// Under this name the workstation sends a file of a step to a machine.
-const SHIPPED: &str = "replank-incoming";
 
 /// Whether the reader cannot tell on which machine it runs, or whether it leads to one.
 fn is_anywhere(call: &Call) -> bool {
@@ -152,7 +150,7 @@ impl Moment<'_> {
     fn read(&self, commands: &[Command], site: &Site<'_>, known: &Known) -> Vec<(Arc<Call>, Act)> {
         let mut done = Vec::new();
         for command in commands {
-            for call in known.calls(site, &command.on, &command.shell).iter() {
+            for call in known.calls(site, command).iter() {
                 done.extend(acts::of(call, self.settings).into_iter().map(|act| (call.clone(), act)));
             }
         }

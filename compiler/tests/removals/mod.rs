@@ -4,22 +4,28 @@
 //! what each command removes, stops or overwrites on which machine, held against what that machine needs at that moment. Nothing of what
 //! the compiler itself knows about either is used, so that the two can contradict each other.
 //!
-//! `shell`, `words` and `walk` read commands; `acts` and `outside` say what a program does; `moments` and `needs` who needs what when; `guards`
+//! `shell`, `words`, `expansion`, `walk`, `flow` and `library` read commands;
+//! `acts` and `outside` say what a program does; `moments` and `needs` who needs what when; `guards`
 //! which conditions make a command harmless; `losses` puts it together.
 
 mod acts;
 mod clusters;
 mod combinations;
 mod declared;
+mod expansion;
+mod flow;
 mod forms;
 mod guards;
+mod library;
 mod losses;
 mod moments;
 mod needs;
 mod outside;
+mod planted;
 mod reader;
 mod settings;
 pub mod shell;
+mod syntax;
 mod walk;
 mod words;
 

@@ -1,9 +1,12 @@
 //! The reader itself: each form in which a plan could take something away is found, and each guard that is known makes exactly its form harmless.
 
+use std::collections::BTreeSet;
+
 use replank::render::Tree;
 use replank::render::document::{Command, PlanDocument, Text, Trouble};
 
 use super::guards::GUARDS;
+use super::library::settings_of;
 use super::losses::{self, Part};
 use super::plan;
 use super::walk::Known;
@@ -12,19 +15,25 @@ use super::walk::Known;
 pub struct Stage {
     plan: PlanDocument,
     tree: Tree,
+    /// The settings of all library calls of the plan.
+    settings: String,
 }
 
 impl Stage {
     pub fn new(cluster: &str, combination: &str) -> Self {
         let tree = plan(cluster, combination);
         let mut plan = tree.document().unwrap();
+        let commands = plan.steps.iter().flat_map(|step| [&step.run, &step.verify, &step.rollback]).flatten();
+        let calls = commands.filter(|command| command.call.is_some());
+        let lines: BTreeSet<&str> = calls.flat_map(|command| settings_of(&command.shell).split_inclusive('\n')).collect();
+        let settings = lines.into_iter().collect();
         for step in &mut plan.steps {
             for commands in [&mut step.run, &mut step.verify, &mut step.rollback] {
                 commands.clear();
             }
             step.words.trouble.clear();
         }
-        Self { plan, tree }
+        Self { plan, tree, settings }
     }
 
     /// What is lost when people do what the runbook says where a step fails.
@@ -38,11 +47,20 @@ impl Stage {
 
     /// What is lost when the step runs `shell` on a machine, or does so when it is taken back.
     fn lost(&self, step: &str, part: Part, on: &str, shell: &str) -> Vec<String> {
+        self.lost_by(step, part, on, shell, None)
+    }
+
+    /// The same for a call of a library function.
+    pub fn lost_by_call(&self, step: &str, part: Part, on: &str, call: &str) -> Vec<String> {
+        self.lost_by(step, part, on, &self.settings, Some(call.split(' ').map(str::to_owned).collect()))
+    }
+
+    fn lost_by(&self, step: &str, part: Part, on: &str, shell: &str, call: Option<Vec<String>>) -> Vec<String> {
         let mut plan = self.plan.clone();
         let step = plan.steps.iter_mut().find(|known| known.id == step).unwrap_or_else(|| panic!("no step {step}"));
         let commands = if part == Part::Rollback { &mut step.rollback } else { &mut step.run };
         let command =
-            Command { on: on.into(), note: None, shell: shell.into(), expect: None, timeout_seconds: 60, retry_every_seconds: None };
+            Command { on: on.into(), note: None, call, shell: shell.into(), expect: None, timeout_seconds: 60, retry_every_seconds: None };
         commands.push(command);
         losses::of(&plan, &self.tree, &Known::default()).into_iter().map(|loss| loss.thing).collect()
     }
@@ -205,14 +223,6 @@ const GUARDED: &[[&str; 6]] = &[
         "mv -f /root/token '/etc/rancher/k3s/join-token'",
     ],
     [
-        "kubeadm v1.27",
-        "nothing → worker",
-        "60-add-workers/x",
-        "workstation",
-        "if ssh root@192.0.2.19 'test -e /etc/kubernetes/kubelet.conf' </dev/null; then echo 'it has joined before'; exit 0; fi",
-        "ssh root@192.0.2.19 'systemctl stop kubelet'",
-    ],
-    [
         "kubean, etcd on machines of its own",
         "nothing → worker",
         "60-add-workers/x",
@@ -245,14 +255,6 @@ const GUARDED: &[[&str; 6]] = &[
         "disk=/var/lib/rancher/k3s\nif ! mountpoint -q \"$disk\"; then",
         "mount /var/lib/rancher/k3s",
     ],
-    [
-        "kubeadm, stacked etcd, HAProxy",
-        "nothing → control plane",
-        "40-add-control-plane/x",
-        "workstation",
-        "if ssh root@192.0.2.16 'test -e /etc/kubernetes/replank/joined' </dev/null; then exit 0; fi",
-        "ssh root@192.0.2.16 'rm -f /etc/kubernetes/manifests/kube-apiserver.yaml'",
-    ],
 ];
 
 const HAS_NO_DATA: &str = r#"read -r id state <<< "$(awk -F', ' -v own='https://192.0.2.19:2380' '$4 == own { print $1, $2 }' <<< "$members")"
@@ -280,7 +282,7 @@ fn half_a_question_does_not_end_a_member() {
 
 #[test]
 fn each_guard_makes_its_command_harmless_and_no_other_text_does() {
-    assert_eq!(GUARDED.len(), GUARDS.len(), "each guard has its example here, in the same order");
+    assert_eq!(GUARDED.len() + 2, GUARDS.len(), "each guard has its example here, in the same order; the last two are in `planted`");
     for ([cluster, combination, step, on, condition, command], guard) in GUARDED.iter().zip(GUARDS) {
         let stage = Stage::new(cluster, combination);
         let end = if condition.ends_with("else") || condition.ends_with("then") { "\nfi" } else { "" };
@@ -309,11 +311,12 @@ fn a_rollback_may_remove_what_it_brings_back_from_its_own_copy() {
     let proof = "tar -tzf \"$archive\" > /dev/null";
     let back = "rm -f /etc/rancher/k3s/config.yaml\ntar -C / -xzf \"$archive\"";
     let lost = |kept: &str, shell: &str| {
-        let mut stage = Stage { plan: stage.plan.clone(), tree: stage.tree.clone() };
+        let mut stage = Stage { plan: stage.plan.clone(), tree: stage.tree.clone(), settings: String::new() };
         let step = stage.plan.steps.iter_mut().find(|step| step.id == "20-back-up/etcd").unwrap();
         let shell_of_run = format!("{archive}\ntar -C / -czf \"$archive.part\" {kept}\nmv \"$archive.part\" \"$archive\"");
         step.run.push(Command {
             on: "a".into(),
+            call: None,
             note: None,
             shell: shell_of_run,
             expect: None,

@@ -2,68 +2,7 @@
 //!
 //! It knows what the commands of plans use, and no more. What a command means is not known here.
 
-/// How a statement hangs together with the one before it.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Joined {
-    Then,
-    IfDone,
-    IfFailed,
-    Piped,
-}
-
-#[derive(Debug, Clone)]
-pub struct Statement {
-    pub joined: Joined,
-    pub command: Command,
-    pub redirects: Vec<Redirect>,
-    /// As it is written.
-    pub text: String,
-}
-
-pub type List = Vec<Statement>;
-
-#[derive(Debug, Clone)]
-pub enum Command {
-    /// Words as they are written, with their quotes.
-    Simple(Vec<String>),
-    If {
-        branches: Vec<(List, List)>,
-        otherwise: List,
-    },
-    For {
-        name: String,
-        words: Vec<String>,
-        body: List,
-    },
-    While {
-        condition: List,
-        body: List,
-    },
-    Case {
-        word: String,
-        arms: Vec<(String, List)>,
-    },
-    Group(List),
-    Function {
-        name: String,
-        body: List,
-    },
-}
-
-#[derive(Debug, Clone)]
-pub enum Redirect {
-    /// `>`; the word as it is written.
-    Write(String),
-    /// `>>`, which takes nothing away.
-    Append,
-    Read(String),
-    HereString(String),
-    /// The text, and whether variables in it have been left for the reader to fill in.
-    HereDocument {
-        text: String,
-        expands: bool,
-    },
-}
+pub use super::syntax::{Command, Joined, List, Redirect, Statement};
 
 /// # Panics
 /// At a construct that this reader does not know: a command that nobody reads must not pass for a harmless one.
@@ -75,12 +14,35 @@ pub fn parse(text: &str) -> List {
     list
 }
 
+/// The elements of an array, as they are written between its parentheses.
+pub fn elements(text: &str) -> Vec<String> {
+    let words = |statement: Statement| if let Command::Simple(words) = statement.command { words } else { Vec::new() };
+    parse(text).into_iter().flat_map(words).collect()
+}
+
 /// Where the bracket closes that opens at the start of `text`.
 pub fn closing(text: &str) -> usize {
     let mut parser = Parser { text, at: 1, documents: None };
     parser.list(&[")"]);
     parser.blank(true);
     parser.at
+}
+
+/// The length of the `${…}` at the start of `text`.
+pub fn expansion_length(text: &str) -> usize {
+    let mut parser = Parser { text, at: 0, documents: None };
+    parser.dollar();
+    parser.at
+}
+
+/// The length of the `((…))` at the start of `text`.
+pub fn arithmetic_length(text: &str) -> usize {
+    let mut depth = 0;
+    let end = text.find(|character| {
+        depth += i32::from(character == '(') - i32::from(character == ')');
+        depth == 0
+    });
+    end.expect("the end of an arithmetic expansion") + 1
 }
 
 struct Parser<'a> {
@@ -274,6 +236,15 @@ impl Parser<'_> {
         let (mut words, mut redirects) = (Vec::new(), Vec::new());
         loop {
             self.blank(false);
+            // The operators in `[[ … ]]` are neither redirections nor the end of the command.
+            if words.first().is_some_and(|first| first == "[[") && words.last().is_some_and(|last| last != "]]") {
+                self.blank(true);
+                let operator = self.next().filter(|next| ENDS.contains(next));
+                self.at += usize::from(operator.is_some());
+                assert!(self.at < self.text.len(), "`]]` expected in\n{}", self.text);
+                words.push(operator.map_or_else(|| self.word(), String::from));
+                continue;
+            }
             if self.redirect(&mut redirects) {
                 continue;
             }
@@ -370,7 +341,7 @@ impl Parser<'_> {
     fn dollar(&mut self) {
         self.at += 1;
         if self.rest().starts_with("((") {
-            self.at += 2 + self.rest().find("))").expect("a sum ends");
+            self.at += arithmetic_length(self.rest());
         } else if self.rest().starts_with('(') {
             self.substitution();
         } else if self.eat("{") {

@@ -1,14 +1,18 @@
 //! Follows a command of a plan from the workstation over ssh to the machines, and lists every program that is called there, with its words as far
 //! as they are known beforehand.
 //!
-//! Both sides of each condition are followed. What a program does is not known here.
+//! `flow` follows conditions and loops, and `library` the calls of library functions. What a program does is not known here.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::sync::{Arc, Mutex, PoisonError};
 
-use super::outside;
-use super::shell::{Command, Joined, List, Redirect, Statement, parse};
+use replank::render::document;
+
+use super::expansion::{ELEMENT, alternatives};
+use super::flow::End;
+use super::shell::{Command, List, Redirect, Statement, parse};
 use super::words::{self, UNKNOWN};
+use super::{library, outside};
 
 /// A program that is called.
 #[derive(Debug, Clone)]
@@ -31,27 +35,74 @@ pub struct Site<'a> {
     pub machines: BTreeMap<&'a str, &'a str>,
 }
 
+impl Site<'_> {
+    pub fn address(&self, machine: &str) -> Option<&str> {
+        self.machines.iter().find(|(_, name)| **name == machine).map(|(address, _)| *address)
+    }
+}
+
+/// The source of a file that the workstation sends from the directory of a step.
+pub const SHIPPED: &str = "replank-incoming";
+
 #[derive(Clone, Default)]
 pub struct Scope {
     pub on: String,
     pub variables: BTreeMap<String, String>,
     pub arguments: Vec<String>,
-    functions: BTreeMap<String, Arc<List>>,
-    known: Vec<Arc<str>>,
+    pub functions: BTreeMap<String, Arc<List>>,
+    pub known: Vec<Arc<str>>,
     /// Standard input, where it is known.
-    input: Option<Arc<str>>,
-    depth: usize,
+    pub input: Option<Arc<str>>,
+    pub depth: usize,
+    /// The settings of a library call. Inline shell has none.
+    pub settings: Option<Arc<BTreeMap<String, String>>>,
+    /// The local variables of the current function, with the values that they hide.
+    pub locals: Vec<(String, Option<String>)>,
+    /// For guards: the command substitution that a variable was assigned from.
+    pub origins: BTreeMap<String, String>,
+    /// The assertions and archive checks that have succeeded on every path to this point.
+    pub passed: Vec<Arc<str>>,
+    /// The length of `passed` at the first `return` of the current function.
+    pub first_return: Option<usize>,
+    /// Whether the last command has succeeded, if that is known.
+    pub status: Option<bool>,
+    pub end: Option<End>,
+    /// Whether standard input is a file of the step.
+    pub reads_step_file: bool,
+    /// The file that the output of the current function is written to.
+    pub output_file: Option<String>,
 }
 
-struct Walk<'a> {
-    site: &'a Site<'a>,
+impl Scope {
+    pub fn is_linked(&self) -> bool {
+        self.settings.is_some()
+    }
+
+    pub fn variable(&self, name: &str) -> Option<&str> {
+        self.variables.get(name).or_else(|| self.settings.as_ref()?.get(name)).map(String::as_str)
+    }
+
+    /// Drops the assertions after the first `kept` entries, because their failure may not have ended the script.
+    pub fn forget_assertions(&mut self, kept: usize) {
+        let later = self.passed.split_off(kept.min(self.passed.len()));
+        self.passed.extend(later.into_iter().filter(|entry| entry.starts_with("tar ")));
+    }
+}
+
+pub struct Walk<'a> {
+    pub site: &'a Site<'a>,
     calls: Vec<Arc<Call>>,
+    /// Values that may differ at run time.
+    pub estimates: BTreeSet<String>,
 }
 
-/// Every program that `shell` calls on the machine `on`, and from there.
-pub fn calls(site: &Site<'_>, on: &str, shell: &str) -> Vec<Arc<Call>> {
-    let mut walk = Walk { site, calls: Vec::new() };
-    walk.list(&parse(shell), &mut Scope { on: on.to_owned(), ..Scope::default() });
+/// Every program that a command calls on its machine, and from there.
+fn calls(site: &Site<'_>, command: &document::Command) -> Vec<Arc<Call>> {
+    let mut walk = Walk { site, calls: Vec::new(), estimates: BTreeSet::new() };
+    match &command.call {
+        Some(call) => walk.linked(&command.on, library::settings_of(&command.shell), call),
+        None => drop(walk.list(&parse(&command.shell), &mut Scope { on: command.on.clone(), ..Scope::default() })),
+    }
     walk.calls
 }
 
@@ -63,14 +114,18 @@ pub struct Known(Mutex<Read>);
 type Read = BTreeMap<(String, String), Arc<Vec<Arc<Call>>>>;
 
 impl Known {
-    pub fn calls(&self, site: &Site<'_>, on: &str, shell: &str) -> Arc<Vec<Arc<Call>>> {
+    pub fn calls(&self, site: &Site<'_>, command: &document::Command) -> Arc<Vec<Arc<Call>>> {
+        let linked = command.call.as_ref().map(|call| format!("{}{call:?}", library::settings_of(&command.shell)));
+        let (on, shell) = (command.on.as_str(), linked.as_deref().unwrap_or(&command.shell));
         // What a command does may stand in files of its plan.
         let words = shell.split(|character: char| character.is_whitespace() || "'\"=".contains(character));
-        let files = words.filter(|word| word.starts_with("steps/")).filter_map(|name| site.files.get(name).copied());
+        let files = words.filter(|word| word.contains('/')).filter_map(|name| site.files.get(name).copied());
+        let step = shell.lines().find_map(|line| line.strip_prefix("PLAN_STEP="));
+        let files = files.chain(step.and_then(|id| site.files.get(format!("steps/{}/machines", id.trim_matches('\'')).as_str()).copied()));
         let key = (on.to_owned(), std::iter::once(shell).chain(files).collect());
         let known = self.0.lock().unwrap_or_else(PoisonError::into_inner).get(&key).cloned();
         known.unwrap_or_else(|| {
-            let found = Arc::new(calls(site, on, shell));
+            let found = Arc::new(calls(site, command));
             self.0.lock().unwrap_or_else(PoisonError::into_inner).insert(key, found.clone());
             found
         })
@@ -78,43 +133,19 @@ impl Known {
 }
 
 impl Walk<'_> {
-    fn list(&mut self, list: &List, scope: &mut Scope) -> Option<Arc<str>> {
-        let around = scope.known.len();
-        let mut output = None;
-        let mut start = 0;
-        while start < list.len() {
-            let more = list[start + 1..].iter().take_while(|statement| statement.joined != Joined::Then).count();
-            let chain = &list[start..=start + more];
-            start += chain.len();
-            let held = scope.known.len();
-            for (at, statement) in chain.iter().enumerate() {
-                match statement.joined {
-                    Joined::IfDone => scope.known.push(Arc::from(words::filled(&chain[at - 1].text, scope))),
-                    Joined::IfFailed => scope.known.push(Arc::from(format!("not: {}", words::filled(&chain[at - 1].text, scope)))),
-                    Joined::Then | Joined::Piped => {}
-                }
-                let input = if statement.joined == Joined::Piped { output.take() } else { scope.input.clone() };
-                let before = if statement.joined == Joined::IfFailed { output.take() } else { None };
-                output = self.statement(statement, scope, input).or(before);
-            }
-            scope.known.truncate(held);
-            if chain.iter().any(may_end) {
-                scope.known.push(Arc::from(words::filled(&written(chain), scope)));
-            }
-        }
-        scope.known.truncate(around);
-        output
-    }
-
     /// What the statement prints, where that is known.
-    fn statement(&mut self, statement: &Statement, scope: &mut Scope, input: Option<Arc<str>>) -> Option<Arc<str>> {
+    pub fn statement(&mut self, statement: &Statement, scope: &mut Scope, input: Option<Arc<str>>) -> Option<Arc<str>> {
         let before = std::mem::replace(&mut scope.input, input);
-        let mut writes = Vec::new();
+        let (mut writes, read_step_file) = (Vec::new(), scope.reads_step_file);
         for redirect in &statement.redirects {
             match redirect {
                 Redirect::Write(word) => writes.push(self.text(word, scope)),
                 Redirect::Append => {}
-                Redirect::Read(word) => scope.input = self.site.files.get(self.text(word, scope).as_str()).map(|text| Arc::from(*text)),
+                Redirect::Read(word) => {
+                    let path = self.text(word, scope);
+                    scope.input = self.site.files.get(path.as_str()).map(|text| Arc::from(*text));
+                    scope.reads_step_file = scope.is_linked() && path.starts_with("steps/");
+                }
                 Redirect::HereString(word) => scope.input = Some(Arc::from(self.text(word, scope))),
                 Redirect::HereDocument { text, expands } => {
                     scope.input = Some(Arc::from(if *expands { words::filled(text, scope) } else { text.clone() }));
@@ -128,93 +159,85 @@ impl Walk<'_> {
                 if !writes.is_empty() {
                     self.call(vec!["{}".into()], writes, scope);
                 }
-                self.compound(other, scope);
-                None
+                self.compound(other, scope)
             }
         };
-        scope.input = before;
+        (scope.input, scope.reads_step_file) = (before, read_step_file);
         output
-    }
-
-    fn under(&mut self, condition: String, list: &List, scope: &mut Scope) {
-        scope.known.push(Arc::from(condition));
-        self.list(list, scope);
-        scope.known.pop();
-    }
-
-    fn compound(&mut self, command: &Command, scope: &mut Scope) {
-        match command {
-            Command::Simple(_) => {}
-            Command::Group(body) => drop(self.list(body, scope)),
-            Command::Function { name, body } => drop(scope.functions.insert(name.clone(), Arc::new(body.clone()))),
-            Command::If { branches, otherwise } => {
-                let depth = scope.known.len();
-                for (condition, body) in branches {
-                    self.list(condition, scope);
-                    let text = words::filled(&written(condition), scope);
-                    self.under(text.clone(), body, scope);
-                    scope.known.push(Arc::from(format!("not: {text}")));
-                }
-                self.list(otherwise, scope);
-                scope.known.truncate(depth);
-            }
-            Command::Case { word, arms } => {
-                for (pattern, body) in arms {
-                    let text = format!("case {} in {pattern}", words::filled(word, scope));
-                    self.under(text, body, scope);
-                }
-            }
-            Command::For { name, words, body } => {
-                let values: Vec<String> = words.iter().flat_map(|word| self.fields(word, scope)).collect();
-                for value in values {
-                    scope.variables.insert(name.clone(), value);
-                    self.list(body, scope);
-                }
-            }
-            Command::While { condition, body } => self.repeated(condition, body, scope),
-        }
-    }
-
-    /// `while read` goes through the lines that are known; any other loop is followed once.
-    fn repeated(&mut self, condition: &List, body: &List, scope: &mut Scope) {
-        let names = match condition.first().map(|first| &first.command) {
-            Some(Command::Simple(words)) => words::read_into(words),
-            _ => None,
-        };
-        let lines = scope.input.take();
-        let Some((names, lines)) = names.zip(lines) else {
-            self.list(condition, scope);
-            self.list(body, scope);
-            return;
-        };
-        for line in lines.lines() {
-            words::read(&names, line, scope);
-            self.list(body, scope);
-        }
     }
 
     fn simple(&mut self, written: &[String], writes: Vec<String>, scope: &mut Scope) -> Option<Arc<str>> {
         let assigned = written.iter().take_while(|word| words::assignment(word).is_some()).count();
         if assigned == written.len() {
-            for (name, value) in written.iter().filter_map(|word| words::assignment(word)) {
-                let value = self.text(value, scope);
-                scope.variables.insert(name.to_owned(), value);
+            for word in written {
+                self.assign(word, scope);
             }
             if !writes.is_empty() {
                 self.call(vec![":".into()], writes, scope);
             }
             return None;
         }
-        let words: Vec<String> = written[assigned..].iter().flat_map(|word| self.fields(word, scope)).collect();
+        if written[0] == "local" {
+            for word in written[1..].iter().filter(|word| !word.starts_with('-')) {
+                let name = words::assignment(word).map_or(word.as_str(), |(name, _)| name);
+                scope.locals.push((name.to_owned(), scope.variables.get(name).cloned()));
+                if name == word {
+                    scope.variables.insert(name.to_owned(), UNKNOWN.to_owned());
+                }
+                self.assign(word, scope);
+            }
+            return None;
+        }
+        let splits = written[0] != "[[";
+        let words = written[assigned..]
+            .iter()
+            .flat_map(|word| if splits { self.fields(word, scope) } else { vec![self.text(word, scope)] })
+            .collect();
+        scope.status = None;
         self.run(words, writes, scope)
     }
 
+    fn assign(&mut self, word: &str, scope: &mut Scope) {
+        let Some((name, written)) = words::assignment(word) else { return };
+        let is_array = written.starts_with('(');
+        let mut value = if is_array { self.fields(written, scope).join(ELEMENT) } else { self.text(written, scope) };
+        if word[name.len()..].starts_with('+') {
+            let start = scope.variable(name).unwrap_or(UNKNOWN);
+            value = format!("{start}{}{value}", if is_array && !start.is_empty() { ELEMENT } else { "" });
+        }
+        scope.origins.remove(name);
+        if scope.is_linked() && written.starts_with("$(") && !self.is_certain(&value) {
+            scope.origins.insert(name.to_owned(), words::filled(written, scope));
+        }
+        scope.variables.insert(name.to_owned(), value);
+        scope.status = None;
+    }
+
     fn call(&mut self, words: Vec<String>, writes: Vec<String>, scope: &Scope) {
-        self.calls.push(Arc::new(Call { on: scope.on.clone(), words, writes, known: scope.known.clone() }));
+        let known = [scope.known.as_slice(), &scope.passed].concat();
+        self.calls.push(Arc::new(Call { on: scope.on.clone(), words, writes, known }));
+    }
+
+    /// Applies what a program means for the rest of a library call, and names the files behind its standard input and output.
+    fn in_library(&self, program: &str, words: &mut Vec<String>, scope: &mut Scope) {
+        match program {
+            "[" | "[[" => scope.status = self.test(words),
+            "exit" => scope.end = Some(End::Script),
+            "continue" | "break" => scope.end = Some(End::Iteration),
+            "return" => (scope.end, scope.first_return) = (Some(End::Return), scope.first_return.or(Some(scope.passed.len()))),
+            "cat" if words.len() == 1 && scope.reads_step_file => words.push(SHIPPED.to_owned()),
+            "tar" if words.get(1).is_some_and(|option| option == "-tzf") => scope.passed.push(Arc::from(words.join(" "))),
+            "tar" if words.ends_with(&["-czf", "-", "-T", "-"].map(String::from)) => {
+                words.truncate(words.len() - 3);
+                words.push(scope.output_file.clone().unwrap_or_else(|| "-".to_owned()));
+                words.extend(scope.input.as_deref().unwrap_or(UNKNOWN).lines().map(str::to_owned));
+            }
+            _ => {}
+        }
     }
 
     /// Past programs that only start others, up to the one that does something.
-    fn run(&mut self, words: Vec<String>, writes: Vec<String>, scope: &mut Scope) -> Option<Arc<str>> {
+    pub fn run(&mut self, words: Vec<String>, writes: Vec<String>, scope: &mut Scope) -> Option<Arc<str>> {
         assert!(scope.depth < 50, "commands that call one another: {words:?}");
         scope.depth += 1;
         let output = self.started(words, writes, scope);
@@ -233,11 +256,21 @@ impl Walk<'_> {
             scope.arguments = arguments;
             return output;
         }
+        if Self::is_library_function(&words[0], scope) {
+            let outer = scope.output_file.clone();
+            if let Some(file) = writes.first() {
+                scope.output_file = Some(file.clone());
+                self.call(std::iter::once("{}".to_owned()).chain(words[1..].iter().cloned()).collect(), writes, scope);
+            }
+            let output = self.library_function(&words, scope);
+            scope.output_file = outer;
+            return output;
+        }
         self.program(words, writes, scope)
     }
 
     /// A program, and no function of the same name.
-    fn program(&mut self, words: Vec<String>, writes: Vec<String>, scope: &mut Scope) -> Option<Arc<str>> {
+    fn program(&mut self, mut words: Vec<String>, writes: Vec<String>, scope: &mut Scope) -> Option<Arc<str>> {
         let program = words.first()?.rsplit('/').next().unwrap_or_default().to_owned();
         if let Some(rest) = words::past_starter(&program, &words) {
             if !writes.is_empty() {
@@ -245,28 +278,35 @@ impl Walk<'_> {
             }
             return self.program(rest, Vec::new(), scope);
         }
+        if scope.is_linked() {
+            self.in_library(&program, &mut words, scope);
+        }
         match program.as_str() {
             "sh" | "bash" => self.script(&words, scope),
             "ssh" => return self.elsewhere(&words, scope),
             "xargs" => self.for_each(&words, scope),
-            "trap" => drop(self.list(&parse(words.get(1).filter(|text| *text != "-").map_or("", String::as_str)), scope)),
+            "trap" => {
+                let handler = parse(words.get(1).filter(|text| *text != "-").map_or("", String::as_str));
+                self.possibly(scope, |walk, scope| walk.list(&handler, scope));
+            }
             "kubectl" if scope.input.as_ref().is_some_and(|text| text.contains("kind: ClusterOperation")) => {
                 let text = scope.input.take().unwrap_or_default();
                 for (on, words) in outside::playbooks(&text) {
                     self.calls.push(Arc::new(Call { on, words, writes: Vec::new(), known: scope.known.clone() }));
                 }
             }
-            "shift" if !scope.arguments.is_empty() => drop(scope.arguments.remove(0)),
+            "shift" => drop(scope.arguments.drain(..words.get(1).map_or(1, |count| count.parse().unwrap_or(1)).min(scope.arguments.len()))),
             "read" => words::read(&words::read_into(&words).unwrap_or_default(), &scope.input.clone().unwrap_or(Arc::from(UNKNOWN)), scope),
-            "local" | "export" | "readonly" => {
+            "export" | "readonly" => {
                 for (name, value) in words.iter().filter_map(|word| words::assignment(word)) {
                     scope.variables.insert(name.to_owned(), value.to_owned());
                 }
             }
             _ => {
                 let output = words::output(&program, &words, self.site, scope.input.as_deref());
+                let is_exact = program == "echo" || words.last().is_some_and(|last| last == "s/.*:.*/[&]/");
                 self.call(words, writes, scope);
-                return output.map(Arc::from);
+                return if is_exact { output.map(Arc::from) } else { self.estimated(output.map(Arc::from), scope) };
             }
         }
         None
@@ -287,7 +327,7 @@ impl Walk<'_> {
             return self.call(vec!["a text that is not known".into()], Vec::new(), scope);
         };
         let arguments = std::mem::replace(&mut scope.arguments, arguments.to_vec());
-        self.list(&parse(&text), scope);
+        self.possibly(scope, |walk, scope| walk.list(&parse(&text), scope));
         scope.arguments = arguments;
     }
 
@@ -311,12 +351,15 @@ impl Walk<'_> {
     }
 
     /// The value of one word, as one text.
-    fn text(&mut self, word: &str, scope: &mut Scope) -> String {
-        words::fields(word, false, scope, &mut |text, scope| self.substituted(text, scope)).join(" ")
+    pub fn text(&mut self, word: &str, scope: &mut Scope) -> String {
+        words::fields(word, false, scope, &mut |text, scope| self.substituted(text, scope)).join(" ").replace(ELEMENT, " ")
     }
 
-    fn fields(&mut self, word: &str, scope: &mut Scope) -> Vec<String> {
-        words::fields(word, true, scope, &mut |text, scope| self.substituted(text, scope))
+    pub fn fields(&mut self, word: &str, scope: &mut Scope) -> Vec<String> {
+        alternatives(word)
+            .iter()
+            .flat_map(|word| words::fields(word, true, scope, &mut |text, scope| self.substituted(text, scope)))
+            .collect()
     }
 
     /// What stands for `$(…)`: its commands are followed as well.
@@ -324,23 +367,4 @@ impl Walk<'_> {
         let output = self.list(&parse(text), &mut scope.clone());
         output.map_or_else(|| UNKNOWN.to_owned(), |text| text.trim_end().to_owned())
     }
-}
-
-/// Whether whoever gets past the statement knows something by it. To define a function ends nothing.
-fn may_end(statement: &Statement) -> bool {
-    if matches!(statement.command, Command::Function { .. }) {
-        return false;
-    }
-    ["exit", "return"].iter().any(|word| statement.text.contains(word)) || statement.text.starts_with("tar -t")
-}
-
-fn written(list: &[Statement]) -> String {
-    let join = |statement: &Statement| match statement.joined {
-        Joined::Then => "; ",
-        Joined::IfDone => " && ",
-        Joined::IfFailed => " || ",
-        Joined::Piped => " | ",
-    };
-    let text: String = list.iter().map(|statement| format!("{}{}", join(statement), statement.text)).collect();
-    text.trim_start_matches("; ").to_owned()
 }

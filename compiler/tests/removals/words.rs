@@ -1,5 +1,6 @@
 //! What the words of a command become: variables, quotes, and the programs that only start others.
 
+use super::expansion::{ELEMENT, braced, value};
 use super::walk::{Scope, Site};
 
 /// Stands where a value is known only when the command runs.
@@ -36,72 +37,13 @@ pub fn assignment(word: &str) -> Option<(&str, &str)> {
     is_name(name).then_some((name, value))
 }
 
-fn value(name: &str, scope: &Scope) -> String {
-    match name {
-        "HOME" => "~".to_owned(),
-        "@" | "*" => scope.arguments.join(" "),
-        _ => {
-            let argument = name.parse::<usize>().ok().and_then(|number| scope.arguments.get(number.wrapping_sub(1)));
-            argument.or_else(|| scope.variables.get(name)).cloned().unwrap_or_else(|| UNKNOWN.to_owned())
-        }
-    }
-}
-
-/// `${name%end}` and its like.
-fn braced(text: &str, scope: &Scope) -> String {
-    let end = text.find(|character: char| !character.is_ascii_alphanumeric() && !"_@*".contains(character)).unwrap_or(text.len());
-    let (name, rest) = text.split_at(end);
-    let found = value(name, scope);
-    let cut = |at: Option<usize>, keeps_start: bool, length: usize| match at {
-        Some(at) if keeps_start => found[..at].to_owned(),
-        Some(at) => found[at + length..].to_owned(),
-        None => found.clone(),
-    };
-    if rest.is_empty() || rest == "[@]" {
-        found
-    } else if let Some(other) = rest.strip_prefix(":-") {
-        if found == UNKNOWN { other.to_owned() } else { found }
-    } else if found.contains(UNKNOWN) {
-        UNKNOWN.to_owned()
-    } else if let Some(end) = rest.strip_prefix("%%") {
-        cut(found.find(end.trim_end_matches('*')), true, 0)
-    } else if let Some(end) = rest.strip_prefix('%') {
-        cut(found.rfind(end.trim_end_matches('*')), true, 0)
-    } else if let Some(start) = rest.strip_prefix("##") {
-        let start = start.trim_start_matches('*');
-        cut(found.rfind(start), false, start.len())
-    } else if let Some(start) = rest.strip_prefix('#') {
-        let start = start.trim_start_matches('*');
-        cut(found.find(start), false, start.len())
-    } else {
-        UNKNOWN.to_owned()
-    }
-}
-
-/// The end of the bracket that opens at the start of `text`, with quotes and brackets in between.
-fn closing(text: &str, open: char, close: char) -> usize {
-    let (mut depth, mut quote) = (0_usize, None);
-    for (at, character) in text.char_indices() {
-        match quote {
-            Some(mark) if character == mark => quote = None,
-            Some(_) => {}
-            None if character == '\'' => quote = Some(character),
-            None if character == open => depth += 1,
-            None if character == close && depth == 1 => return at,
-            None if character == close => depth -= 1,
-            None => {}
-        }
-    }
-    text.len()
-}
-
 /// What `$(…)` prints.
 pub type Substitute<'a> = &'a mut dyn FnMut(&str, &mut Scope) -> String;
 
 /// The fields of one word; the one text that it is where nothing `splits` it, as in an assignment.
 pub fn fields(word: &str, splits: bool, scope: &mut Scope, substitute: Substitute<'_>) -> Vec<String> {
     if let Some(list) = word.strip_prefix('(').and_then(|list| list.strip_suffix(')')) {
-        return list.split_whitespace().flat_map(|word| fields(word, splits, scope, substitute)).collect();
+        return super::shell::elements(list).iter().flat_map(|word| fields(word, true, scope, substitute)).collect();
     }
     let (mut found, mut current, mut quoted, mut is_there) = (Vec::new(), String::new(), false, false);
     let mut at = 0;
@@ -126,12 +68,16 @@ pub fn fields(word: &str, splits: bool, scope: &mut Scope, substitute: Substitut
             '$' => {
                 let (text, length) = dollar(rest, scope, substitute);
                 at += length - 1;
-                let is_list = rest.starts_with("$@") || rest[..length].ends_with("[@]}");
-                if !splits || (quoted && !is_list) {
+                let is_list = rest.starts_with("$@") || rest.starts_with("${@") || rest[..length].contains("[@]");
+                if is_list && text.is_empty() && word.len() == length + 2 {
+                    return Vec::new();
+                }
+                if !splits {
                     current.push_str(&text);
                     continue;
                 }
-                let mut parts = text.split_whitespace();
+                let parts = text.split(|character: char| ELEMENT.contains(character) || (!quoted && character.is_whitespace()));
+                let mut parts = parts.filter(|part| quoted || !part.is_empty());
                 current.push_str(parts.next().unwrap_or_default());
                 for part in parts {
                     found.push(std::mem::replace(&mut current, part.to_owned()));
@@ -150,13 +96,13 @@ pub fn fields(word: &str, splits: bool, scope: &mut Scope, substitute: Substitut
 fn dollar(text: &str, scope: &mut Scope, substitute: Substitute<'_>) -> (String, usize) {
     let rest = &text[1..];
     if rest.starts_with("((") {
-        (UNKNOWN.to_owned(), rest.find("))").map_or(text.len(), |end| end + 3))
+        (UNKNOWN.to_owned(), super::shell::arithmetic_length(rest) + 1)
     } else if rest.starts_with('(') {
         let end = super::shell::closing(rest);
         (substitute(&rest[1..end], scope), end + 2)
     } else if rest.starts_with('{') {
-        let end = closing(rest, '{', '}');
-        (braced(&rest[1..end], scope), end + 2)
+        let end = super::shell::expansion_length(text) - 2;
+        (braced(&rest[1..end], scope, substitute), end + 2)
     } else if let Some(quoted) = rest.strip_prefix('\'') {
         let end = quoted.find('\'').unwrap_or(quoted.len());
         (quoted[..end].replace("\\n", "\n"), end + 3)
@@ -178,7 +124,10 @@ pub fn filled(text: &str, scope: &Scope) -> String {
         let end = bare.find(|character: char| !character.is_ascii_alphanumeric() && character != '_').unwrap_or(bare.len());
         let (name, after) = bare.split_at(end);
         let after = if rest.starts_with('{') { after.strip_prefix('}') } else { Some(after) };
-        match (scope.variables.get(name).filter(|value| !value.contains(UNKNOWN)), after) {
+        let argument =
+            name.parse::<usize>().ok().and_then(|number| scope.arguments.get(number.wrapping_sub(1))).filter(|_| scope.is_linked());
+        let value = scope.origins.get(name).or(argument).map(String::as_str).or_else(|| scope.variable(name));
+        match (value.filter(|value| !value.contains(UNKNOWN)), after) {
             (Some(value), Some(after)) => {
                 filled.push_str(value);
                 rest = after;
@@ -200,7 +149,8 @@ pub fn read(names: &[String], line: &str, scope: &mut Scope) {
     let mut rest = line.trim();
     for (at, name) in names.iter().enumerate() {
         let (word, after) = if at + 1 == names.len() { (rest, "") } else { rest.split_once(char::is_whitespace).unwrap_or((rest, "")) };
-        scope.variables.insert(name.clone(), if line == UNKNOWN { line } else { word }.to_owned());
+        let is_unknown = line == UNKNOWN || (scope.is_linked() && word.is_empty());
+        scope.variables.insert(name.clone(), if is_unknown { UNKNOWN } else { word }.to_owned());
         rest = after.trim_start();
     }
 }
@@ -251,8 +201,11 @@ pub fn output(program: &str, words: &[String], site: &Site<'_>, input: Option<&s
         "printf" => Some(printed(words.get(1)?, words.get(2..)?)),
         // They may all be there.
         "ls" => Some(words[1..].iter().filter(|word| !word.starts_with('-')).cloned().collect::<Vec<_>>().join("\n")),
+        "date" => Some("timestamp".into()),
         "mktemp" => Some("/tmp/replank.mktemp".into()),
         "cat" if words.len() == 1 => input.map(str::to_owned),
+        "sed" if last == "s/.*:.*/[&]/" => input.map(|host| if host.contains(':') { format!("[{host}]") } else { host.to_owned() }),
+        "sed" if last == "s|^/||" => input.map(|paths| paths.lines().map(|path| format!("{}\n", path.trim_start_matches('/'))).collect()),
         "sed" if words.get(1).is_some_and(|option| option == "-n") => input.map(str::to_owned),
         // A step of the backend systemd has noted there where the file of a unit lies.
         "cat" if last.starts_with(COPIES) && last.ends_with(".path") => {

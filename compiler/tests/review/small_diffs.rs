@@ -18,8 +18,6 @@ fn a_comment_in_the_spec_changes_only_plan_json_and_the_sums() {
         let (before, after) = (compiled(&spec).tree.files, compiled(&format!("# A comment.\n{spec}")).tree.files);
         assert!(before.keys().eq(after.keys()));
         let changed = before.keys().filter(|path| before[*path] != after[*path]);
-        // TEMPORARY: delete this filter when step.sh no longer contains a line number.
-        let changed = changed.filter(|path| !path.ends_with("/step.sh"));
         assert_eq!(changed.collect::<Vec<_>>(), ["SHA256SUMS", "plan.json"]);
     }
 }

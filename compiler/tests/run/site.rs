@@ -41,7 +41,7 @@ impl Ran {
 
 pub fn told(on: &str, shell: &str) -> Told {
     let note = Text { en: format!("It's `{shell}`"), zh: String::new() };
-    Told { on: on.into(), note: Some(note), shell: shell.into(), expect: None, timeout_seconds: 300, retry_every_seconds: None }
+    Told { on: on.into(), note: Some(note), call: None, shell: shell.into(), expect: None, timeout_seconds: 300, retry_every_seconds: None }
 }
 
 impl Site {

@@ -19,6 +19,8 @@ bash run.sh show STEP    print the commands of a step, and run none
 bash run.sh check        run the checks of the first phase, and change nothing
 bash run.sh log          print the record: what was done, when, by whom, with all output
 
+STEP is the id of a step, or its number in the runbook.
+
   --yes        do not ask before a step that destroys something or cannot be rolled back
   --dry-run    list the commands that would run; run none, and record nothing
 
@@ -38,12 +40,12 @@ read_plan() {
   local id file what rest
   ids=()
   # With a value, `declare -g` of bash 4.2 creates a local array.
-  declare -gA files states notes
-  files=() states=() notes=()
+  declare -gA files numbers states notes
+  files=() numbers=() states=() notes=()
   while read -r id file; do
     case $id in '#'*) continue ;; esac
     ids+=("$id")
-    files[$id]=steps/$file/step.sh
+    files[$id]=steps/$file/step.sh numbers[$id]=${#ids[@]}
   done < steps/index
   if is_begun && [ -e "$progress" ]; then
     while read -r what id rest; do states[$id]=$what notes[$id]=$rest; done < "$progress"
@@ -75,7 +77,7 @@ is_begun() {
   while read -r line; do
     case $line in "plan $plan") found=yes ;; 'begun by '*) begun=${line%, run *} ;; ended) return 1 ;; esac
   done < "$record/run"
-  if [ -z "$found" ]; then former="Another plan of this migration was $begun. Its record and its copies are put aside, so that it cannot be rolled back any more."; fi
+  if [ -z "$found" ]; then former="Another plan of this migration was $begun. Its record and backups are put aside, so it cannot be rolled back any more."; fi
   [ -n "$found" ]
 }
 
@@ -100,7 +102,15 @@ check_files() {
       # shellcheck disable=SC2254 # it is a pattern
       case $path in $pattern) printf '%s  %s\n' "$digest" "$path" ;; esac
     done
-  done < SHA256SUMS | sha256sum --check --quiet --strict - >&2 || stop "$1 or a file beside it is not as replank wrote it: compile the plan again, and have it reviewed"
+  done < SHA256SUMS | sha256sum --check --quiet --strict - >&2 ||
+    stop "$1 or a file beside it is not as replank wrote it: compile the plan again, and have it reviewed"
+}
+
+# Replaces a step number in the variable by the id of that step.
+resolve_number() {
+  case ${!1} in '' | *[!0-9]*) return ;; esac
+  if [[ ! ${!1} =~ ^[1-9][0-9]{0,8}$ ]] || [ "${!1}" -gt "${#ids[@]}" ]; then wrong_usage "expected a step number from 1 to ${#ids[@]}, found ${!1}"; fi
+  printf -v "$1" %s "${ids[${!1} - 1]}"
 }
 
 find_step() {
@@ -158,7 +168,7 @@ read_step() {
 # Lists the commands of these parts.
 describe() {
   local line id on note number=0
-  printf '%s: %s\n' "$step" "$step_title"
+  printf '%s: %s (step %s of %s)\n' "$step" "$step_title" "${numbers[$step]}" "${#ids[@]}"
   for line in "${commands[@]}"; do
     IFS=$'\t' read -r id on _ _ note <<< "$line"
     case " $* " in *" ${id%.*} "*) ;; *) continue ;; esac
@@ -179,7 +189,7 @@ confirm() {
   local answer=''
   if [ -z "$question" ] || [ -n "$yes" ]; then return; fi
   printf '%s\n' "$question"
-  if [ ! -t 0 ]; then stop "nobody can be asked here: add --yes to carry out $step"; fi
+  if [ ! -t 0 ]; then stop "standard input is not a terminal: add --yes to carry out $step"; fi
   read -r -p 'Type yes to go on: ' answer
   if [ "$answer" != yes ]; then stop "$step was not begun"; fi
 }
@@ -187,6 +197,7 @@ confirm() {
 # Runs the commands of these parts, and stops at the first that fails.
 perform() {
   local line id on reach within note part number=0 count=0
+  bash "${files[$step]}" standalone > "$work/standalone" || stop "${files[$step]} cannot be read"
   for line in "${commands[@]}"; do
     for part in "$@"; do case $line in "$part".*) count=$((count + 1)) ;; esac; done
   done
@@ -216,11 +227,12 @@ one_command() {
   { exec 7>&-; (begin_command); status=$?; echo "$BASHPID" >&6; exit "$status"; } > /dev/null 2>&1 &
   child=$!
   exec 5<&-
-  if [ "$on" != workstation ]; then cat "${files[$step]}" >&7 2> /dev/null; fi
+  if [ "$on" != workstation ]; then cat "$work/standalone" >&7 2> /dev/null; fi
   exec 8< "$work/output"
   if [ -t 1 ]; then printf '%s' "$label"; fi
   while read -r -u 6 ended && [ "$ended" != "$child" ] && kill -0 "$child" 2> /dev/null; do
-    if [ "$((SECONDS - began))" -ge 5 ]; then show_output; elif [ -t 1 ] && [ "$SECONDS" -gt "$began" ]; then printf '\r%s  %s s' "$label" "$((SECONDS - began))"; fi
+    if [ "$((SECONDS - began))" -ge 5 ]; then show_output; continue; fi
+    if [ -t 1 ] && [ "$SECONDS" -gt "$began" ]; then printf '\r%s  %s s' "$label" "$((SECONDS - began))"; fi
   done
   wait "$child"
   status=$?
@@ -228,7 +240,8 @@ one_command() {
   if [ "$status" -ne 0 ] || [ -n "$shown" ]; then show_output; fi
   exec 8<&-
   if [ "$status" -eq 0 ]; then text="done in $((SECONDS - began)) s"; else text="FAILED after $((SECONDS - began)) s"; fi
-  if [ -n "$shown" ]; then printf '  %5s  %s\n' '' "$text"; elif [ -t 1 ]; then printf '\r%s  %s\n' "$label" "$text"; else printf '%s  %s\n' "$label" "$text"; fi
+  if [ -z "$shown" ] && [ -t 1 ]; then printf '\r'; fi
+  if [ -n "$shown" ]; then printf '  %5s  %s\n' '' "$text"; else printf '%s  %s\n' "$label" "$text"; fi
   if [ -n "$logged" ]; then
     write_log "$step $id on $on${note:+ ($note)}: $text"
     while IFS= read -r piece || [ -n "$piece" ]; do printf '    %s\n' "$piece"; done < "$work/output" >> "$record/log"
@@ -237,13 +250,24 @@ one_command() {
 }
 
 begin_command() {
-  local login=${reach% *} port=${reach##* } there
+  local login=${reach% *} port=${reach##* } there options=(-o BatchMode=yes -o ConnectTimeout=10 -o ServerAliveInterval=15)
   exec <&5 > "$work/output" 2>&1 5<&- 6<&-
   if [ "$on" = workstation ]; then exec bash "${files[$step]}" attached "$id" "${step##*/}"; fi
   # The machine takes the whole file first; what follows it is the input that is held open.
-  there="bash -c 'file=\$(mktemp) && trap \"rm -f \$file\" EXIT && head -c $(wc -c < "${files[$step]}") > \"\$file\" && bash \"\$file\" \"\$@\"' bash attached $id ${step##*/}"
+  there="file=\$(mktemp) && trap \"rm -f \$file\" EXIT && head -c $(wc -c < "$work/standalone") > \"\$file\" && bash \"\$file\" \"\$@\""
+  there="bash -c '$there' bash attached $id ${step##*/}"
   case $login in root@*) ;; *) there="sudo -n -H $there" ;; esac
-  exec ssh -o BatchMode=yes -o ConnectTimeout=10 -o ServerAliveInterval=15 -p "$port" "$login" "$there"
+  options+=(-o ControlMaster=auto -o ControlPersist=600 -o "ControlPath=$REPLANK_SSH_SOCKETS/$(cksum <<< "$on" | cut -d ' ' -f 1)")
+  exec ssh "${options[@]}" -p "$port" "$login" "$there"
+}
+
+# Ends the ssh connections that all commands of this run have shared.
+close_connections() {
+  local socket
+  for socket in "$REPLANK_SSH_SOCKETS"/*; do
+    if [ -S "$socket" ]; then ssh -o "ControlPath=$socket" -O exit replank 2> /dev/null; fi
+  done
+  rm -rf "$REPLANK_SSH_SOCKETS"
 }
 
 # Prints what has come since the last look, line by line.
@@ -291,7 +315,7 @@ carry_out() {
   check_files "${files[$1]}" "steps/$1/*"
   read_step "$1"
   if only_described preconditions run verify; then states[$1]="done"; find_next; return; fi
-  printf '\n%s: %s\n' "$step" "$step_title"
+  printf '\n%s: %s (step %s of %s)\n' "$step" "$step_title" "${numbers[$step]}" "${#ids[@]}"
   confirm
   take_lock "$step"
   remember begun "$step"
@@ -347,7 +371,7 @@ check() {
     check_files "${files[$id]}" "steps/$id/*"
     read_step "$id"
     if only_described preconditions; then continue; fi
-    printf '\n%s: %s\n' "$step" "$step_title"
+    printf '\n%s: %s (step %s of %s)\n' "$step" "$step_title" "${numbers[$step]}" "${#ids[@]}"
     perform preconditions || failed=$((failed + 1))
   done
   if [ -n "$dry_run" ]; then return; fi
@@ -400,18 +424,23 @@ main() {
   case $REPLANK_RECORD in /*) ;; *) stop "REPLANK_RECORD must begin with /, and is $REPLANK_RECORD" ;; esac
   record=$REPLANK_RECORD/$migration
   lock=$record.lock
-  check_files run.sh steps/index
+  check_files run.sh settings.sh 'lib/*' steps/index steps/help
   plan=$(sha256sum < SHA256SUMS) || exit 1
   plan=${plan:0:12}
   progress=$record/steps-$plan
   work=$(mktemp -d) || exit 1
-  trap 'drop_lock; rm -rf "$work"' EXIT
+  # The path of a socket has at most 107 bytes (unix(7)), and TMPDIR may be long.
+  export REPLANK_SSH_SOCKETS
+  REPLANK_SSH_SOCKETS=$(mktemp -d /tmp/replank.XXXXXX 2> /dev/null || mktemp -d) || exit 1
+  trap 'drop_lock; close_connections; rm -rf "$work"' EXIT
   trap 'exec 7>&-; printf "\ninterrupted: the command was ended with it. The step can be begun again\n" >&2; exit 130' INT TERM HUP
   mkfifo "$work/ticks"
   exec 6<> "$work/ticks"
   # The ticks outlast a signal: one that comes just before a `read` is acted on only after it.
   { trap '' INT TERM HUP; while sleep 1 && [ -d "$work" ] && kill -0 "$$"; do echo >&6; done; } < /dev/null > /dev/null 2>&1 &
   read_plan
+  resolve_number action
+  resolve_number operand
   case $action in
     '') overview ;;
     next) if [ -n "$next" ]; then carry_out "$next"; finished; else echo 'The plan is carried out.'; fi ;;

@@ -7,96 +7,46 @@ preconditions:
   - when: has_failed
     note: {en: "A person has confirmed that it is off, and nothing responds at its address", zh: "已有人确认它处于关机状态，且其地址没有响应"}
     on: workstation
-    shell: |
-      set -euo pipefail
-      {{ failed.is_fenced(migration, here) }}
-    expect: is off
+    call: fence_assert_off {{ here.name }}
     timeoutSeconds: 120
   - note: {en: "All other members are voters and healthy", zh: "其余成员都是投票成员且状态健康"}
     on: "{{ etcd.witness.name }}"
-    shell: |
-      set -euo pipefail
-      etcdctl() { {{ etcd.ctl }} --endpoints='{{ etcd.others.endpoints }}' "$@"; }
-      {% if has_failed %}{{ shell.voting(etcd.others, leaver.peer_url, etcd.failed) }}{% else %}{{ shell.settled_besides(etcd.others, leaver) }}{% endif %}
-
-      etcdctl endpoint health
-    expect: "{{ etcd.others.count }} {% if not has_failed %}other {% endif %}members, all voting and started"
+    call: etcd_assert_healthy {{ etcd.others | names }} {{ (etcd.failed if has_failed else [here]) | names }}
     timeoutSeconds: 60
     retryEverySeconds: 5
 run:
   - note: {en: "Take a snapshot before the change", zh: "变更前创建快照"}
     on: "{{ etcd.witness.name }}"
-    shell: |
-      set -euo pipefail
-      install -d -m 0700 /var/backups/replank/{{ migration }}
-      file=/var/backups/replank/{{ migration }}/etcd-before-{{ step | replace('/', '.') }}.db
-      {{ etcd.ctl | replace('--command-timeout=10s', '--command-timeout=300s') }} --endpoints='{{ witness_url }}' snapshot save "$file.part"
-      chmod 0600 "$file.part"
-      mv -f "$file.part" "$file"
+    call: etcd_snapshot
     timeoutSeconds: 600
   - when: "!has_failed"
     note: {en: "Move the leader to a member that stays, if necessary", zh: "如有必要，将 leader 移交给保留的成员"}
     on: "{{ etcd.witness.name }}"
-    shell: |
-      set -euo pipefail
-      etcdctl() { {{ etcd.ctl }} --endpoints='{{ etcd.others.endpoints }}' "$@"; }
-      {{ store.leader_moved(etcd, leaver, heir) }}
+    call: etcd_move_leader {{ here.name }} {{ etcd.others | names }} {{ heir.machine.name }}
     timeoutSeconds: 240
-    expect: the leader is
   - note: {en: "Remove the member", zh: "移除成员"}
     on: "{{ etcd.witness.name }}"
-    shell: |
-      set -euo pipefail
-      etcdctl() { {{ etcd.ctl }} --endpoints='{{ etcd.others.endpoints }}' "$@"; }
-      {{ store.member_removed(leaver.name, leaver.peer_url) }}
+    call: etcd_remove_member {{ here.name }} {{ etcd.others | names }}
     timeoutSeconds: 300
-    expect: is no member
   - note: {en: "The other members work without it and accept writes", zh: "其余成员在没有它的情况下正常运行且可写"}
     on: "{{ etcd.witness.name }}"
-    shell: |
-      set -euo pipefail
-      etcdctl() { {{ etcd.ctl }} --endpoints='{{ etcd.others.endpoints }}' "$@"; }
-      {% if has_failed %}{{ shell.voting(etcd.others, '', etcd.failed) }}{% else %}{{ shell.settled(etcd.others) }}{% endif %}
-
-      etcdctl endpoint health
-      etcdctl put 'replank/{{ migration }}' '{{ step }}'
-    expect: "{{ etcd.others.count }} members, all voting and started"
+    call: etcd_assert_writable {{ etcd.others | names }}{% if has_failed %} {{ etcd.failed | names }}{% endif %}
     timeoutSeconds: 60
     retryEverySeconds: 5
   - when: "!has_failed"
-    note: {en: "Make sure that it cannot start again", zh: "确保它不会再次启动"}
+    note: {en: "Stop and disable etcd there, and delete its data", zh: "停止并禁用该机器上的 etcd，删除其数据"}
     on: "{{ here.name }}"
-    shell: |
-      set -euo pipefail
-      {{ shell.here(here) }}
-      etcdctl() { {{ own_ctl }} --endpoints='{{ etcd.others.endpoints }}' "$@"; }
-      members=$(etcdctl member list)
-      case $members in *', {{ leaver.peer_url }},'*) echo 'it is still a member: nothing is deleted' >&2; exit 1 ;; esac
-      {{ runner.retire(etcd, migration, 'removed-by-replank') }}
-      {{ runner.data_is_unused(etcd) }}
-      rm -rf -- '{{ etcd.data_dir }}/member'
-      echo 'etcd is gone from here'
+    call: etcd_uninstall {{ etcd.others | names }}
     timeout: "{% if etcd.pod %}240{% else %}120{% endif %}"
-    expect: etcd is gone from here
 verify:
-  - note: {en: "The other members are healthy", zh: "其余成员状态健康"}
+  - note: {en: "It is not a member any more", zh: "它已不是成员"}
     on: "{{ etcd.witness.name }}"
-    shell: |
-      set -euo pipefail
-      etcdctl() { {{ etcd.ctl }} --endpoints='{{ etcd.others.endpoints }}' "$@"; }
-      {% if has_failed %}{{ shell.voting(etcd.others, '', etcd.failed) }}{% else %}{{ shell.settled(etcd.others) }}{% endif %}
-
-      etcdctl endpoint health
-    expect: "{{ etcd.others.count }} members, all voting and started"
+    call: etcd_assert_not_member {{ here.name }} {{ etcd.others | names }}
     timeoutSeconds: 60
     retryEverySeconds: 5
-  - note: {en: "The cluster accepts a write, which also makes the membership change permanent", zh: "集群可写；这次写入同时使成员变更永久生效"}
+  - note: {en: "The other members are healthy voters and accept writes", zh: "其余成员均为健康的投票成员，且可写入"}
     on: "{{ etcd.witness.name }}"
-    shell: |
-      set -euo pipefail
-      etcdctl() { {{ etcd.ctl }} --endpoints='{{ etcd.others.endpoints }}' "$@"; }
-      etcdctl put 'replank/{{ migration }}' '{{ step }}'
-    expect: ^OK$
+    call: etcd_assert_writable {{ etcd.others | names }}{% if has_failed %} {{ etcd.failed | names }}{% endif %}
     retryEverySeconds: 5
 noWayBack:
   en: "A removed member cannot come back with its old ID and data. {% if has_failed %}If {{ here.name }} is repaired, it joins as a new machine, with an empty disk.{% else %}To get {{ here.name }} back, add it as a new member: swap source and target in the spec, and compile a new plan.{% endif %}"

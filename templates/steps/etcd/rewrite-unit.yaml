@@ -12,112 +12,40 @@ risk:
 preconditions:
   - note: {en: "The member is registered with the name and address that the new {% if etcd.pod %}manifest{% else %}unit{% endif %} has", zh: "成员注册的名称与地址与新的{% if etcd.pod %}静态 Pod 清单{% else %} unit {% endif %}一致"}
     on: "{{ etcd.witness.name }}"
-    shell: |
-      set -euo pipefail
-      etcdctl() { {{ etcd.ctl }} --endpoints='{{ etcd.voters.endpoints }}' "$@"; }
-      etcdctl member list | awk -F', ' -v peer='{{ member.peer_url }}' '
-        $4 == peer { found = ($3 == "{{ member.name }}"); print }
-        END { print (found ? "as described" : "the member is registered otherwise"); exit !found }'
-    expect: as described
+    call: etcd_assert_registered {{ etcd.voters | names }} {{ member.name }}={{ member.peer_url }}
     retryEverySeconds: 5
   - when: etcd.pod
     note: {en: "All members are voters and healthy, so that one of them may restart", zh: "所有成员都是投票成员且状态健康，允许其中一个重启"}
     on: "{{ etcd.witness.name }}"
-    shell: |
-      set -euo pipefail
-      etcdctl() { {{ etcd.ctl }} --endpoints='{{ etcd.voters.endpoints }}' "$@"; }
-      {{ shell.settled(etcd.voters) }}
-      etcdctl endpoint health
-    expect: "{{ etcd.voters.count }} members, all voting and started"
+    call: etcd_assert_healthy {{ etcd.voters | names }}
     timeoutSeconds: 60
     retryEverySeconds: 5
   - when: ships_pod
     note: {en: "Its data is in the directory that the new manifest uses", zh: "数据目录与新的静态 Pod 清单一致"}
     on: "{{ here.name }}"
-    shell: |
-      set -euo pipefail
-      {{ shell.here(here) }}
-      {{ runner.pid(etcd) }}
-      {{ runner.data_is_known(etcd) }}
-    expect: its data lies in
+    call: etcd_assert_data_directory
   - when: "!etcd.pod"
     note: {en: "Its data is in the directory that the new unit uses", zh: "数据目录与新的 unit 一致"}
     on: "{{ here.name }}"
-    shell: |
-      set -euo pipefail
-      {{ shell.here(here) }}
-      {{ runner.pid(etcd) }}
-      find "/proc/$pid/fd" -lname '{{ etcd.data_dir }}/member/*' | grep -q .
-      owner=$(stat -c %U '{{ etcd.data_dir }}/member')
-      [ "$owner" = {{ etcd.user }} ] || { echo "its data belongs to $owner, and the new unit runs as {{ etcd.user }}" >&2; exit 1; }
-      dropins=$(systemctl show -p DropInPaths etcd | cut -d = -f 2-)
-      [ -z "$dropins" ] || { echo "these would go on changing the new unit: $dropins" >&2; exit 1; }
-      echo 'its data lies in {{ etcd.data_dir }}'
-    expect: its data lies in
+    call: etcd_service_assert_replaceable
 run:
   - when: etcd.pod
     note: {en: "Back up the current manifest, outside the directory that the kubelet reads", zh: "将当前的静态 Pod 清单备份到 kubelet 不读取的目录"}
     on: "{{ here.name }}"
-    shell: |
-      set -euo pipefail
-      {{ shell.here(here) }}
-      install -d -m 0700 /var/backups/replank/{{ migration }}
-      kept=/var/backups/replank/{{ migration }}/etcd.yaml
-      if [ ! -e "$kept" ]; then
-        cp {{ etcd.pod.manifest }} "$kept.part"
-        mv "$kept.part" "$kept"
-      fi
+    call: etcd_pod_backup
   - when: keeps_manifest
     note: {en: "Write the final member list into a copy of the manifest, and set the cluster state to `existing`; everything else stays", zh: "在清单的副本中写入最终成员列表，并将集群状态设为 `existing`；其余内容不变"}
     on: "{{ here.name }}"
-    shell: |
-      set -euo pipefail
-      {{ shell.here(here) }}
-      {{ runner.settled(etcd, member, initial_cluster) }}
-      next=/var/backups/replank/{{ migration }}/etcd.yaml.next
-      (umask 077; settled /var/backups/replank/{{ migration }}/etcd.yaml > "$next")
-      # What the manifest leaves out is a new cluster of this member alone.
-      for setting in 'initial-cluster={{ initial_cluster }}' initial-cluster-state=existing; do
-        grep -qE "${setting%%=*}([^a-z-]|$)" "$next" || sed -i -E "0,/^( *- +)[\"']?([^ ]*\/)?etcd[\"']?$/s||&\n\1--$setting|" "$next"
-      done
-      if ! grep -qF -- '{{ initial_cluster }}' "$next" || ! grep -qE 'initial-cluster-state[^A-Za-z0-9]+existing' "$next"; then
-        echo 'the manifest has these in another way; write it to {{ etcd.pod.staged }} by hand, with initial-cluster={{ initial_cluster }} and initial-cluster-state=existing, and go on with the next command' >&2
-        exit 1
-      fi
-      install -m 0600 "$next" {{ etcd.pod.staged }}
-      echo 'the manifest of before, with the members of the end'
-    expect: with the members of the end
-  - when: etcd.pod
+    call: etcd_pod_stage_member_list {{ member.name }} {{ initial_cluster }}
+  - when: has_other_pods
     note: {en: "Move the leader to another member, if necessary", zh: "如有必要，将 leader 移交给其他成员"}
     on: "{{ etcd.witness.name }}"
-    shell: |
-      set -euo pipefail
-      etcdctl() { {{ etcd.ctl }} --endpoints='{{ etcd.voters.endpoints }}' "$@"; }
-      for _ in $(seq 6); do
-        leader=$({ etcdctl endpoint status -w fields 2>/dev/null || true; } |
-          awk -F' : ' '/^"MemberID"/ { member = $2 } /^"Leader"/ { leader = $2 } /^"Endpoint"/ { gsub(/"/, "", $2); if (member == leader) print $2 }')
-        if [ -n "$leader" ] && [ "$leader" != '{{ member.client_url }}' ]; then echo "the leader is $leader"; exit 0; fi
-        heir=$(etcdctl member list | awk -F', ' -v own='{{ member.peer_url }}' '$4 != own && $2 == "started" && $6 == "false" && !found { found = 1; print $1 }')
-        if [ -z "$heir" ]; then echo 'the leader is the only member'; exit 0; fi
-        if [ -n "$leader" ]; then {{ etcd.ctl }} --endpoints='{{ member.client_url }}' move-leader "$heir" || true; fi
-        sleep 2
-      done
-      echo '{{ member.name }} still leads' >&2
-      exit 1
+    call: etcd_move_leader {{ here.name }} {{ etcd.others | names }} {{ etcd.witness.name }}
     timeoutSeconds: 240
-    expect: the leader is
   - when: "!etcd.pod"
     note: {en: "Back up the current unit", zh: "备份当前的 unit"}
     on: "{{ here.name }}"
-    shell: |
-      set -euo pipefail
-      {{ shell.here(here) }}
-      install -d -m 0700 /var/backups/replank/{{ migration }}
-      kept=/var/backups/replank/{{ migration }}/etcd.service
-      if [ ! -e "$kept" ]; then
-        cp "$(systemctl show -p FragmentPath etcd | cut -d = -f 2-)" "$kept.part"
-        mv "$kept.part" "$kept"
-      fi
+    call: etcd_service_backup_unit
   - when: "!etcd.pod"
     ship: etcd.service
   - when: ships_pod
@@ -125,99 +53,48 @@ run:
   - when: etcd.pod
     note: {en: "Stop the member, wait until it has exited, and start it with the new manifest", zh: "停止该成员，待其完全退出后以新清单启动"}
     on: "{{ here.name }}"
-    shell: |
-      set -euo pipefail
-      {{ shell.here(here) }}
-      if [ -e {{ etcd.pod.staged }} ]; then
-        # What waits for its place is kept safe from the end of the old one.
-        mv -f {{ etcd.pod.staged }} /var/backups/replank/{{ migration }}/etcd.yaml.next
-        {{ runner.end_pod(etcd, migration, 'ended') | indent(2) }}
-        install -m 0600 /var/backups/replank/{{ migration }}/etcd.yaml.next {{ etcd.pod.staged }}
-      fi
-      {{ runner.start(etcd, own_ctl, member.client_url) }}
+    call: etcd_pod_restart
     timeoutSeconds: 420
-    expect: etcd is active
   - when: "!etcd.pod"
     note: {en: "Reload systemd and enable the new unit; nothing restarts", zh: "让 systemd 重新加载并启用新的 unit；不重启任何服务"}
     on: "{{ here.name }}"
-    shell: |
-      set -euo pipefail
-      {{ shell.here(here) }}
-      systemctl daemon-reload
-      systemctl reenable etcd
+    call: etcd_service_enable_unit
 verify:
   - when: etcd.pod
     note: {en: "It runs with the final member list", zh: "它以最终成员列表运行"}
     on: "{{ here.name }}"
-    shell: |
-      set -euo pipefail
-      {{ shell.here(here) }}
-      {{ runner.pid(etcd) }}
-      {{ runner.told() }}
-      grep -qxF 'initial-cluster={{ initial_cluster }}' <<< "$told"
-      grep -qxF 'initial-cluster-state=existing' <<< "$told"
-      echo 'active, and told that the cluster exists'
-    expect: told that the cluster exists
+    call: etcd_pod_assert_member_list {{ initial_cluster }}
     timeoutSeconds: 60
     retryEverySeconds: 5
   - when: etcd.pod
     note: {en: "All members are voters and healthy again", zh: "所有成员恢复为投票成员且状态健康"}
     on: "{{ etcd.witness.name }}"
-    shell: |
-      set -euo pipefail
-      etcdctl() { {{ etcd.ctl }} --endpoints='{{ etcd.voters.endpoints }}' "$@"; }
-      {{ shell.settled(etcd.voters) }}
-      etcdctl endpoint health
-    expect: "{{ etcd.voters.count }} members, all voting and started"
+    call: etcd_assert_healthy {{ etcd.voters | names }}
     timeoutSeconds: 60
     retryEverySeconds: 5
   - when: "!etcd.pod"
     note: {en: "The new unit is in place, and etcd keeps running", zh: "unit 已更新，etcd 持续运行"}
     on: "{{ here.name }}"
-    shell: |
-      set -euo pipefail
-      grep -q -- '--initial-cluster-state existing' "$(systemctl show -p FragmentPath etcd | cut -d = -f 2-)"
-      systemctl is-enabled --quiet etcd
-      systemctl is-active --quiet etcd
-      echo 'enabled, active, and told that the cluster exists'
-    expect: told that the cluster exists
+    call: etcd_service_assert_unit
 rollback:
   - when: etcd.pod
     note: {en: "Restore the previous manifest; the member restarts once more", zh: "恢复原来的清单；该成员会再重启一次"}
     on: "{{ here.name }}"
-    shell: |
-      set -euo pipefail
-      {{ shell.here(here) }}
-      kept=/var/backups/replank/{{ migration }}/etcd.yaml
-      rm -f {{ etcd.pod.staged }}
-      if [ ! -e "$kept" ]; then echo 'nothing to bring back here: etcd is active as before'; exit 0; fi
-      if ! cmp -s "$kept" {{ etcd.pod.manifest }}; then
-        {{ runner.end_pod(etcd, migration, 'ended') | indent(2) }}
-        install -m 0600 "$kept" {{ etcd.pod.staged }}
-      fi
-      {{ runner.start(etcd, own_ctl, member.client_url) }}
-      {{ shell.brought_back('"$kept"') }}
+    call: etcd_pod_restore
     timeoutSeconds: 420
-    expect: etcd is active
   - when: "!etcd.pod"
+    note: {en: "Restore the previous unit; nothing restarts", zh: "恢复原来的 unit；不重启任何服务"}
     on: "{{ here.name }}"
-    shell: |
-      set -euo pipefail
-      {{ shell.here(here) }}
-      kept=/var/backups/replank/{{ migration }}/etcd.service
-      if [ ! -e "$kept" ]; then echo 'nothing to bring back: the unit was not touched'; exit 0; fi
-      install -m 0644 "$kept" /etc/systemd/system/etcd.service
-      systemctl daemon-reload
-      {{ shell.brought_back('"$kept"') }}
+    call: etcd_service_restore_unit
 leaves:
   - "/var/backups/replank/{{ migration }}"
 trouble:
   - when: etcd.pod
-    symptom: {en: "`etcd did not become active within two minutes`", zh: "`etcd did not become active within two minutes`"}
+    symptom: {en: "`expected etcd to respond within 2 minutes`", zh: "`expected etcd to respond within 2 minutes`（etcd 未能启动）"}
     action: {en: "The other members still have quorum, so there is time. The last lines of the member's log are above this message; `journalctl -u kubelet` shows whether the kubelet rejected the manifest. Run the rollback, and change no other member before this one votes again.", zh: "其余成员仍满足法定人数（quorum），不必着急。该提示上方是该成员日志的最后几行；`journalctl -u kubelet` 会显示 kubelet 是否拒绝了清单。请执行回滚；在该成员恢复投票之前，不要变更其他成员。"}
   - when: etcd.pod
     symptom: {en: "The step was interrupted", zh: "步骤中途中断"}
     action: {en: "Do not begin with the preconditions: they also check this member, and fail while it is down. Run the commands again from the one that {% if ships_pod %}copies{% else %}writes{% endif %} the new manifest. They stop the member if it still runs, and start it with the new manifest.", zh: "不要从前置检查开始：前置检查也会检查该成员，在它停止期间无法通过。请从{% if ships_pod %}复制{% else %}写入{% endif %}新清单的命令开始重新执行：若该成员仍在运行，会先停止它，再以新清单启动。"}
-  - symptom: {en: "`the member is registered otherwise`, or its data is in another directory", zh: "`the member is registered otherwise`（成员注册信息不同），或数据在其他目录"}
+  - symptom: {en: "`expected the etcd member …`, or its data is in another directory", zh: "`expected the etcd member …`，或其数据位于其他目录"}
     action: {en: "The spec does not match the etcd that is running (member name, ports, dataDir). Leave the {% if etcd.pod %}manifest{% else %}unit{% endif %} on the machine as it is, correct the spec, and compile the plan again.", zh: "spec 文件与实际运行的 etcd 不符（成员名、端口或 dataDir）。不要改动机器上的{% if etcd.pod %}静态 Pod 清单{% else %} unit{% endif %}，请更正 spec 文件，重新生成计划。"}
 pause: {en: "Yes{% if etcd.pod %}, after the verification{% endif %}.", zh: "可以{% if etcd.pod %}，须在验证通过之后{% endif %}。"}

@@ -6,80 +6,42 @@ why:
 preconditions:
   - note: {en: "The files to install are present", zh: "安装所需文件齐备"}
     on: "{{ here.name }}"
-    shell: |
-      set -euo pipefail
-      {{ shell.here(here) }}
-      test -s '{{ k3s.install_script }}' || { echo 'missing: {{ k3s.install_script }}' >&2; exit 1; }
-      echo 'it is there'
-    expect: it is there
+    call: assert_files {{ k3s.install_script }}
   - note: {en: "The running server has exactly the options in the spec", zh: "运行中的 server 的选项与 spec 完全一致"}
     on: workstation
-    shell: |
-      set -euo pipefail
-      {{ shell.runs_as_said(here, service, false) }}
-    expect: k3s runs as the spec says
+    call: k3s_assert_settings {{ here.name }} {{ service }}
     timeoutSeconds: 60
 run:
   - note: {en: "Back up the current configuration", zh: "备份原有配置"}
     on: "{{ here.name }}"
-    shell: |
-      set -euo pipefail
-      {{ shell.here(here) }}
-      install -d -m 0700 /var/backups/replank/{{ migration }}
-      archive=/var/backups/replank/{{ migration }}/{{ step | replace('/', '.') }}.tar.gz
-      if [ ! -e "$archive" ]; then
-        umask 077
-        tar -C / -czf "$archive.part" etc/systemd/system/{{ service }}.service etc/systemd/system/{{ service }}.service.env "$(cd / && ls -d etc/rancher)"
-        mv "$archive.part" "$archive"
-      fi
-      mkdir -p /etc/rancher/k3s
+    call: k3s_backup_configuration {{ service }}
   - ship: config.yaml
   - ship: install.env
   - note: {en: "Rewrite the unit without command-line flags, and start nothing", zh: "重写 unit（不含命令行参数，配置全部来自 config.yaml），不启动任何服务"}
     on: "{{ here.name }}"
-    shell: |
-      set -euo pipefail
-      {{ shell.here(here) }}
-      {{ shell.check_token(k3s, here) }}
-      before=$(systemctl show -p ExecMainStartTimestampMonotonic {{ service }})
-      {{ shell.no_other_files() }}
-      {{ shell.install() }} '{{ k3s.install_script }}'
-      systemctl daemon-reload
-      [ "$(systemctl show -p ExecMainStartTimestampMonotonic {{ service }})" = "$before" ] || { echo '{{ service }} was restarted' >&2; exit 1; }
-      {{ server.no_flags(service) }}
-      echo '{{ here.name }} would find the others at {{ join_url }}'
+    call: k3s_reconfigure_without_restart
     timeoutSeconds: 120
-    expect: would find the others
 verify:
-  - note: {en: "The API responds at the join address, and this server still serves", zh: "通过注册地址可访问 API，且该 server 照常提供服务"}
+  - note: {en: "Its own API server is still ready", zh: "其自身的 API server 仍然就绪"}
     on: workstation
-    shell: |
-      set -euo pipefail
-      kubectl --server={{ own_url }} --request-timeout=20s get --raw=/readyz
-      {% if join_ready %}
-      {{ join_ready }}
-      {% endif %}
+    call: api_assert_ready {{ own_url }}
     timeoutSeconds: 60
-    expect: ^ok
+    retryEverySeconds: 5
+  - when: join_is_served
+    note: {en: "The API responds at the join address", zh: "API 在加入地址上有响应"}
+    on: workstation
+    call: api_assert_ready {{ join_url }}
+    timeoutSeconds: 60
     retryEverySeconds: 5
 rollback:
   - note: {en: "Restore the previous configuration", zh: "恢复原有配置"}
     on: "{{ here.name }}"
-    shell: |
-      set -euo pipefail
-      {{ shell.here(here) }}
-      {{ shell.kept(migration, step) }}
-      rm -f /etc/rancher/k3s/config.yaml /etc/rancher/k3s/install.env
-      tar -C / -xzf "$archive"
-      systemctl daemon-reload
-      {{ shell.brought_back('"$archive"') }}
-      echo 'the configuration is as before'
+    call: k3s_restore_configuration
     timeoutSeconds: 120
-    expect: is as before|nothing to bring back here
 leaves:
   - "/var/backups/replank/{{ migration }}"
 trouble:
-  - symptom: {en: "`k3s runs with this, and the spec does not say so`: an option is missing in the spec", zh: "`k3s runs with this, and the spec does not say so`：运行中的选项在 spec 中没有"}
+  - symptom: {en: "`not in the spec`: k3s runs with an option that the spec lacks", zh: "`not in the spec`：spec 缺少 k3s 正在使用的选项"}
     action: {en: "Nothing has been changed. Add the option to `serverConfig` in the spec, compile the plan again, and start with the new plan.", zh: "尚未变更任何内容。请把该选项加入 spec 的 `serverConfig`，重新生成计划，再按新计划执行。"}
 pause: {en: "Yes.", zh: "可以。"}
 unlike:

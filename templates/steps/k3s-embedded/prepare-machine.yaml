@@ -1,25 +1,16 @@
 # Prepares a machine that will be a server and an etcd member.
 preconditions:
-  - note: {en: "etcdctl is installed (k3s does not include it)", zh: "已安装 etcdctl（k3s 不自带）"}
+  - note: {en: "etcdctl of the same minor version as the etcd in k3s is installed; k3s does not contain it", zh: "已安装与 k3s 内置 etcd 次版本相同的 etcdctl（k3s 不自带）"}
     on: "{{ here.name }}"
-    shell: |
-      set -euo pipefail
-      {{ shell.here(here) }}
-      test -x {{ etcd.bin }}/etcdctl || { echo 'missing: {{ etcd.bin }}/etcdctl (of the release of etcd that this k3s holds, or of a patch near it)' >&2; exit 1; }
-      {% if not remove_leftovers %}
-      {{ server.ports_are_free(etcd, api) }}
-      {% endif %}
-      echo 'ready to be a member of etcd'
-    expect: ready to be a member of etcd
+    call: assert_programs {{ etcd.bin }}/etcdctl
     timeoutSeconds: 60
+  - when: "!remove_leftovers"
+    note: {en: "The ports of etcd and the API server are free", zh: "etcd 与 API server 的端口空闲"}
+    on: "{{ here.name }}"
+    call: assert_ports_free {{ etcd.client_port }} {{ etcd.peer_port }} {{ api.port }}
 verify:
   - when: remove_leftovers
     note: {en: "The ports of the older installation are free", zh: "旧安装已不再占用端口"}
     on: "{{ here.name }}"
-    shell: |
-      set -euo pipefail
-      {{ shell.here(here) }}
-      {{ server.ports_are_free(etcd, api) }}
-      echo 'its ports are free'
-    expect: its ports are free
+    call: assert_ports_free {{ etcd.client_port }} {{ etcd.peer_port }} {{ api.port }}
     timeoutSeconds: 60

@@ -6,25 +6,11 @@ why:
 preconditions:
   - note: {en: "It can reach the datastore", zh: "可以连接数据存储"}
     on: "{{ here.name }}"
-    shell: |
-      set -euo pipefail
-      {{ shell.here(here) }}
-      {% for member in datastore_members %}
-      timeout 5 bash -c ': </dev/tcp/{{ member.machine.address }}/{{ etcd.client_port }}'
-      {% endfor %}
-      {% if etcd.tls %}
-      for file in '{{ certificates.ca }}' '{{ certificates.client_certificate }}' '{{ certificates.client_key }}'; do test -s "$file"; done
-      {% endif %}
-      test ! -e /var/lib/rancher/k3s/server/db/etcd || { echo 'with server/db/etcd on disk k3s ignores its datastore endpoint' >&2; exit 1; }
-      echo 'the datastore is in reach'
-    expect: the datastore is in reach
+    call: k3s_assert_datastore {{ datastore_members | names }}
     timeoutSeconds: 60
   - note: {en: "The API is available", zh: "API 可用"}
     on: workstation
-    shell: |
-      set -euo pipefail
-      {{ api.kubectl }} get --raw=/readyz
-    expect: ^ok
+    call: api_assert_ready {{ api.url }}
     timeoutSeconds: 60
     retryEverySeconds: 5
 run:
@@ -32,49 +18,29 @@ run:
   - ship: install.env
   - note: {en: "Install and start k3s in a clean environment", zh: "清空环境变量后安装并启动 k3s"}
     on: "{{ here.name }}"
-    shell: |
-      set -euo pipefail
-      {{ shell.here(here) }}
-      {{ shell.check_token(k3s, here) }}
-      {{ shell.install() }} '{{ k3s.install_script }}'
-      systemctl daemon-reload
-      systemctl restart --no-block {{ service }}
-      {{ shell.wait_ready(service, 300) | indent(0) }}
+    call: k3s_start {{ service }} 300
     timeoutSeconds: 420
-    expect: the API server is ready
 verify:
   - include: node/joined
   - note: {en: "Its own API server is ready", zh: "其自身的 API server 已就绪"}
     on: workstation
-    shell: |
-      set -euo pipefail
-      kubectl --server={{ own_url }} --request-timeout=20s get --raw=/readyz
-    expect: ^ok
+    call: api_assert_ready {{ own_url }}
     timeoutSeconds: 120
     retryEverySeconds: 5
   - when: certificate_address
     note: {en: "Its certificate includes the virtual IP", zh: "其证书包含虚拟 IP"}
     on: "{{ here.name }}"
-    shell: |
-      set -euo pipefail
-      openssl s_client -connect {{ here.host }}:{{ api.port }} </dev/null 2>/dev/null | openssl x509 -noout -checkip {{ certificate_address }}
-    expect: does match certificate
+    call: api_assert_certificate_covers {{ certificate_address }} {{ api.port }}
     timeoutSeconds: 60
     retryEverySeconds: 5
 rollback:
   - note: {en: "Stop and uninstall k3s", zh: "停止并卸载 k3s"}
     on: "{{ here.name }}"
-    shell: |
-      set -euo pipefail
-      {{ shell.here(here) }}
-      # The server's data holds the keys of the cluster's authorities; a server that joins again takes them from the datastore.
-      {{ shell.uninstalled(migration, step, service, ['/var/lib/rancher/k3s/server']) }}
+    call: k3s_undo_start {{ service }}
     timeoutSeconds: 300
   - note: {en: "Delete the Node object", zh: "删除该节点"}
     on: workstation
-    shell: |
-      set -euo pipefail
-      {{ api.kubectl }} delete node '{{ here.name }}' --ignore-not-found
+    call: node_delete {{ here.name }}
     timeoutSeconds: 120
     retryEverySeconds: 5
 leaves:

@@ -6,12 +6,7 @@ why:
 preconditions:
   - note: {en: "It can reach that address", zh: "可以连接该地址"}
     on: "{{ here.name }}"
-    shell: |
-      set -euo pipefail
-      {{ shell.here(here) }}
-      timeout 5 bash -c ': </dev/tcp/{{ join_address }}/{{ join_port }}'
-      echo 'in reach'
-    expect: in reach
+    call: assert_reaches {{ join_address }} {{ join_port }}
     timeoutSeconds: 60
     retryEverySeconds: 5
 run:
@@ -19,36 +14,18 @@ run:
   - ship: install.env
   - note: {en: "Install and start the agent in a clean environment", zh: "清空环境变量后安装并启动 agent"}
     on: "{{ here.name }}"
-    shell: |
-      set -euo pipefail
-      {{ shell.here(here) }}
-      {{ shell.check_token(k3s, here) }}
-      {{ shell.install() }} '{{ k3s.install_script }}'
-      systemctl daemon-reload
-      systemctl restart --no-block {{ service }}
-      for _ in $(seq 90); do
-        if systemctl is-active --quiet {{ service }}; then echo 'the agent is active'; exit 0; fi
-        sleep 2
-      done
-      journalctl --no-pager -u {{ service }} -n 40 >&2 || true
-      exit 1
+    call: k3s_start {{ service }} 180
     timeoutSeconds: 300
-    expect: the agent is active
 verify:
   - include: node/joined
 rollback:
   - note: {en: "Stop and uninstall the agent", zh: "停止并卸载 agent"}
     on: "{{ here.name }}"
-    shell: |
-      set -euo pipefail
-      {{ shell.here(here) }}
-      {{ shell.uninstalled(migration, step, service, []) }}
+    call: k3s_undo_start {{ service }}
     timeoutSeconds: 300
   - note: {en: "Delete the Node object", zh: "删除该节点"}
     on: workstation
-    shell: |
-      set -euo pipefail
-      {{ api.kubectl }} delete node '{{ here.name }}' --ignore-not-found
+    call: node_delete {{ here.name }}
     timeoutSeconds: 120
     retryEverySeconds: 5
 leaves:

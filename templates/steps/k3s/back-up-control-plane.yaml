@@ -7,86 +7,47 @@ preconditions:
   - each: staying
     note: {en: "{{ item.name }} runs with exactly the settings in the spec", zh: "{{ item.name }} 的运行参数与 spec 完全一致"}
     on: workstation
-    shell: |
-      set -euo pipefail
-      {{ shell.runs_as_said(item, service, false) }}
-    expect: k3s runs as the spec says
+    call: k3s_assert_settings {{ item.name }} {{ service }}
     timeoutSeconds: 60
   - each: leaving
     note: {en: "{{ item.name }}, which will be removed: the settings that other machines take over match the spec", zh: "{{ item.name }}（即将下线）：其中由其他机器沿用的参数与 spec 一致"}
     on: workstation
-    shell: |
-      set -euo pipefail
-      {{ shell.runs_as_said(item, service, true) }}
-    expect: k3s runs as the spec says
+    call: k3s_assert_settings {{ item.name }} {{ service }} leaves
     timeoutSeconds: 60
   - when: asks_agents
-    note:
-      en: "{% if are_repointed %}The agents that get another join address later also match the spec{% else %}The agents that stay join at an address that stays valid{% endif %} ({{ at_once }} at a time)"
-      zh: "{% if are_repointed %}稍后要更换注册地址的 agent 也与 spec 一致{% else %}保留的 agent 使用的注册地址在迁移后仍然有效{% endif %}（每次 {{ at_once }} 台）"
+    note: {en: "{% if are_repointed %}The agents that get another join address later also match the spec{% else %}The agents that stay join at an address that stays valid{% endif %}", zh: "{% if are_repointed %}稍后更换加入地址的 agent 也与 spec 一致{% else %}保留的 agent 所用的加入地址迁移后仍然有效{% endif %}"}
     on: workstation
-    shell: |
-      set -euo pipefail
-      one() {
-        name=$1 address=$2
-        shift 2
-        sudo='sudo -n '
-        case "$*" in *' root@'*) sudo= ;; esac
-        said=$("$@" "${sudo}bash -s -- k3s-agent $name $address{{ ' joins' if not are_repointed }}" < 'steps/{{ step }}/compare-settings.sh' 2>&1) || { printf '%s: %s\n' "$name" "$said" >&2; return 1; }
-      }
-      export -f one
-      list='steps/{{ step }}/machines'
-      grep -v '^#' "$list" | xargs -P {{ at_once }} -L 1 bash -c 'one "$@"' one
-      echo "all $(grep -vc '^#' "$list") agents run as the spec says"
-    expect: all {{ count_of_agents }} agents run as the spec says
+    call: k3s_assert_agent_settings{{ ' joins' if not are_repointed }}
     timeoutSeconds: 1800
-  - when: balancer_ready
+  - when: balancer_url
     note: {en: "The API is available through the load balancer, and the certificate of the servers includes its address", zh: "可通过负载均衡访问 API，且 server 的证书包含其地址"}
     on: workstation
-    shell: |
-      set -euo pipefail
-      {{ balancer_ready }}
-    expect: ^ok
+    call: api_assert_ready {{ balancer_url }}
     timeoutSeconds: 60
     retryEverySeconds: 5
   - note: {en: "The server token is where k3s keeps it", zh: "server token 位于 k3s 的默认位置"}
     on: "{{ here.name }}"
-    shell: |
-      set -euo pipefail
-      {{ shell.here(here) }}
-      test -s {{ k3s.server_token }}
-      echo 'the token is there'
-    expect: the token is there
+    call: assert_files {{ k3s.server_token }}
 run:
   - note: {en: "Copy the token, the certificates and the configuration to the workstation", zh: "将 token、证书与配置复制到操作机"}
     on: workstation
-    shell: |
-      set -euo pipefail
-      umask 077
-      mkdir -p "${REPLANK_RECORD:-$HOME/replank-backups}/{{ migration }}"
-      {{ here.ssh }} "{{ here.sudo }}tar -C / -czf - var/lib/rancher/k3s/server/token var/lib/rancher/k3s/server/tls var/lib/rancher/k3s/server/cred etc/systemd/system/k3s.service etc/systemd/system/k3s.service.env \$(cd / && ls -d etc/rancher 2>/dev/null)" </dev/null > "${REPLANK_RECORD:-$HOME/replank-backups}/{{ migration }}/{{ here.name }}.tar.gz.part"
-      mv "${REPLANK_RECORD:-$HOME/replank-backups}/{{ migration }}/{{ here.name }}.tar.gz.part" "${REPLANK_RECORD:-$HOME/replank-backups}/{{ migration }}/{{ here.name }}.tar.gz"
+    call: k3s_back_up {{ here.name }}
     timeoutSeconds: 300
 verify:
   - note: {en: "The backup contains the token", zh: "备份中包含 token"}
     on: workstation
-    shell: |
-      set -euo pipefail
-      tar -tzf "${REPLANK_RECORD:-$HOME/replank-backups}/{{ migration }}/{{ here.name }}.tar.gz" | grep -x var/lib/rancher/k3s/server/token
-    expect: server/token
+    call: k3s_assert_backup {{ here.name }}
 rollback:
   - note: {en: "Nothing in the cluster was changed; the backup may stay", zh: "集群未做任何变更；备份可以保留"}
     on: workstation
-    shell: |
-      set -euo pipefail
-      echo 'nothing to undo'
+    call: nothing_to_undo
 leaves:
   - "~/replank-backups/{{ migration }}"
 trouble:
-  - when: balancer_ready
+  - when: balancer_url
     symptom: {en: "`x509: certificate is valid for …, not` the load balancer's address", zh: "`x509: certificate is valid for …, not` 负载均衡的地址"}
     action: {en: "The certificate of the servers does not include that address. Add the address as `tls-san` to /etc/rancher/k3s/config.yaml on each server, and restart k3s there, one server at a time. Then start this step again.", zh: "各 server 的证书不包含该地址。请在每台 server 的 /etc/rancher/k3s/config.yaml 中以 `tls-san` 加入该地址，并逐台重启 k3s，然后重做本步骤。"}
-  - symptom: {en: "`k3s runs with this, and the spec does not say so`: an option is missing in the spec", zh: "`k3s runs with this, and the spec does not say so`：运行中的选项在 spec 中没有"}
+  - symptom: {en: "`not in the spec`: k3s runs with an option that the spec lacks", zh: "`not in the spec`：spec 缺少 k3s 正在使用的选项"}
     action: {en: "All servers must run with the same options, including those that join. Add the option to `serverConfig`, or to `machineConfig` if it belongs to one machine. Compile the plan again, and start with the new plan. Proxy settings and other environment variables belong in /etc/default/k3s, which the unit reads and the install script does not change. With an external datastore, k3s itself does not check any of this.", zh: "所有 server（包括新加入的）必须使用相同的选项。请把该选项加入 `serverConfig`；若只属于一台机器，则加入 `machineConfig`。然后重新生成计划，再按新计划执行。代理等环境变量应写入 /etc/default/k3s：unit 会读取它，安装脚本不会改动它。使用外部数据存储时，k3s 自身不做此类检查。"}
   - symptom: {en: "A path is missing", zh: "缺少某个路径"}
     action: {en: "k3s on {{ here.name }} was not installed by its install script, or keeps its data elsewhere. Find the token before you continue: without it, no server can join.", zh: "{{ here.name }} 上的 k3s 不是由安装脚本安装的，或数据存放在其他位置。请先找到 token 再继续：没有它，任何 server 都无法加入。"}

@@ -6,32 +6,16 @@ why:
 preconditions:
   - note: {en: "The Node object is gone", zh: "集群中已无该节点"}
     on: workstation
-    shell: |
-      set -euo pipefail
-      {{ shell.nodes_called(api.kubectl, here.name) }}
-      echo "nodes called {{ here.name }}: $found"
-      [ "$found" = 0 ]
-    expect: "nodes called {{ here.name }}: 0"
+    call: node_assert_absent {{ here.name }}
     timeoutSeconds: 60
     retryEverySeconds: 5
   - note: {en: "Uninstalling k3s affects no other service on the machine", zh: "卸载 k3s 不会影响该机器上的其他服务"}
     on: "{{ here.name }}"
-    shell: |
-      set -euo pipefail
-      {{ shell.here(here) }}
-      {{ shell.nobody_else_is_hit(etcd) }}
-    expect: k3s alone is hit
+    call: k3s_assert_killall_is_safe
     timeoutSeconds: 60
 run:
   - note: {en: "Uninstall k3s and delete its data", zh: "卸载 k3s 并删除其数据"}
     on: "{{ here.name }}"
-    shell: |
-      set -euo pipefail
-      {{ shell.here(here) }}
-      {{ shell.removed_with_data() }}
-      rm -f -- '{{ k3s.token_file }}'
-      {% if k3s.docker %}
-      docker ps -aq --filter name=^k8s_ | xargs -r docker rm -f
-      {% endif %}
+    call: k3s_clean_up
     timeoutSeconds: 900
   - include: node/remove-kubeconfigs

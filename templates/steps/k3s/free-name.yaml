@@ -3,10 +3,5 @@
 run:
   - note: {en: "Delete the node-password Secret of an earlier node with this name", zh: "删除同名旧节点遗留的 node-password Secret"}
     on: workstation
-    shell: |
-      set -euo pipefail
-      {{ shell.nodes_called(api.kubectl, here.name) }}
-      if [ "$found" = 0 ]; then {{ api.kubectl }} -n kube-system delete secret '{{ here.name }}.node-password.k3s' --ignore-not-found; fi
-      echo 'the name is free, or its own'
-    expect: the name is free
+    call: k3s_free_node_name {{ here.name }}
     timeoutSeconds: 60

@@ -6,132 +6,63 @@ why:
 preconditions:
   - note: {en: "The API is available without it", zh: "没有该节点时 API 仍可用"}
     on: workstation
-    shell: |
-      set -euo pipefail
-      {{ api.kubectl }} get --raw=/readyz
-    expect: ^ok
+    call: api_assert_ready {{ api.url }}
     timeoutSeconds: 60
     retryEverySeconds: 5
   - note: {en: "The other nodes have room for its pods", zh: "其余节点能够容纳它的 Pod"}
     on: workstation
-    shell: |
-      set -euo pipefail
-      {{ node.room(api.kubectl, here, leaving) }}
-    expect: pods move, and find room
+    call: node_assert_capacity {{ here.name }} {{ leaving | names }}
     timeoutSeconds: 60
     retryEverySeconds: 5
   - note: {en: "No volume is bound to this node", zh: "没有绑定到该节点的卷"}
     on: workstation
-    shell: |
-      set -euo pipefail
-      {{ node.no_volume(api.kubectl, here) }}
-    expect: no volume is bound to it
+    call: node_assert_no_volumes {{ here.name }}
     timeoutSeconds: 60
     retryEverySeconds: 5
   - note: {en: "Stopping the containers of k3s affects no other service on the machine", zh: "停止 k3s 的容器不会影响该机器上的其他服务"}
     on: "{{ here.name }}"
-    shell: |
-      set -euo pipefail
-      {{ shell.here(here) }}
-      {{ shell.nobody_else_is_hit(etcd) }}
-    expect: k3s alone is hit
+    call: k3s_assert_killall_is_safe
     timeoutSeconds: 60
 run:
   - note: {en: "Cordon the nodes that will be removed", zh: "将即将下线的节点设为禁止调度"}
     on: workstation
-    shell: |
-      set -euo pipefail
-      {{ node.close(api.kubectl, migration, step, leaving) }}
+    call: node_cordon {{ leaving | names }}
     timeoutSeconds: 300
-    expect: are cordoned
     retryEverySeconds: 5
   - include: node/drain
   - note: {en: "Stop and disable k3s there", zh: "停止并禁用该机器上的 k3s"}
     on: "{{ here.name }}"
-    shell: |
-      set -euo pipefail
-      {{ shell.here(here) }}
-      if systemctl cat {{ service }} >/dev/null 2>&1; then systemctl disable --now {{ service }}; fi
-      if systemctl is-active --quiet {{ service }}; then exit 1; fi
-      # Containers of DaemonSets would run on beside a cluster that no longer has them.
-      {{ shell.killed() }}
-      {% if k3s.docker %}
-      docker ps -q --filter name=^k8s_ | xargs -r docker rm -f > /dev/null
-      {% endif %}
-      echo 'k3s is stopped'
+    call: k3s_stop {{ service }}
     timeoutSeconds: 300
-    expect: k3s is stopped
   - note: {en: "Delete the Node object", zh: "删除该节点"}
     on: workstation
-    shell: |
-      set -euo pipefail
-      {{ api.kubectl }} delete node '{{ here.name }}' --ignore-not-found
+    call: node_delete {{ here.name }}
     timeoutSeconds: 120
     retryEverySeconds: 5
 verify:
   - note: {en: "The Node object is gone, and the node has not registered again", zh: "节点已删除，且没有重新注册"}
     on: workstation
-    shell: |
-      set -euo pipefail
-      sleep 10
-      {{ shell.nodes_called(api.kubectl, here.name) }}
-      echo "nodes called {{ here.name }}: $found"
-      [ "$found" = 0 ]
-    expect: "nodes called {{ here.name }}: 0"
+    call: node_assert_stays_absent {{ here.name }}
     timeoutSeconds: 60
     retryEverySeconds: 5
   - when: is_server
     note: {en: "The endpoints of the `kubernetes` Service are exactly the running API servers", zh: "`kubernetes` Service 的 Endpoints 只包含仍在提供服务的 API server"}
     on: workstation
-    shell: |
-      set -euo pipefail
-      export LC_ALL=C
-      published=$({{ api.kubectl }} get endpoints kubernetes -n default -o jsonpath='{.subsets[*].addresses[*].ip}' 2>/dev/null)
-      published=$(tr ' ' '\n' <<< "$published" | sort | tr '\n' ' ')
-      [ "$published" = '{{ serving | join(' ') }} ' ] || { echo "the endpoints are $published, expected {{ serving | join(' ') }}" >&2; exit 1; }
-      echo 'the API is published where it is served'
-    expect: the API is published where it is served
+    call: api_assert_endpoints {{ serving | join(' ') }}
     timeoutSeconds: 120
     retryEverySeconds: 5
 rollback:
   - note: {en: "Start k3s again; the node registers itself", zh: "重新启动 k3s，节点会自行注册"}
     on: "{{ here.name }}"
-    shell: |
-      set -euo pipefail
-      {{ shell.here(here) }}
-      {{ shell.disks_are_back() }}
-      systemctl enable {{ service }}
-      systemctl start --no-block {{ service }}
+    call: k3s_undo_stop {{ service }}
   - note: {en: "Uncordon the nodes that this step cordoned, and no others", zh: "仅将本步骤设为禁止调度的节点恢复为可调度"}
     on: workstation
-    shell: |
-      set -euo pipefail
-      note="${REPLANK_RECORD:-$HOME/replank-backups}/{{ migration }}/{{ step | replace('/', '.') }}.cordoned"
-      for _ in $(seq 36); do
-        # Nothing is concluded from a question that is not answered: it is asked again.
-        nodes=$({{ api.kubectl }} get nodes --no-headers -o custom-columns=NAME:.metadata.name) || nodes=
-        if grep -qxF '{{ here.name }}' <<< "$nodes"; then
-          # Without the note the step closed nothing. A node that was deleted comes back open, also one that was closed before.
-          if [ -e "$note" ]; then
-            grep -qxF '{{ here.name }}' "$note" || {{ api.kubectl }} cordon '{{ here.name }}'
-            while read -r name; do
-              if grep -qxF "$name" <<< "$nodes"; then {{ api.kubectl }} uncordon "$name" < /dev/null; fi
-            done < "$note"
-            rm -f "$note"
-          fi
-          echo 'the nodes take pods as before this step'
-          exit 0
-        fi
-        sleep 5
-      done
-      echo '{{ here.name }} has not registered within three minutes' >&2
-      exit 1
+    call: k3s_restore_cordons {{ here.name }}
     timeoutSeconds: 300
-    expect: take pods as before this step
 leaves:
   - "~/replank-backups/{{ migration }}"
 trouble:
-  - symptom: {en: "`these volumes lie on …`: volumes are bound to the node", zh: "`these volumes lie on …`：有卷绑定在该节点上"}
+  - symptom: {en: "`expected no local PersistentVolume`: volumes are bound to the node", zh: "`expected no local PersistentVolume`：有卷绑定在该节点上"}
     action: {en: "A drain does not move them. Move the data by the means of the application, as a hook before this phase, and compile the plan again.", zh: "排空节点不会迁移这些卷。请用应用自身的方式迁移数据，作为该阶段之前的 hook 写入 spec，然后重新生成计划。"}
   - symptom: {en: "The drain does not finish, or fails because of a pod without a controller", zh: "drain 一直不结束，或因存在没有控制器的 Pod 而报错"}
     action: {en: "A PodDisruptionBudget or a bare pod blocks the drain. Solve it for that pod; `--force` would delete a bare pod for good. To give up, run the rollback.", zh: "排空被 PodDisruptionBudget 或没有控制器的 Pod 阻挡。请针对该 Pod 处理；`--force` 会将没有控制器的 Pod 永久删除。如要放弃，请执行回滚。"}

@@ -6,75 +6,36 @@ why:
 preconditions:
   - note: {en: "It can reach that address", zh: "可以连接该地址"}
     on: "{{ here.name }}"
-    shell: |
-      set -euo pipefail
-      {{ shell.here(here) }}
-      timeout 5 bash -c ': </dev/tcp/{{ join_address }}/{{ join_port }}'
-      echo 'in reach'
-    expect: in reach
+    call: assert_reaches {{ join_address }} {{ join_port }}
     timeoutSeconds: 60
     retryEverySeconds: 5
   - note: {en: "The running agent has exactly the options in the spec", zh: "运行中的 agent 的选项与 spec 完全一致"}
     on: workstation
-    shell: |
-      set -euo pipefail
-      {{ shell.runs_as_said(here, service, false) }}
-    expect: k3s runs as the spec says
+    call: k3s_assert_settings {{ here.name }} {{ service }}
     timeoutSeconds: 60
 run:
   - note: {en: "Back up the current configuration", zh: "备份原有配置"}
     on: "{{ here.name }}"
-    shell: |
-      set -euo pipefail
-      {{ shell.here(here) }}
-      install -d -m 0700 /var/backups/replank/{{ migration }}
-      archive=/var/backups/replank/{{ migration }}/{{ step | replace('/', '.') }}.tar.gz
-      mkdir -p /etc/rancher/k3s
-      if [ ! -e "$archive" ]; then
-        umask 077
-        tar -C / -czf "$archive.part" etc/systemd/system/{{ service }}.service etc/systemd/system/{{ service }}.service.env etc/rancher
-        mv "$archive.part" "$archive"
-      fi
+    call: k3s_backup_configuration {{ service }}
   - note: {en: "Copy the install script from {{ api.machine.name }}, unless it is there", zh: "若本机没有安装脚本，则从 {{ api.machine.name }} 复制"}
     on: workstation
-    shell: |
-      set -euo pipefail
-      if {{ here.ssh }} '{{ here.sudo }}test -s {{ k3s.install_script }}' </dev/null; then exit 0; fi
-      {{ k3s_files.copy(k3s.install_script, api.machine.ssh ~ (' sudo -n' if api.machine.sudo else ''), here.ssh ~ (' sudo -n' if here.sudo else '')) }}
+    call: k3s_provide_file copy {{ k3s.install_script }} script {{ here.name }} {{ api.machine.name }}
   - ship: config.yaml
   - ship: install.env
-  - note: {en: "Install the configuration and restart the agent", zh: "应用配置并重启 agent"}
+  - note: {en: "Install the configuration", zh: "安装配置"}
     on: "{{ here.name }}"
-    shell: |
-      set -euo pipefail
-      {{ shell.here(here) }}
-      {{ shell.check_token(k3s, here) }}
-      {{ shell.no_other_files() }}
-      {{ shell.install() }} '{{ k3s.install_script }}'
-      systemctl daemon-reload
-      {{ shell.restart(service) }}
-      for _ in $(seq 90); do
-        if systemctl is-active --quiet {{ service }}; then echo 'the agent is active'; exit 0; fi
-        sleep 2
-      done
-      journalctl --no-pager -u {{ service }} -n 40 >&2 || true
-      exit 1
-    timeoutSeconds: 300
-    expect: the agent is active
+    call: k3s_reconfigure
+  - note: {en: "Restart the agent", zh: "重启 agent"}
+    on: "{{ here.name }}"
+    call: k3s_restart {{ service }}
+    timeoutSeconds: 450
 verify:
   - include: node/restarted
 rollback:
   - note: {en: "Restore the previous configuration and restart the agent", zh: "恢复原有配置并重启 agent"}
     on: "{{ here.name }}"
-    shell: |
-      set -euo pipefail
-      {{ shell.here(here) }}
-      {{ shell.kept(migration, step) }}
-      rm -f /etc/rancher/k3s/config.yaml /etc/rancher/k3s/install.env
-      tar -C / -xzf "$archive"
-      systemctl daemon-reload
-      systemctl restart --no-block {{ service }}
-      {{ shell.brought_back('"$archive"') }}
+    call: k3s_restore_configuration unit_restart {{ service }}
+    timeoutSeconds: 180
   - include: node/restarted
 leaves:
   - "{{ k3s.install_script }}"

@@ -6,35 +6,21 @@ run:
   - when: gets_kube_vip
     note: {en: "Start kube-vip with the manifest of {{ api.machine.name }}", zh: "使用 {{ api.machine.name }} 的清单启动 kube-vip"}
     on: workstation
-    shell: |
-      set -euo pipefail
-      {{ kube_vip.copied(api.machine, here, kubeadm.kube_vip) }}
+    call: kube_vip_start {{ api.machine.name }} {{ here.name }}
 verify:
   - when: gets_kube_vip
     note: {en: "kube-vip runs", zh: "kube-vip 正在运行"}
     on: "{{ here.name }}"
-    shell: |
-      set -euo pipefail
-      {{ shell.here(here) }}
-      {{ kube_vip.runs() }}
-      echo 'kube-vip runs'
-    expect: kube-vip runs
+    call: kube_vip_assert_runs
     timeoutSeconds: 300
     retryEverySeconds: 5
   - note: {en: "Exactly one control plane holds the address of kube-vip, and the API responds there", zh: "恰有一个控制平面节点持有 kube-vip 的地址，且可通过该地址访问 API"}
     on: workstation
-    shell: |
-      set -euo pipefail
-      {{ shell.holders(candidates, kubeadm.kube_vip.address) }}
-      kubectl --server=https://{{ kubeadm.kube_vip.host }}:{{ api.port }} --tls-server-name=kubernetes --request-timeout=20s get --raw=/readyz > /dev/null
-      echo "held by:$holders"
-    expect: "^held by: [a-z0-9.-]+$"
+    call: kube_vip_assert_serves {{ candidates | names }} https://{{ kubeadm.kube_vip.host }}:{{ api.port }}
     timeoutSeconds: 120
     retryEverySeconds: 5
 rollback:
   - when: is_demoted
     note: {en: "Start kube-vip with the manifest of {{ api.machine.name }}", zh: "使用 {{ api.machine.name }} 的清单启动 kube-vip"}
     on: workstation
-    shell: |
-      set -euo pipefail
-      {{ kube_vip.copied(api.machine, here, kubeadm.kube_vip) }}
+    call: kube_vip_start {{ api.machine.name }} {{ here.name }}

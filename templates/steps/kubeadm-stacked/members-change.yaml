@@ -3,19 +3,13 @@ run:
   - when: unlists
     note: {en: "Remove it from the list of control planes, which this release keeps in kubeadm-config", zh: "将其从控制平面节点列表中删除（此版本将该列表保存在 kubeadm-config 中）"}
     on: workstation
-    shell: |
-      set -euo pipefail
-      {{ master.cluster_status(api.kubectl, step) }}
-    expect: the list names
+    call: kubeadm_write_cluster_status
     timeoutSeconds: 60
 rollback:
   - when: rollback_unlists
     note: {en: "Remove it from the list of control planes, which this release keeps in kubeadm-config", zh: "将其从控制平面节点列表中删除（此版本将该列表保存在 kubeadm-config 中）"}
     on: workstation
-    shell: |
-      set -euo pipefail
-      {{ master.cluster_status(api.kubectl, step) }}
-    expect: the list names
+    call: kubeadm_write_cluster_status
     timeoutSeconds: 60
 trouble:
   - symptom: {en: "etcd has lost its quorum: etcdctl times out, and the API does not respond", zh: "etcd 失去法定人数：etcdctl 超时，API 没有响应"}

@@ -6,137 +6,86 @@ why:
 preconditions:
   - note: {en: "All other members are voters and healthy", zh: "其余成员都是投票成员且状态健康"}
     on: "{{ etcd.witness.name }}"
-    shell: |
-      set -euo pipefail
-      etcdctl() { {{ etcd.ctl }} --endpoints='{{ etcd.others.endpoints }}' "$@"; }
-      {{ shell.settled_besides(etcd.others, member) }}
-      etcdctl endpoint health
-    expect: "{{ etcd.others.count }} other members, all voting and started"
+    call: etcd_assert_healthy {{ etcd.others | names }} {{ here.name }}
     timeoutSeconds: 60
     retryEverySeconds: 5
   - note: {en: "The API is available without it", zh: "没有该节点时 API 仍可用"}
     on: workstation
-    shell: |
-      set -euo pipefail
-      {{ api.kubectl }} get --raw=/readyz
-    expect: ^ok
+    call: api_assert_ready {{ api.url }}
     timeoutSeconds: 60
     retryEverySeconds: 5
   - note: {en: "The other nodes have room for its pods", zh: "其余节点可容纳它的 Pod"}
     on: workstation
-    shell: |
-      set -euo pipefail
-      {{ node.room(api.kubectl, here, leaving) }}
-    expect: pods move, and find room
+    call: node_assert_capacity {{ here.name }} {{ leaving | names }}
     timeoutSeconds: 60
     retryEverySeconds: 5
   - note: {en: "No volume is bound to it", zh: "没有绑定到该节点的卷"}
     on: workstation
-    shell: |
-      set -euo pipefail
-      {{ node.no_volume(api.kubectl, here) }}
-    expect: no volume is bound to it
+    call: node_assert_no_volumes {{ here.name }}
     timeoutSeconds: 60
     retryEverySeconds: 5
 run:
   - note: {en: "Cordon the nodes that leave", zh: "将即将下线的节点设为禁止调度"}
     on: workstation
-    shell: |
-      set -euo pipefail
-      {{ node.close(api.kubectl, migration, step, leaving) }}
+    call: node_cordon {{ leaving | names }}
     timeoutSeconds: 300
-    expect: are cordoned
     retryEverySeconds: 5
   - include: node/drain
   - note: {en: "Take a snapshot of etcd", zh: "创建 etcd 快照"}
     on: "{{ etcd.witness.name }}"
-    shell: |
-      set -euo pipefail
-      install -d -m 0700 /var/backups/replank/{{ migration }}
-      file=/var/backups/replank/{{ migration }}/etcd-before-{{ step | replace('/', '.') }}.db
-      {{ etcd.ctl | replace('--command-timeout=10s', '--command-timeout=300s') }} --endpoints='{{ etcd.witness_url }}' snapshot save "$file.part"
-      chmod 0600 "$file.part"
-      mv -f "$file.part" "$file"
+    call: etcd_snapshot
     timeoutSeconds: 600
-  - note: {en: "Stop its API server, controller manager and scheduler{% if has_balancer %}, and {{ balancer.name }}{% endif %}", zh: "停止其 API server、controller manager、scheduler{% if has_balancer %} 与 {{ balancer.name }}{% endif %}"}
+  - when: has_balancer
+    note: {en: "Stop {{ balancer.name }}", zh: "停止 {{ balancer.name }}"}
     on: "{{ here.name }}"
-    shell: |
-      set -euo pipefail
-      {{ shell.here(here) }}
-      {% if has_balancer %}
-      {{ balancing.ended(balancer) }}
-      {% endif %}
-      {{ stacked.api_server_stops() }}
+    call: balancer_retire{{ ' check' if not balancer.is_proved }}
+  - note: {en: "Stop its API server, controller manager and scheduler", zh: "停止其 API server、controller-manager 与 scheduler"}
+    on: "{{ here.name }}"
+    call: control_plane_stop
     timeoutSeconds: 180
   - note: {en: "Move the leader of etcd to {{ heir.name }}, if necessary", zh: "如有必要，将 etcd 的 leader 移交给 {{ heir.name }}"}
     on: "{{ etcd.witness.name }}"
-    shell: |
-      set -euo pipefail
-      etcdctl() { {{ etcd.ctl }} --endpoints='{{ etcd.others.endpoints }}' "$@"; }
-      {{ store.leader_moved(etcd, member, heir) }}
-    expect: the leader is
+    call: etcd_move_leader {{ here.name }} {{ etcd.others | names }} {{ heir.machine.name }}
     timeoutSeconds: 240
-  - note: {en: "Remove its member from etcd, if all others are still healthy", zh: "确认其余成员仍然健康后，从 etcd 中移除其成员"}
+  - note: {en: "All other members are still healthy voters", zh: "其余成员仍是健康的投票成员"}
     on: "{{ etcd.witness.name }}"
-    shell: |
-      set -euo pipefail
-      etcdctl() { {{ etcd.ctl }} --endpoints='{{ etcd.others.endpoints }}' "$@"; }
-      etcdctl endpoint health
-      {{ store.member_removed(here.name, member.peer_url) }}
-    expect: is no member
+    call: etcd_assert_healthy {{ etcd.others | names }} {{ here.name }}
+    timeoutSeconds: 60
+    retryEverySeconds: 5
+  - note: {en: "Remove its member from etcd", zh: "从 etcd 中移除其成员"}
+    on: "{{ etcd.witness.name }}"
+    call: etcd_remove_member {{ here.name }} {{ etcd.others | names }}
     timeoutSeconds: 300
   - note: {en: "The other members work without it and accept writes", zh: "其余成员在没有它的情况下正常运行且可写"}
     on: "{{ etcd.witness.name }}"
-    shell: |
-      set -euo pipefail
-      etcdctl() { {{ etcd.ctl }} --endpoints='{{ etcd.others.endpoints }}' "$@"; }
-      {{ shell.settled(etcd.others) }}
-      etcdctl put 'replank/{{ migration }}' '{{ step }}'
-    expect: "{{ etcd.others.count }} members, all voting and started"
+    call: etcd_assert_writable {{ etcd.others | names }}
     timeoutSeconds: 60
     retryEverySeconds: 5
   - note: {en: "Reset the machine with kubeadm, and delete its etcd data; this cannot be undone", zh: "用 kubeadm 重置该机器，并删除其 etcd 数据（无法撤销）"}
     on: workstation
-    shell: |
-      set -euo pipefail
-      {{ stacked.wiped(here, member, etcd, kubeadm, migration, member_files) }}
+    call: stacked_reset {{ here.name }} {{ etcd.witness.name }}
     timeoutSeconds: 900
   - note: {en: "Delete the Node object", zh: "从集群中删除该节点"}
     on: workstation
-    shell: |
-      set -euo pipefail
-      {{ api.kubectl }} delete node '{{ here.name }}' --ignore-not-found
+    call: node_delete {{ here.name }}
     timeoutSeconds: 120
     retryEverySeconds: 5
 verify:
   - note: {en: "The Node object is gone and does not come back", zh: "节点已删除且不再出现"}
     on: workstation
-    shell: |
-      set -euo pipefail
-      sleep 10
-      {{ shell.nodes_called(api.kubectl, here.name) }}
-      echo "nodes called {{ here.name }}: $found"
-      [ "$found" = 0 ]
-    expect: "nodes called {{ here.name }}: 0"
+    call: node_assert_stays_absent {{ here.name }}
     timeoutSeconds: 60
     retryEverySeconds: 5
   - note: {en: "The endpoints of the `kubernetes` Service are exactly the running API servers", zh: "`kubernetes` Service 的 Endpoints 只包含仍在提供服务的 API server"}
     on: workstation
-    shell: |
-      set -euo pipefail
-      export LC_ALL=C
-      published=$({{ api.kubectl }} get endpoints kubernetes -n default -o jsonpath='{.subsets[*].addresses[*].ip}' 2>/dev/null)
-      published=$(tr ' ' '\n' <<< "$published" | sort | tr '\n' ' ')
-      [ "$published" = '{{ serving | join(' ') }} ' ] || { echo "the endpoints are $published, expected {{ serving | join(' ') }}" >&2; exit 1; }
-      echo 'the API is published where it is served'
-    expect: the API is published where it is served
+    call: api_assert_endpoints {{ serving | join(' ') }}
     timeoutSeconds: 120
     retryEverySeconds: 5
 noWayBack:
   en: "A removed member cannot come back with its ID and data. {% if comes_back %}The next steps add {{ here.name }} as a new machine.{% else %}To have {{ here.name }} in the cluster again, compile a plan whose target lists it.{% endif %}"
   zh: "被移除的成员无法再以原来的 ID 与数据加入。{% if comes_back %}后续步骤会将 {{ here.name }} 作为新机器重新加入。{% else %}若要让 {{ here.name }} 重新加入集群，请以包含它的 target 重新生成计划。{% endif %}"
 trouble:
-  - symptom: {en: "Volumes are bound to the node (`these volumes lie on …`)", zh: "有卷绑定在该节点上（`these volumes lie on …`）"}
+  - symptom: {en: "`expected no local PersistentVolume`: volumes are bound to the node", zh: "`expected no local PersistentVolume`：有卷绑定在该节点上"}
     action: {en: "A drain does not move their data. Move the data with the application's own tools, as a hook before this phase, and compile again.", zh: "排空节点不会迁移这些卷的数据。请用应用自身的工具迁移数据，作为该阶段之前的 hook 加入 spec，并重新生成计划。"}
   - symptom: {en: "The drain does not finish, or fails because of a pod without a controller", zh: "drain 一直不结束，或因存在没有控制器的 Pod 而报错"}
     action: {en: "A PodDisruptionBudget or a bare pod (a pod without a controller) blocks the drain. Solve this for that pod; `--force` would delete a bare pod for good. To stop here instead, uncordon the node.", zh: "排空被 PodDisruptionBudget 或裸 Pod（没有控制器的 Pod）阻挡。请针对该 Pod 处理；`--force` 会将裸 Pod 永久删除。若要放弃，请对该节点执行 uncordon。"}

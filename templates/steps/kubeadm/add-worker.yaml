@@ -6,21 +6,14 @@ why:
 preconditions:
   - note: {en: "It reaches the API at this address", zh: "它可通过该地址访问 API"}
     on: "{{ here.name }}"
-    shell: |
-      set -euo pipefail
-      {{ shell.here(here) }}
-      curl --globoff --silent --insecure --max-time 5 {{ join_url }}/readyz
-    expect: ^ok
+    call: api_assert_responds {{ join_url }}
     timeoutSeconds: 60
     retryEverySeconds: 5
 run:
   - ship: join.yaml
   - note: {en: "Join the cluster", zh: "加入集群"}
     on: workstation
-    shell: |
-      set -euo pipefail
-      {{ master.join(api.machine, here, kubeadm, migration) }}
-    expect: it has joined
+    call: kubeadm_join {{ here.name }} {{ api.machine.name }}
     timeoutSeconds: 600
   - include: kubeadm/revoke-token
 verify:
@@ -28,21 +21,11 @@ verify:
 rollback:
   - note: {en: "Reset the machine", zh: "重置该机器"}
     on: "{{ here.name }}"
-    shell: |
-      set -euo pipefail
-      {{ shell.here(here) }}
-      if {{ shell.made_in_this_run(migration, step, '/etc/kubernetes/replank/join.yaml') }}; then
-        {{ master.reset(kubeadm, migration) | indent(2) }}
-        rm -rf -- /etc/kubernetes/replank
-      else
-        echo 'nothing to take back: the step had not begun here'
-      fi
+    call: kubeadm_undo_join
     timeoutSeconds: 300
   - note: {en: "Delete the Node object", zh: "从集群中删除该节点"}
     on: workstation
-    shell: |
-      set -euo pipefail
-      {{ api.kubectl }} delete node '{{ here.name }}' --ignore-not-found
+    call: node_delete {{ here.name }}
     timeoutSeconds: 120
     retryEverySeconds: 5
   - include: kubeadm/revoke-token

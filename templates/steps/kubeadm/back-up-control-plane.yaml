@@ -7,64 +7,31 @@ preconditions:
   - each: servers
     note: {en: "{{ item.name }} has all keys, and its CA certificate is valid for more than 30 days", zh: "{{ item.name }} 上密钥齐备，且 CA 证书的有效期在 30 天以上"}
     on: "{{ item.name }}"
-    shell: |
-      set -euo pipefail
-      {{ shell.here(item) }}
-      for file in ca.crt ca.key sa.key sa.pub front-proxy-ca.crt front-proxy-ca.key; do
-        test -s "{{ kubeadm.certificates }}/$file" || { echo "missing: {{ kubeadm.certificates }}/$file" >&2; exit 1; }
-      done
-      left=$(( ( $(date -d "$(openssl x509 -in '{{ kubeadm.certificates }}/ca.crt' -noout -enddate | cut -d = -f 2-)" +%s) - $(date +%s) ) / 86400 ))
-      [ "$left" -gt 30 ] || { echo "the authority ends in $left days" >&2; exit 1; }
-      echo 'the keys are there'
-    expect: the keys are there
+    call: control_plane_assert_keys
     timeoutSeconds: 60
   - note: {en: "All control planes have the same keys", zh: "各控制平面节点的密钥一致"}
     on: workstation
-    shell: |
-      set -euo pipefail
-      first=
-      while read -r name reach; do
-        own=$($reach 'sha256sum {{ kubeadm.certificates }}/ca.key {{ kubeadm.certificates }}/sa.key') || { echo "$name does not answer" >&2; exit 1; }
-        [ "${first:=$own}" = "$own" ] || { echo "$name has other keys than the control planes before it: certificates and service accounts of one are nothing to the other" >&2; exit 1; }
-      done <<'MACHINES'
-      {% for m in servers %}
-      {{ m.name }} {{ m.ssh | replace('ssh ', 'ssh -n ') }}{% if m.sudo %} {{ m.sudo | trim }}{% endif %}
-
-      {% endfor %}
-      MACHINES
-      echo 'the keys are the same everywhere'
-    expect: the keys are the same everywhere
+    call: control_plane_assert_same_keys {{ servers | names }}
     timeoutSeconds: 300
 run:
   - each: servers
     note: {en: "Back up /etc/kubernetes of {{ item.name }}", zh: "备份 {{ item.name }} 的 /etc/kubernetes"}
     on: workstation
-    shell: |
-      set -euo pipefail
-      umask 077
-      mkdir -p "${REPLANK_RECORD:-$HOME/replank-backups}/{{ migration }}"
-      {{ item.ssh }} '{{ item.sudo }}tar -C / -czf - etc/kubernetes{% if kubeadm.certificates is not startingwith('/etc/kubernetes/') %}{% for file in ['ca.crt', 'ca.key', 'sa.key', 'sa.pub', 'front-proxy-ca.crt', 'front-proxy-ca.key'] %} {{ kubeadm.certificates[1:] }}/{{ file }}{% endfor %}{% endif %}' </dev/null > "${REPLANK_RECORD:-$HOME/replank-backups}/{{ migration }}/{{ item.name }}.tar.gz.part"
-      mv "${REPLANK_RECORD:-$HOME/replank-backups}/{{ migration }}/{{ item.name }}.tar.gz.part" "${REPLANK_RECORD:-$HOME/replank-backups}/{{ migration }}/{{ item.name }}.tar.gz"
+    call: control_plane_back_up {{ item.name }}
     timeoutSeconds: 300
 verify:
   - each: servers
     note: {en: "The backup of {{ item.name }} can be read", zh: "{{ item.name }} 的备份可以读取"}
     on: workstation
-    shell: |
-      set -euo pipefail
-      tar -tzf "${REPLANK_RECORD:-$HOME/replank-backups}/{{ migration }}/{{ item.name }}.tar.gz" > /dev/null
-      echo 'the copy of {{ item.name }} is whole'
-    expect: is whole
+    call: control_plane_assert_backup {{ item.name }}
 rollback:
   - note: {en: "The cluster was not changed; the copies may stay", zh: "集群未做任何变更；备份可以保留"}
     on: workstation
-    shell: |
-      set -euo pipefail
-      echo 'nothing to undo'
+    call: nothing_to_undo
 leaves:
   - "~/replank-backups/{{ migration }}"
 trouble:
-  - symptom: {en: "A key is missing (`missing: …`)", zh: "缺少密钥（`missing: …`）"}
+  - symptom: {en: "A key is missing (`expected the file …`)", zh: "缺少密钥（`expected the file …`）"}
     action: {en: "The CA key is stored elsewhere. Copy it to every control plane for the duration of the migration: kubeadm signs the certificates of new control planes with it.", zh: "CA 私钥保存在别处。迁移期间请将其复制到每个控制平面节点：kubeadm 需要用它为新的控制平面节点签发证书。"}
 pause: {en: "Yes.", zh: "可以。"}
 unlike:

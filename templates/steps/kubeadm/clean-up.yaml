@@ -6,29 +6,20 @@ why:
 preconditions:
   - note: {en: "The Node object is gone", zh: "集群中已没有该节点"}
     on: workstation
-    shell: |
-      set -euo pipefail
-      {{ shell.nodes_called(api.kubectl, here.name) }}
-      echo "nodes called {{ here.name }}: $found"
-      [ "$found" = 0 ]
-    expect: "nodes called {{ here.name }}: 0"
+    call: node_assert_absent {{ here.name }}
     timeoutSeconds: 60
     retryEverySeconds: 5
 run:
+  - when: has_own_kubelet
+    note: {en: "Stop the kubelet that ran etcd", zh: "停止运行 etcd 的 kubelet"}
+    on: "{{ here.name }}"
+    call: kubelet_stop_standalone {{ etcd.pod.directory }}
   - note: {en: "Delete the keys and the configuration that the cluster left", zh: "删除集群留下的密钥与配置"}
     on: "{{ here.name }}"
-    shell: |
-      set -euo pipefail
-      {{ shell.here(here) }}
-      {% if has_own_kubelet %}
-      [ -z "$(ls {{ etcd.pod.directory }} 2> /dev/null)" ] || { echo 'the kubelet has other static pods than etcd in {{ etcd.pod.directory }}' >&2; exit 1; }
-      systemctl disable --now kubelet
-      {% endif %}
-      if systemctl is-active --quiet kubelet; then echo 'the kubelet still runs' >&2; exit 1; fi
-      {{ master.delete(files) }}
-      rm -rf -- /etc/kubernetes
-      {% if balancer %}
-      {{ shell.remove_if_made_by_plan(balancer.file) }}
-      {% endif %}
+    call: kubeadm_clean_up {{ files | join(' ') }}
     timeoutSeconds: 120
+  - when: balancer
+    note: {en: "Delete the configuration of {{ balancer.name }}, if a plan wrote it", zh: "删除由计划写入的 {{ balancer.name }} 配置（如有）"}
+    on: "{{ here.name }}"
+    call: balancer_delete_file
   - include: node/remove-kubeconfigs

@@ -5,84 +5,23 @@ why:
 preconditions:
   - note: {en: "kubeadm has the cluster's release, the ports are free, and all files that the API server needs are there", zh: "kubeadm 与集群版本一致，端口空闲，API server 所需的文件齐备"}
     on: "{{ here.name }}"
-    shell: |
-      set -euo pipefail
-      {{ shell.here(here) }}
-      [ "$(kubeadm version -o short)" = {{ kubeadm.version }} ] || { echo "kubeadm is $(kubeadm version -o short), the cluster runs {{ kubeadm.version }}" >&2; exit 1; }
-      {{ shell.require_programs(['kubectl', 'crictl', 'curl', 'openssl', 'tar']) }}
-      for port in {{ api.port }} 10257 10259; do
-        taken=$(ss -ltnp "sport = :$port" | sed 1d)
-        [ -z "$taken" ] || { echo "port $port is taken: $taken" >&2; exit 1; }
-      done
-      {% if kubeadm.files.towards_etcd %}
-      for file in{% for file in kubeadm.files.towards_etcd %} '{{ file }}'{% endfor %}; do
-        test -s "$file" || { echo "missing: $file, with which its API server reaches etcd" >&2; exit 1; }
-      done
-      {% endif %}
-      {% if kubeadm.files.named %}
-      for file in{% for file in kubeadm.files.named %} {{ file }}{% endfor %}; do
-        test -e "$file" || { echo "missing: $file, which the cluster's configuration names: bring it from {{ api.machine.name }}" >&2; exit 1; }
-      done
-      {% endif %}
-      echo 'it can be a control plane'
-    expect: it can be a control plane
+    call: control_plane_assert_possible {{ kubeadm.files.named | map('quoted') | join(' ') }}
     timeoutSeconds: 60
+  - when: kubeadm.files.towards_etcd
+    note: {en: "The client certificate for etcd is there", zh: "访问 etcd 的客户端证书已就位"}
+    on: "{{ here.name }}"
+    call: assert_files {{ kubeadm.files.towards_etcd | map('quoted') | join(' ') }}
   - note: {en: "All mounted file systems are mounted again after a reboot", zh: "当前挂载的文件系统在重启后会自动挂载"}
     on: "{{ here.name }}"
-    shell: |
-      set -euo pipefail
-      {{ shell.here(here) }}
-      # util-linux before 2.29 cannot read the whole table.
-      if grep -qe --verify <<< "$(findmnt --help)"; then
-        findmnt --verify --tab-file /etc/fstab || { echo 'a line of /etc/fstab is wrong: the next boot would stop there' >&2; exit 1; }
-      fi
-      place=$(findmnt -n -o TARGET --target "$(dirname '{{ etcd.data_dir }}')")
-      if mountpoint -q '{{ etcd.data_dir }}'; then place='{{ etcd.data_dir }}'; fi
-      if [ "$place" != / ]; then
-        # A mount unit of systemd, or a dataset of ZFS, needs no line there.
-        findmnt -n --fstab --target "$place" > /dev/null || [ "$(findmnt -n -o FSTYPE --target "$place")" = zfs ] ||
-          systemctl is-enabled --quiet "$(systemd-escape -p --suffix=mount "$place")" || { echo "$place is mounted, and /etc/fstab does not know it: after a boot etcd would find an empty directory and stop" >&2; exit 1; }
-      fi
-      echo 'the file systems come back'
-    expect: the file systems come back
+    call: control_plane_assert_mounts
     timeoutSeconds: 60
 run:
   - note: {en: "Pull the images of the control plane", zh: "拉取控制平面镜像"}
     on: "{{ here.name }}"
-    shell: |
-      set -euo pipefail
-      {{ shell.here(here) }}
-      {{ master.runtimes(kubeadm) }}
-      {% if kubeadm.knows_docker %}
-      if [ "$socket" = /var/run/dockershim.sock ]; then
-        # crictl reaches docker through a kubelet alone, and one may not run yet.
-        present=$(docker images --format '{% raw %}"{{.Repository}}:{{.Tag}}"{% endraw %}')
-        fetch() { docker pull "$1"; }
-      else
-        present=$(crictl images -o json)
-        fetch() { crictl pull "$1"; }
-      fi
-      {% else %}
-      present=$(crictl images -o json)
-      fetch() { crictl pull "$1"; }
-      {% endif %}
-      missing=0
-      while read -r image; do
-        case $image in
-          *coredns*) continue ;;
-      {% if kubeadm.etcd_image %}
-          *etcd:*) image={{ kubeadm.etcd_image.repository or '${image%/*}' }}/etcd:{{ kubeadm.etcd_image.tag or '${image##*:}' }} ;;
-      {% else %}
-          *etcd:*) continue ;;
-      {% endif %}
-        esac
-        grep -qF "\"$image\"" <<< "$present" || { fetch "$image" || { echo "cannot be had here: $image" >&2; missing=1; }; }
-      done < <(kubeadm config images list --kubernetes-version {{ kubeadm.version }}{% if kubeadm.image_repository %} --image-repository {{ kubeadm.image_repository }}{% endif %})
-      [ "$missing" = 0 ] && echo 'the images are here'
+    call: control_plane_pull_images {{ (kubeadm.image_repository or '') | quoted }}{% if kubeadm.etcd_image %} '{{ kubeadm.etcd_image.repository or '' }}' '{{ kubeadm.etcd_image.tag or '' }}'{% endif %}
     timeoutSeconds: 1800
-    expect: the images are here
 trouble:
-  - symptom: {en: "A file is missing that the API server needs for etcd, or that the cluster's configuration names (`missing: …`)", zh: "缺少 API server 访问 etcd 所需的文件，或集群配置引用的文件（`missing: …`）"}
+  - symptom: {en: "A file is missing that the API server needs for etcd, or that the cluster's configuration names (`expected the file …`)", zh: "缺少 API server 访问 etcd 所需的文件，或集群配置中指定的文件（`expected the file …`）"}
     action: {en: "kubeadm uses the same paths on every control plane, but does not copy these files. Copy them from {{ api.machine.name }} to the same paths on {{ here.name }}, owned by root and with the same mode (`tar -cpf -` on {{ api.machine.name }}, `tar -xpf -` on {{ here.name }}), and run this step again.", zh: "kubeadm 让所有控制平面节点使用相同的路径，但不会复制这些文件。请将它们从 {{ api.machine.name }} 复制到 {{ here.name }} 的相同路径，属主为 root 且权限一致（在 {{ api.machine.name }} 上执行 `tar -cpf -`，在 {{ here.name }} 上执行 `tar -xpf -`），再重新执行本步骤。"}
   - symptom: {en: "/etc/fstab has a wrong line, or does not list a mounted file system", zh: "/etc/fstab 中有错误的行，或未列出某个已挂载的文件系统"}
     action: {en: "Write the line with the UUID of the file system (`findmnt -n -o UUID <mount point>`), run `mount -a`, and run this step again. A device name such as /dev/sdo1 may be another disk after the next boot.", zh: "用文件系统的 UUID（`findmnt -n -o UUID <挂载点>`）写入该行，执行 `mount -a`，再重新执行本步骤。/dev/sdo1 之类的设备名在下次启动后可能指向另一块磁盘。"}

@@ -2,11 +2,7 @@
 preconditions:
   - note: {en: "It reaches the API at {{ kubeadm.endpoint }}", zh: "可通过 {{ kubeadm.endpoint }} 访问 API"}
     on: "{{ here.name }}"
-    shell: |
-      set -euo pipefail
-      {{ shell.here(here) }}
-      curl --globoff --silent --show-error --insecure --max-time 5 '{{ kubeadm.endpoint }}/readyz'
-    expect: ^ok
+    call: api_assert_responds {{ kubeadm.endpoint }}
     timeoutSeconds: 30
     retryEverySeconds: 5
 trouble:

@@ -6,104 +6,61 @@ why:
 preconditions:
   - note: {en: "The API is available without it", zh: "没有该节点时 API 仍可用"}
     on: workstation
-    shell: |
-      set -euo pipefail
-      {{ api.kubectl }} get --raw=/readyz
-    expect: ^ok
+    call: api_assert_ready {{ api.url }}
     timeoutSeconds: 60
     retryEverySeconds: 5
   - note: {en: "The other nodes have room for its pods", zh: "其余节点可容纳它的 Pod"}
     on: workstation
-    shell: |
-      set -euo pipefail
-      {{ node.room(api.kubectl, here, leaving) }}
-    expect: pods move, and find room
+    call: node_assert_capacity {{ here.name }} {{ leaving | names }}
     timeoutSeconds: 60
     retryEverySeconds: 5
   - note: {en: "No volume is bound to it", zh: "没有绑定到该节点的卷"}
     on: workstation
-    shell: |
-      set -euo pipefail
-      {{ node.no_volume(api.kubectl, here) }}
-    expect: no volume is bound to it
+    call: node_assert_no_volumes {{ here.name }}
     timeoutSeconds: 60
     retryEverySeconds: 5
 run:
   - note: {en: "Cordon the nodes that leave", zh: "将即将下线的节点设为禁止调度"}
     on: workstation
-    shell: |
-      set -euo pipefail
-      {{ node.close(api.kubectl, migration, step, leaving) }}
+    call: node_cordon {{ leaving | names }}
     timeoutSeconds: 300
-    expect: are cordoned
     retryEverySeconds: 5
   - include: node/drain
+  - when: has_balancer
+    note: {en: "Stop {{ balancer.name }}", zh: "停止 {{ balancer.name }}"}
+    on: "{{ here.name }}"
+    call: balancer_retire{{ ' check' if not balancer.is_proved }}
   - note: {en: "Reset the machine with kubeadm; this cannot be undone", zh: "用 kubeadm 重置该机器（无法撤销）"}
     on: "{{ here.name }}"
-    shell: |
-      set -euo pipefail
-      {{ shell.here(here) }}
-      {% if has_balancer and balancer.daemon.pod %}
-      {{ balancing.ended(balancer) }}
-      {% elif has_balancer %}
-      if systemctl cat {{ balancer.service }} >/dev/null 2>&1; then
-        {{ balancing.ended(balancer) }}
-      fi
-      {% endif %}
-      {{ master.reset(kubeadm, migration) }}
-      systemctl disable --now kubelet
-      echo 'kubeadm has taken everything away'
+    call: kubeadm_leave
     timeoutSeconds: 600
-    expect: has taken everything away
   - note: {en: "Delete the Node object", zh: "从集群中删除该节点"}
     on: workstation
-    shell: |
-      set -euo pipefail
-      {{ api.kubectl }} delete node '{{ here.name }}' --ignore-not-found
+    call: node_delete {{ here.name }}
     timeoutSeconds: 120
     retryEverySeconds: 5
 verify:
   - note: {en: "The Node object is gone and does not come back", zh: "节点已删除且不再出现"}
     on: workstation
-    shell: |
-      set -euo pipefail
-      sleep 10
-      {{ shell.nodes_called(api.kubectl, here.name) }}
-      echo "nodes called {{ here.name }}: $found"
-      [ "$found" = 0 ]
-    expect: "nodes called {{ here.name }}: 0"
+    call: node_assert_stays_absent {{ here.name }}
     timeoutSeconds: 60
     retryEverySeconds: 5
   - when: is_member
     note: {en: "Its etcd member still has its data and certificates", zh: "其 etcd 成员的数据与证书完好"}
     on: "{{ here.name }}"
-    shell: |
-      set -euo pipefail
-      {{ shell.here(here) }}
-      for path in {{ etcd.data_dir }}/member/snap {{ etcd.data_dir }}/member/snap/db{% if etcd.tls %} {{ certificates.ca }} {{ certificates.certificate }} {{ certificates.key }}{% endif %}; do
-        test -s "$path" || { echo "gone, and needed by the member here: $path" >&2; exit 1; }
-      done
-      echo 'the member has all that it needs'
-    expect: the member has all that it needs
+    call: etcd_assert_member_files
     timeoutSeconds: 60
   - when: is_server
     note: {en: "The endpoints of the `kubernetes` Service are exactly the running API servers", zh: "`kubernetes` Service 的 Endpoints 只包含仍在提供服务的 API server"}
     on: workstation
-    shell: |
-      set -euo pipefail
-      export LC_ALL=C
-      published=$({{ api.kubectl }} get endpoints kubernetes -n default -o jsonpath='{.subsets[*].addresses[*].ip}' 2>/dev/null)
-      published=$(tr ' ' '\n' <<< "$published" | sort | tr '\n' ' ')
-      [ "$published" = '{{ serving | join(' ') }} ' ] || { echo "the endpoints are $published, expected {{ serving | join(' ') }}" >&2; exit 1; }
-      echo 'the API is published where it is served'
-    expect: the API is published where it is served
+    call: api_assert_endpoints {{ serving | join(' ') }}
     timeoutSeconds: 120
     retryEverySeconds: 5
 noWayBack:
   en: "kubeadm keeps no copy of what it resets. To bring {{ here.name }} back, add it as a new machine: compile a plan whose target lists it."
   zh: "kubeadm 重置时不保留任何备份。若要恢复 {{ here.name }}，需作为新机器加入：请用包含它的 target 重新生成计划。"
 trouble:
-  - symptom: {en: "Volumes are bound to the node (`these volumes lie on …`)", zh: "有卷绑定在该节点上（`these volumes lie on …`）"}
+  - symptom: {en: "`expected no local PersistentVolume`: volumes are bound to the node", zh: "`expected no local PersistentVolume`：有卷绑定在该节点上"}
     action: {en: "A drain does not move their data. Move the data with the application's own tools, as a hook before this phase, and compile again.", zh: "排空节点不会迁移这些卷的数据。请用应用自身的工具迁移数据，作为该阶段之前的 hook 加入 spec，并重新生成计划。"}
   - symptom: {en: "The drain does not finish, or fails because of a pod without a controller", zh: "drain 一直不结束，或因存在没有控制器的 Pod 而报错"}
     action: {en: "A PodDisruptionBudget or a bare pod (a pod without a controller) blocks the drain. Solve this for that pod; `--force` would delete a bare pod for good. To stop here instead, uncordon the node.", zh: "排空被 PodDisruptionBudget 或裸 Pod（没有控制器的 Pod）阻挡。请针对该 Pod 处理；`--force` 会将裸 Pod 永久删除。若要放弃，请对该节点执行 uncordon。"}

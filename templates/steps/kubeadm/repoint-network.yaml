@@ -6,102 +6,44 @@ why:
 preconditions:
   - note: {en: "Calico is healthy on all nodes, and its DaemonSet uses RollingUpdate", zh: "Calico 在所有节点上运行正常，且其 DaemonSet 的更新策略为 RollingUpdate"}
     on: workstation
-    shell: |
-      set -euo pipefail
-      {{ api.kubectl | replace('--request-timeout=20s', '--request-timeout=0') }} -n {{ calico.namespace }} rollout status daemonset/{{ calico.node }} --timeout=60s
-      {{ api.kubectl | replace('--request-timeout=20s', '--request-timeout=0') }} -n {{ calico.namespace }} rollout status deployment/{{ calico.controllers }} --timeout=60s
-      strategy=$({{ api.kubectl }} -n {{ calico.namespace }} get daemonset {{ calico.node }} -o jsonpath='{.spec.updateStrategy.type}')
-      [ "$strategy" = RollingUpdate ] || { echo "its strategy is $strategy: pods would not be started anew. Set RollingUpdate first" >&2; exit 1; }
-      echo 'Calico is at rest'
-    expect: Calico is at rest
+    call: calico_assert_ready {{ calico.namespace }} {{ calico.node }} {{ calico.controllers }}
     timeoutSeconds: 180
     retryEverySeconds: 5
   - note: {en: "Only its ConfigMap contains addresses of etcd members", zh: "只有其 ConfigMap 中写有 etcd 成员地址"}
     on: workstation
-    shell: |
-      set -euo pipefail
-      # `install-cni`, which writes the CNI configuration, runs before the others and has a variable of its own (calico-etcd.yaml, v3.26.4).
-      named=$(for containers in containers initContainers; do
-        {{ api.kubectl }} -n {{ calico.namespace }} get daemonset/{{ calico.node }} deployment/{{ calico.controllers }} -o jsonpath='{range .items[*]}{.spec.template.spec.'"$containers"'[*].env[?(@.name=="ETCD_ENDPOINTS")].value}{"\n"}{end}'
-      done | awk 'NF')
-      if [ -n "$named" ]; then printf 'ETCD_ENDPOINTS has a value of its own in the pods:\n%s\n' "$named" >&2; exit 1; fi
-      echo 'all of it reads the ConfigMap'
-    expect: all of it reads the ConfigMap
+    call: calico_assert_uses_configmap {{ calico.namespace }} {{ calico.node }} {{ calico.controllers }}
     timeoutSeconds: 60
     retryEverySeconds: 5
 run:
   - note: {en: "Back up the ConfigMap, then write the new members into it", zh: "先备份 ConfigMap，再写入新成员"}
     on: workstation
-    shell: |
-      set -euo pipefail
-      umask 077
-      mkdir -p "${REPLANK_RECORD:-$HOME/replank-backups}/{{ migration }}"
-      kept="${REPLANK_RECORD:-$HOME/replank-backups}/{{ migration }}/{{ step | replace('/', '.') }}.json"
-      # Without the version of the object: a patch that names an older one is refused.
-      [ -e "$kept" ] || { {{ api.kubectl }} -n {{ calico.namespace }} get configmap {{ calico.config_map }} -o json | sed '/^ *"resourceVersion": /d' > "$kept.part" && mv "$kept.part" "$kept"; }
-      {{ api.kubectl }} -n {{ calico.namespace }} patch configmap {{ calico.config_map }} --type merge -p '{"data":{"etcd_endpoints":"{{ endpoints }}"}}'
+    call: calico_set_endpoints {{ calico.namespace }} {{ calico.config_map }} {{ endpoints }}
     timeoutSeconds: 60
   - each: managers
     note: {en: "Point calicoctl on {{ item.name }} at the new members, if it has a configuration file", zh: "{{ item.name }} 上若有 calicoctl 的配置文件，也改为新成员"}
     on: "{{ item.name }}"
-    shell: |
-      set -euo pipefail
-      {{ shell.here(item) }}
-      file=/etc/calico/calicoctl.cfg
-      if grep -qs '^ *etcdEndpoints:' "$file"; then
-        kept=/var/backups/replank/{{ migration }}/{{ step | replace('/', '.') }}.calicoctl.cfg
-        [ -e "$kept" ] || { cp -p "$file" "$kept.part" && mv "$kept.part" "$kept"; }
-        sed -i -E "s|^( *etcdEndpoints:).*|\\1 '{{ endpoints }}'|" "$file"
-      fi
-      echo 'calicoctl asks the new members'
-    expect: calicoctl asks the new members
+    call: calicoctl_set_endpoints {{ endpoints }}
     timeoutSeconds: 60
   - note: {en: "Restart calico-node (rolling update) and calico-kube-controllers", zh: "滚动重启 calico-node 与 calico-kube-controllers"}
     on: workstation
-    shell: |
-      set -euo pipefail
-      {{ api.kubectl }} -n {{ calico.namespace }} rollout restart daemonset/{{ calico.node }} deployment/{{ calico.controllers }}
-      {{ api.kubectl | replace('--request-timeout=20s', '--request-timeout=0') }} -n {{ calico.namespace }} rollout status daemonset/{{ calico.node }} --timeout=60m
-      {{ api.kubectl | replace('--request-timeout=20s', '--request-timeout=0') }} -n {{ calico.namespace }} rollout status deployment/{{ calico.controllers }} --timeout=10m
-      echo 'Calico has started anew'
+    call: calico_restart {{ calico.namespace }} {{ calico.node }} {{ calico.controllers }}
     timeoutSeconds: 4260
-    expect: Calico has started anew
 verify:
   - note: {en: "The ConfigMap contains the new members", zh: "ConfigMap 中已是新成员"}
     on: workstation
-    shell: |
-      set -euo pipefail
-      {{ api.kubectl }} -n {{ calico.namespace }} get configmap {{ calico.config_map }} -o jsonpath='{.data.etcd_endpoints}{"\n"}'
-    expect: ^{{ endpoints | pattern }}$
+    call: calico_assert_endpoints {{ calico.namespace }} {{ calico.config_map }} {{ endpoints }}
     timeoutSeconds: 60
     retryEverySeconds: 5
 rollback:
   - each: managers
     note: {en: "Restore the configuration of calicoctl on {{ item.name }}", zh: "恢复 {{ item.name }} 上 calicoctl 的配置"}
     on: "{{ item.name }}"
-    shell: |
-      set -euo pipefail
-      {{ shell.here(item) }}
-      file=/etc/calico/calicoctl.cfg
-      kept=/var/backups/replank/{{ migration }}/{{ step | replace('/', '.') }}.calicoctl.cfg
-      if [ -e "$kept" ]; then
-        cp -p "$kept" "$file"
-        {{ shell.brought_back('"$kept"') }}
-      fi
-      echo 'calicoctl is as before'
-    expect: calicoctl is as before
+    call: calicoctl_restore
     timeoutSeconds: 60
   - note: {en: "Restore the ConfigMap, and restart Calico", zh: "恢复 ConfigMap，并重启 Calico"}
     on: workstation
-    shell: |
-      set -euo pipefail
-      kept="${REPLANK_RECORD:-$HOME/replank-backups}/{{ migration }}/{{ step | replace('/', '.') }}.json"
-      if [ ! -e "$kept" ]; then echo 'nothing to bring back'; exit 0; fi
-      {{ api.kubectl }} -n {{ calico.namespace }} patch configmap {{ calico.config_map }} --type merge --patch-file "$kept"
-      {{ api.kubectl }} -n {{ calico.namespace }} rollout restart daemonset/{{ calico.node }} deployment/{{ calico.controllers }}
-      {{ api.kubectl | replace('--request-timeout=20s', '--request-timeout=0') }} -n {{ calico.namespace }} rollout status daemonset/{{ calico.node }} --timeout=60m
-      {{ shell.brought_back('"$kept"') }}
-    timeoutSeconds: 3720
+    call: calico_restore {{ calico.namespace }} {{ calico.node }} {{ calico.controllers }} {{ calico.config_map }}
+    timeoutSeconds: 4320
 leaves:
   - "~/replank-backups/{{ migration }}"
   - "/var/backups/replank/{{ migration }}"

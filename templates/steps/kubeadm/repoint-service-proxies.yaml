@@ -6,66 +6,28 @@ why:
 preconditions:
   - note: {en: "The API is available at the new address", zh: "新地址上的 API 可用"}
     on: workstation
-    shell: |
-      set -euo pipefail
-      kubectl --server={{ join_url }} --request-timeout=20s get --raw=/readyz
-    expect: ^ok
+    call: api_assert_ready {{ join_url }}
     timeoutSeconds: 60
     retryEverySeconds: 5
 run:
   - note: {en: "Back up the ConfigMap, then change only the address in it", zh: "先备份 ConfigMap，再修改其中的地址（其他内容不变）"}
     on: workstation
-    shell: |
-      set -euo pipefail
-      found=$({{ api.kubectl }} -n kube-system get daemonset kube-proxy --ignore-not-found -o name)
-      if [ -z "$found" ]; then echo 'this cluster has no kube-proxy'; exit 0; fi
-      umask 077
-      mkdir -p "${REPLANK_RECORD:-$HOME/replank-backups}/{{ migration }}"
-      kept="${REPLANK_RECORD:-$HOME/replank-backups}/{{ migration }}/kube-proxy.json"
-      # Without the version of the object: a patch that names an older one is refused.
-      [ -e "$kept" ] || { {{ api.kubectl }} -n kube-system get configmap kube-proxy -o json | sed '/^ *"resourceVersion": /d' > "$kept.part" && mv "$kept.part" "$kept"; }
-      file=$(mktemp)
-      trap 'rm -f "$file"' EXIT
-      {{ api.kubectl }} -n kube-system get configmap kube-proxy -o jsonpath='{.data.kubeconfig\.conf}' > "$file"
-      cluster=$(kubectl config view --kubeconfig="$file" --minify -o jsonpath='{.clusters[0].name}')
-      kubectl config set-cluster "$cluster" --server={{ join_url }} --kubeconfig="$file" > /dev/null
-      {{ api.kubectl }} -n kube-system create configmap kube-proxy --dry-run=client -o json --from-file=kubeconfig.conf="$file" |
-        {{ api.kubectl }} -n kube-system patch configmap kube-proxy --type merge --patch-file /dev/stdin
-      echo 'the ConfigMap has the new address'
+    call: kube_proxy_set_server {{ join_url }}
     timeoutSeconds: 120
-    expect: has the new address|has no kube-proxy
   - note: {en: "Restart kube-proxy (rolling update)", zh: "滚动重启 kube-proxy"}
     on: workstation
-    shell: |
-      set -euo pipefail
-      found=$({{ api.kubectl }} -n kube-system get daemonset kube-proxy --ignore-not-found -o name)
-      if [ -z "$found" ]; then echo 'this cluster has no kube-proxy'; exit 0; fi
-      {{ api.kubectl }} -n kube-system rollout restart daemonset/kube-proxy
-      {{ api.kubectl | replace('--request-timeout=20s', '--request-timeout=0') }} -n kube-system rollout status daemonset/kube-proxy --timeout=30m
+    call: kube_proxy_restart
     timeoutSeconds: 1860
-    expect: successfully rolled out|has no kube-proxy
 verify:
   - note: {en: "The ConfigMap has the new address", zh: "ConfigMap 已是新地址"}
     on: workstation
-    shell: |
-      set -euo pipefail
-      found=$({{ api.kubectl }} -n kube-system get daemonset kube-proxy --ignore-not-found -o name)
-      if [ -z "$found" ]; then echo 'this cluster has no kube-proxy'; exit 0; fi
-      {{ api.kubectl }} -n kube-system get configmap kube-proxy -o jsonpath='{.data.kubeconfig\.conf}{"\n"}'
-    expect: "server: {{ join_url | pattern }}$|has no kube-proxy"
+    call: kube_proxy_assert_server {{ join_url }}
     timeoutSeconds: 60
     retryEverySeconds: 5
 rollback:
   - note: {en: "Restore the ConfigMap, and restart kube-proxy", zh: "恢复 ConfigMap，并重启 kube-proxy"}
     on: workstation
-    shell: |
-      set -euo pipefail
-      kept="${REPLANK_RECORD:-$HOME/replank-backups}/{{ migration }}/kube-proxy.json"
-      if [ ! -e "$kept" ]; then echo 'nothing to bring back'; exit 0; fi
-      {{ api.kubectl }} -n kube-system patch configmap kube-proxy --type merge --patch-file "$kept"
-      {{ api.kubectl }} -n kube-system rollout restart daemonset/kube-proxy
-      {{ api.kubectl | replace('--request-timeout=20s', '--request-timeout=0') }} -n kube-system rollout status daemonset/kube-proxy --timeout=30m
-      {{ shell.brought_back('"$kept"') }}
+    call: kube_proxy_restore
     timeoutSeconds: 1920
 leaves:
   - "~/replank-backups/{{ migration }}"

@@ -6,40 +6,21 @@ why:
 preconditions:
   - note: {en: "It reaches the API at the new address, and the certificate is trusted", zh: "它可通过新地址访问 API，且证书可信"}
     on: "{{ here.name }}"
-    shell: |
-      set -euo pipefail
-      {{ shell.here(here) }}
-      curl --globoff --silent --cacert {{ kubeadm.certificates }}/ca.crt --max-time 5 {{ join_url }}/readyz
-    expect: ^ok
+    call: api_assert_responds {{ join_url }} {{ kubeadm.certificates }}/ca.crt
     timeoutSeconds: 60
     retryEverySeconds: 5
 run:
   - note: {en: "Back up the kubelet's kubeconfigs, change the address in them, and restart the kubelet", zh: "先备份 kubelet 的各个 kubeconfig，再修改其中的地址并重启 kubelet"}
     on: "{{ here.name }}"
-    shell: |
-      set -euo pipefail
-      {{ shell.here(here) }}
-      {{ master.keep_kubelet(migration, step) }}
-      {{ master.kubelet_goes_by(join_url, own_url) }}
-      {{ shell.restart('kubelet') }}
-      echo 'the kubelet goes by {{ join_url }}{% if own_url %}, or by its own API server{% endif %}'
+    call: kubelet_repoint {{ join_url }} {{ own_url or '' }}
     timeoutSeconds: 180
-    expect: the kubelet goes by
 verify:
   - include: node/restarted
 rollback:
   - note: {en: "Restore the kubelet's kubeconfigs, and restart the kubelet", zh: "恢复 kubelet 的 kubeconfig，并重启 kubelet"}
     on: "{{ here.name }}"
-    shell: |
-      set -euo pipefail
-      {{ shell.here(here) }}
-      {{ shell.kept(migration, step) }}
-      tar -C / -xzpf "$archive"
-      {{ shell.restart('kubelet') }}
-      {{ shell.brought_back('"$archive"') }}
-      echo 'the kubelet is as before'
+    call: kubelet_restore
     timeoutSeconds: 180
-    expect: as before|nothing to bring back
 leaves:
   - "/var/backups/replank/{{ migration }}"
 trouble:

@@ -7,51 +7,36 @@ preconditions:
   - each: upstreams
     note: {en: "The API server of {{ item.name }} is ready, with a certificate for {{ endpoint.host }}", zh: "{{ item.name }} 的 API server 就绪，且证书包含 {{ endpoint.host }}"}
     on: workstation
-    shell: |
-      set -euo pipefail
-      kubectl --server=https://{{ item.host }}:{{ api.port }} --tls-server-name='{{ endpoint.host }}' --request-timeout=20s get --raw=/readyz
-    expect: ^ok
+    call: api_assert_ready https://{{ item.host }}:{{ api.port }} {{ endpoint.host }}
     timeoutSeconds: 60
     retryEverySeconds: 5
 run:
   - note: {en: "Change it now to {% for m in upstreams %}{{ m.host }}:{{ api.port }}{% if not loop.last %}, {% endif %}{% endfor %}; this command only checks it, for up to four hours", zh: "请现在将其改为 {% for m in upstreams %}{{ m.host }}:{{ api.port }}{% if not loop.last %}、{% endif %}{% endfor %}；本命令只做检查，最长四小时"}
     on: workstation
-    shell: |
-      set -euo pipefail
-      {{ unmanaged.routes_to(endpoint, upstreams, migration, step) }}
-    expect: ^it routes to
+    call: external_balancer_assert_routes confirmed {{ endpoint.host }} {{ endpoint.port }} {{ upstreams | map(attribute='advertised') | join(' ') }}
     timeoutSeconds: 14400
     retryEverySeconds: 5
 verify:
   - each: upstreams
     note: {en: "{{ item.name }} reaches the API through it", zh: "{{ item.name }} 可通过它访问 API"}
     on: "{{ item.name }}"
-    shell: |
-      set -euo pipefail
-      {{ shell.here(item) }}
-      curl --globoff --silent --show-error --insecure --max-time 5 --output /dev/null --write-out 'answer %{http_code}\n' '{{ endpoint.url }}/readyz'
-    expect: ^answer (200|401)$
+    call: api_assert_responds {{ endpoint.url }}
     timeoutSeconds: 60
     retryEverySeconds: 5
 rollback:
   - when: before
     note: {en: "Change it back now to {% for m in before %}{{ m.host }}:{{ api.port }}{% if not loop.last %}, {% endif %}{% endfor %}; this command only checks it, for up to four hours", zh: "请现在将其改回 {% for m in before %}{{ m.host }}:{{ api.port }}{% if not loop.last %}、{% endif %}{% endfor %}；本命令只做检查，最长四小时"}
     on: workstation
-    shell: |
-      set -euo pipefail
-      {{ unmanaged.routes_to(endpoint, before, migration, step ~ '.rollback') }}
-    expect: ^it routes to
+    call: external_balancer_assert_routes rollback.confirmed {{ endpoint.host }} {{ endpoint.port }} {{ before | map(attribute='advertised') | join(' ') }}
     timeoutSeconds: 14400
     retryEverySeconds: 5
   - note: {en: "Withdraw the confirmations, if there are any", zh: "撤回确认（若有）"}
     on: workstation
-    shell: |
-      set -euo pipefail
-      rm -f "${REPLANK_RECORD:-$HOME/replank-backups}/{{ migration }}/{{ step | replace('/', '.') }}".{,rollback.}confirmed
+    call: external_balancer_withdraw
 trouble:
-  - symptom: {en: "`it does not route to …`, although it lists that server", zh: "已列出该服务器，仍提示 `it does not route to …`"}
+  - symptom: {en: "`expected a route to …`, although the load balancer lists that server", zh: "`expected a route to …`，但负载均衡器已列出该 server"}
     action: {en: "Wait for its health check. A load balancer with session affinity or a standby, or a name with one record, never shows all servers: compare its list yourself, and confirm it with the command that is printed.", zh: "请等待其健康检查通过。带会话保持或主备模式的负载均衡，以及只有一条记录的域名，永远不会显示全部服务器：请自行核对其列表，再用输出中的命令确认。"}
-  - symptom: {en: "`it still routes to …`, and the address is a virtual IP that this machine holds", zh: "提示 `it still routes to …`，而该地址是这台机器持有的虚拟 IP"}
+  - symptom: {en: "`expected routes only to …`, and the address is a virtual IP that a machine which leaves still holds", zh: "`expected routes only to …`，且该地址是仍由待移除机器持有的虚拟 IP"}
     action: {en: "Stop what holds it on that machine, such as the pod of kube-vip, so that another control plane takes it. Only the holder answers there: confirm the list with the command that is printed next.", zh: "请在该机器上停止持有该地址的程序（如 kube-vip 的 Pod），让其他控制平面节点接管。该地址只由持有者应答：请用随后输出的命令确认列表。"}
   - symptom: {en: "A control plane does not reach the API through it", zh: "控制平面节点无法通过它访问 API"}
     action: {en: "Some cloud load balancers cannot route a connection back to the machine that opened it. Switch off the preservation of client addresses.", zh: "部分云负载均衡无法把连接转发回发起连接的机器。请关闭客户端地址保留。"}

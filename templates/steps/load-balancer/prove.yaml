@@ -4,22 +4,17 @@ why:
   zh: "计划会{% if balancer.is_whole %}在保留的机器上替换整个 {{ balancer.name }} 配置，并在被移除或降级的机器上停止 {{ balancer.name }}{% else %}在保留的机器上替换 {{ balancer.file }}，并在被移除或降级的机器上将其清空{% endif %}。由此提供的其他服务必须事先迁走。"
 preconditions:
   - each: balancers
+    when: balancer.daemon.pod
+    note: {en: "The pod of {{ balancer.name }} on {{ item.name }} can be copied to another machine", zh: "{{ item.name }} 上的 {{ balancer.name }} Pod 可复制到其他机器"}
+    on: "{{ item.name }}"
+    call: pod_assert_expected {{ balancer.service }} {{ balancer.file }}
+  - each: balancers
     note: {en: "{% if balancer.is_whole %}{{ balancer.name }} on {{ item.name }} forwards{% else %}{{ balancer.file }} on {{ item.name }} forwards{% endif %} to the API, and serves nothing else", zh: "{{ item.name }} 上的 {% if balancer.is_whole %}{{ balancer.name }}{% else %}{{ balancer.file }}{% endif %} 只转发到 API，不提供其他服务"}
     on: "{{ item.name }}"
-    shell: |
-      set -euo pipefail
-      {{ shell.here(item) }}
-      {% if balancer.daemon.pod %}
-      {{ daemon.is_as_expected(balancer.daemon, item) }}
-      {{ balancer_program.is_new_enough(balancer) }}
-      {% endif %}
-      {{ balancer_program.alone(balancer) }}
-      grep -qx api <<< "$served" || { echo 'nothing there passes connections at port {{ balancer.port }} on' >&2; exit 1; }
-      echo '{{ balancer.name }} routes to the API servers, and to nothing else'
-    expect: "{{ balancer.name }} routes to the API servers, and to nothing else"
+    call: balancer_assert_only_api
     timeoutSeconds: 60
 trouble:
-  - symptom: {en: "{{ balancer.name }} serves more than the API (`has more than the API`)", zh: "{{ balancer.name }} 除 API 外还提供其他服务（`has more than the API`）"}
+  - symptom: {en: "`expected {{ balancer.service }} to serve only the API`", zh: "`expected {{ balancer.service }} to serve only the API`（还承担其他服务）"}
     action: {en: "{{ balancer_program.separate_first(balancer, 'en') }}", zh: "{{ balancer_program.separate_first(balancer, 'zh') }}"}
   - when: balancer.daemon.pod
     symptom: {en: "`the pod of {{ balancer.service }} …`", zh: "`the pod of {{ balancer.service }} …`"}

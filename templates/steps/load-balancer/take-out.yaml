@@ -4,9 +4,5 @@ run:
   - each: without_health_check
     note: {en: "Take {{ here.name }} out of nginx on {{ item.name }}", zh: "将 {{ here.name }} 从 {{ item.name }} 的 nginx 中摘除"}
     on: "{{ item.name }}"
-    shell: |
-      set -euo pipefail
-      {{ shell.here(item) }}
-      {{ balancer_program.mark_server(balancer, here, api.port, ' down') }}
-      {{ balancing.reloaded(balancer) }}
+    call: nginx_mark_server {{ here.name }} down
     timeoutSeconds: 60

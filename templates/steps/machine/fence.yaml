@@ -6,60 +6,27 @@ why:
 preconditions:
   - note: {en: "The API is available without it", zh: "没有该节点时 API 仍可用"}
     on: workstation
-    shell: |
-      set -euo pipefail
-      {{ api.ready }}
-    expect: ^ok
+    call: api_assert_ready {{ api.url }}
     timeoutSeconds: 60
     retryEverySeconds: 5
 run:
   - note: {en: "Switch it off now and confirm it; this command waits for your confirmation, for up to four hours", zh: "请现在断开其电源并予以确认；本命令只等待你的确认，最长四小时"}
     on: workstation
-    shell: |
-      set -euo pipefail
-      umask 077
-      mkdir -p "${REPLANK_RECORD:-$HOME/replank-backups}/{{ migration }}"
-      file="${REPLANK_RECORD:-$HOME/replank-backups}/{{ migration }}/{{ here.name }}.is-off"
-      # A word that was given long before this command was about an earlier failure: a machine that was repaired in between is asked about again.
-      if [ -n "$(find "$file" -mmin +10 2>/dev/null)" ]; then rm -f "$file"; fi
-      cat <<'WHAT_TO_DO'
-      Make sure now that {{ here.name }} ({{ here.address }}) is off and stays off:
-        * power off at its management board or hypervisor, and seen to be off there, or its cables out
-        * it does not start by itself: no automatic power-on, no restart by the hypervisor
-        * its disk is not put into another machine before it is wiped
-      WHAT_TO_DO
-      echo "Then, on this workstation, in another terminal:"
-      printf '  echo {{ here.name }} > %q\n' "$file"
-      echo 'If another machine has been given {{ here.address }} since, say that as well:'
-      printf "  echo 'its address belongs to another machine' >> %q\n" "$file"
-      SECONDS=0
-      until [ "$(head -n 1 "$file" 2>/dev/null || true)" = '{{ here.name }}' ]; do
-        [ "$SECONDS" -lt 14400 ] || { echo 'nobody has confirmed it within four hours; run this step again' >&2; exit 1; }
-        sleep 5
-      done
-      echo 'a person says that {{ here.name }} is off'
+    call: fence_wait_for_confirmation {{ here.name }}
     timeoutSeconds: 14460
-    expect: is off
 verify:
   - note: {en: "Nothing responds at its address", zh: "其地址没有任何响应"}
     on: workstation
-    shell: |
-      set -euo pipefail
-      {{ failed.said_off(migration, here) }}
-      {{ failed.is_silent(here) }}
-      echo '{{ here.name }} does not answer'
-    expect: does not answer
+    call: fence_assert_silent {{ here.name }}
     timeoutSeconds: 120
 rollback:
   - note: {en: "Withdraw the confirmation", zh: "撤回确认"}
     on: workstation
-    shell: |
-      set -euo pipefail
-      rm -f "${REPLANK_RECORD:-$HOME/replank-backups}/{{ migration }}/{{ here.name }}.is-off"
+    call: fence_withdraw {{ here.name }}
 leaves:
   - "~/replank-backups/{{ migration }}"
 trouble:
-  - symptom: {en: "`it runs, and must be off`: something responds at its address", zh: "`it runs, and must be off`：其地址有响应"}
+  - symptom: {en: "`expected {{ here.name }} to be off`: something responds at its address", zh: "`expected {{ here.name }} to be off`：其地址上仍有响应"}
     action: {en: "It is not off, or another machine has its address today. In the second case, confirm that as well, with the last line that the command prints, and run this step again. Otherwise do not continue: a machine that responds has not failed. If it can be repaired, remove `state: failed` from the spec and compile the plan again.", zh: "说明它并未关机，或其地址现已分配给其他机器。若是后者，请按命令输出中的最后一行一并确认，然后重做本步骤。否则不要继续：有响应的机器不是已故障的机器。若可以修复，请从 spec 中删除 `state: failed`，并重新生成计划。"}
 pause: {en: "Yes.", zh: "可以。"}
 unlike:

@@ -6,124 +6,80 @@ why:
 preconditions:
   - note: {en: "A person has confirmed that it is off, and nothing responds at its address", zh: "已有人确认它处于关机状态，且其地址没有响应"}
     on: workstation
-    shell: |
-      set -euo pipefail
-      {{ failed.is_fenced(migration, here) }}
-    expect: is off
+    call: fence_assert_off {{ here.name }}
     timeoutSeconds: 120
   - note: {en: "The API is available without it", zh: "没有该节点时 API 仍可用"}
     on: workstation
-    shell: |
-      set -euo pipefail
-      {{ api.kubectl }} get --raw=/readyz
-    expect: ^ok
+    call: api_assert_ready {{ api.url }}
     timeoutSeconds: 60
     retryEverySeconds: 5
   - when: carries_member
     note: {en: "The members that respond are voters, and have quorum", zh: "有响应的成员均为投票成员，且达到法定人数"}
     on: "{{ etcd.witness.name }}"
-    shell: |
-      set -euo pipefail
-      etcdctl() { {{ etcd.ctl }} --endpoints='{{ after.endpoints }}' "$@"; }
-      {{ shell.voting(after, '', etcd.failed) }}
-      etcdctl endpoint health
-    expect: all voting and started
+    call: etcd_assert_healthy {{ after | names }} {{ etcd.failed | names }}
     timeoutSeconds: 60
     retryEverySeconds: 5
   - note: {en: "Every volume on it is declared in the spec and is recreated later", zh: "该机器上的卷均已在 spec 中声明，稍后重建"}
     on: workstation
-    shell: |
-      set -euo pipefail
-      {{ volume.none_but(api.kubectl, here, recovered_later) }}
-      if [ -n "$bound" ]; then printf 'these volumes lay on {{ here.name }}, and the spec does not say under storage what becomes of them:\n%s\n' "$bound" >&2; exit 1; fi
-      echo 'no other volume lay on it'
-    expect: no other volume lay on it
+    call: node_assert_no_volumes {{ here.name }} {{ recovered_later | names }}
     timeoutSeconds: 60
     retryEverySeconds: 5
 run:
+  - when: carries_member
+    note: {en: "Take a snapshot of etcd", zh: "创建 etcd 快照"}
+    on: "{{ etcd.witness.name }}"
+    call: etcd_snapshot
+    timeoutSeconds: 600
   - when: member_goes_first
     note: {en: "Remove its member from etcd", zh: "从 etcd 中移除其成员"}
     on: "{{ etcd.witness.name }}"
-    shell: |
-      set -euo pipefail
-      etcdctl() { {{ etcd.ctl }} --endpoints='{{ etcd.others.endpoints }}' "$@"; }
-      {{ store.member_removed(here.name, member.peer_url) }}
-    expect: is no member
+    call: etcd_remove_member {{ here.name }} {{ etcd.others | names }}
     timeoutSeconds: 300
   - note: {en: "Delete the Node object{% if has_password %} and its node-password Secret{% endif %}", zh: "删除节点{% if has_password %}及其 node-password Secret{% endif %}"}
     on: workstation
-    shell: |
-      set -euo pipefail
-      {{ node.forgotten(api, here.name, has_password) }}
+    call: |-
+      {{ 'node_delete_with_password' if has_password else 'node_start_deletion' }} {{ here.name }}
     timeoutSeconds: 120
-    expect: no longer has
   - when: node_takes_member
     note: {en: "Wait until k3s has removed its member from etcd; if it does not, remove the member", zh: "等待 k3s 将其成员移出 etcd；若未移出，则直接移除"}
     on: "{{ etcd.witness.name }}"
-    shell: |
-      set -euo pipefail
-      etcdctl() { {{ etcd.ctl }} --endpoints='{{ after.endpoints }}' "$@"; }
-      for _ in $(seq 24); do
-        members=$(etcdctl member list)
-        case $members in *', {{ member.peer_url }},'*) sleep 5 ;; *) break ;; esac
-      done
-      {{ store.member_removed(here.name, member.peer_url) }}
+    call: k3s_await_member_removal {{ here.name }} {{ after | names }}
     timeoutSeconds: 420
-    expect: is no member
   - note: {en: "Wait until the Node object is gone", zh: "等待节点删除完成"}
     on: workstation
-    shell: |
-      set -euo pipefail
-      {{ node.let_go_of(api, here.name) }}
+    call: node_wait_deleted {{ here.name }}
     timeoutSeconds: 300
-    expect: the node is gone
 verify:
   - note: {en: "The Node object is gone, and the node has not registered again", zh: "节点已删除，且没有重新注册"}
     on: workstation
-    shell: |
-      set -euo pipefail
-      sleep 10
-      {{ shell.nodes_called(api.kubectl, here.name) }}
-      echo "nodes called {{ here.name }}: $found"
-      [ "$found" = 0 ]
-    expect: "nodes called {{ here.name }}: 0"
+    call: node_assert_stays_absent {{ here.name }}
     timeoutSeconds: 60
     retryEverySeconds: 5
   - when: carries_member
-    note: {en: "Only the other machines are etcd members, and etcd accepts a write", zh: "etcd 成员只剩其余机器，且可以写入"}
+    note: {en: "It is not an etcd member any more", zh: "它已不是 etcd 成员"}
     on: "{{ etcd.witness.name }}"
-    shell: |
-      set -euo pipefail
-      etcdctl() { {{ etcd.ctl }} --endpoints='{{ after.endpoints }}' "$@"; }
-      members=$(etcdctl member list)
-      case $members in *', {{ member.peer_url }},'*) echo '{{ here.name }} is still a member' >&2; exit 1 ;; esac
-      {{ shell.voting(after, '', etcd.failed) }}
-      etcdctl endpoint health
-      etcdctl put 'replank/{{ migration }}' '{{ step }}'
-    expect: OK
+    call: etcd_assert_not_member {{ here.name }} {{ after | names }}
+    timeoutSeconds: 60
+    retryEverySeconds: 5
+  - when: carries_member
+    note: {en: "The other etcd members are healthy voters, and accept writes", zh: "其余 etcd 成员均为健康的投票成员，且可写入"}
+    on: "{{ etcd.witness.name }}"
+    call: etcd_assert_writable {{ after | names }} {{ etcd.failed | names }}
     timeoutSeconds: 60
     retryEverySeconds: 5
   - when: is_server
     note: {en: "The endpoints of the `kubernetes` Service no longer include it", zh: "`kubernetes` Service 的 Endpoints 中已不包含它"}
     on: workstation
-    shell: |
-      set -euo pipefail
-      published=$({{ api.kubectl }} get endpoints kubernetes -n default -o jsonpath='{.subsets[*].addresses[*].ip}' 2>/dev/null)
-      case " $published " in
-        *' {{ here.address }} '*) echo "the endpoints are $published" >&2; exit 1 ;;
-        '  ') echo 'the Service has no endpoints' >&2; exit 1 ;;
-      esac
-      echo "the endpoints of the API are $published"
-    expect: the endpoints of the API are
+    call: api_assert_endpoint {{ here.address }} absent
     timeoutSeconds: 180
     retryEverySeconds: 5
 noWayBack:
   en: "{% if carries_member %}The identity and the data of a removed member can never be used again. {% endif %}{% if comes_back %}The next steps add {{ here.name }} as a new machine.{% else %}If {{ here.name }} is repaired, it joins as a new machine, with an empty disk.{% endif %}"
   zh: "{% if carries_member %}被移除成员的身份与数据不可再用。{% endif %}{% if comes_back %}后续步骤会将 {{ here.name }} 作为新机器重新加入。{% else %}若 {{ here.name }} 修复，须清空磁盘后作为新机器加入。{% endif %}"
 trouble:
-  - symptom: {en: "`it runs, and must be off`: something responds at its address", zh: "`it runs, and must be off`：其地址有响应"}
+  - symptom: {en: "`expected {{ here.name }} to be off`: something responds at its address", zh: "`expected {{ here.name }} to be off`：其地址上仍有响应"}
     action: {en: "Stop. Make sure first that it is off, as the step `25-recover-failed/{{ here.name }}.fence` says.", zh: "立即停止。请先按步骤 `25-recover-failed/{{ here.name }}.fence` 的说明确保它已关机。"}
-  - symptom: {en: "`these volumes lay on …`: volumes on it are not declared", zh: "`these volumes lay on …`：该机器上有未声明的卷"}
+  - symptom: {en: "`expected no local PersistentVolume on …`: volumes on it are not declared", zh: "`expected no local PersistentVolume on …`：其上有未声明的卷"}
     action: {en: "Their data is on a machine that does not respond. Declare them under `storage`, with the data that may be lost, and compile the plan again. Or restore the data from the application's own backup, and delete the PVC and the volume yourself.", zh: "它们的数据位于没有响应的机器上。请在 spec 的 `storage` 中声明（包括哪些数据可以丢失），并重新生成计划；或从应用自身的备份恢复数据，再自行删除 PVC 与 PV。"}
   - symptom: {en: "A released pod does not start on another node: `Multi-Attach error`", zh: "释放出的 Pod 在其他节点上无法启动，并报 `Multi-Attach error`"}
     action: {en: "Its network volume is still attached to {{ here.name }}. Kubernetes detaches it after six minutes, and the pod then starts by itself.", zh: "它的网络卷仍挂接在 {{ here.name }} 上。Kubernetes 会在六分钟后将其分离，随后 Pod 自行启动。"}

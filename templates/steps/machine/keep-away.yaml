@@ -7,46 +7,25 @@ preconditions:
   - when: was_node
     note: {en: "The Node object is gone", zh: "集群中已无该节点"}
     on: workstation
-    shell: |
-      set -euo pipefail
-      {{ shell.nodes_called(api.kubectl, here.name) }}
-      echo "nodes called {{ here.name }}: $found"
-      [ "$found" = 0 ]
-    expect: "nodes called {{ here.name }}: 0"
+    call: node_assert_absent {{ here.name }}
     timeoutSeconds: 60
     retryEverySeconds: 5
 run:
-  - note: {en: "It is still switched off", zh: "它仍处于关机状态"}
+  - note: {en: "It is still switched off; wipe its disk before it is used again", zh: "它仍处于关机状态；再次使用前请清空其磁盘"}
     on: workstation
-    shell: |
-      set -euo pipefail
-      {{ failed.said_off(migration, here) }}
-      {{ failed.is_silent(here) }}
-      echo '{{ here.name }} is off; wipe its disk before it is used again'
+    call: fence_assert_silent {{ here.name }}
     timeoutSeconds: 120
-    expect: is off
 verify:
   - when: "!asks_etcd"
     note: {en: "The node has not registered again", zh: "该节点没有重新注册"}
     on: workstation
-    shell: |
-      set -euo pipefail
-      {{ shell.nodes_called(api.kubectl, here.name) }}
-      echo "nodes called {{ here.name }}: $found"
-      [ "$found" = 0 ]
-    expect: "nodes called {{ here.name }}: 0"
+    call: node_assert_absent {{ here.name }}
     timeoutSeconds: 60
     retryEverySeconds: 5
   - when: asks_etcd
     note: {en: "No etcd member has its address", zh: "etcd 成员中没有它的地址"}
     on: "{{ etcd.witness.name }}"
-    shell: |
-      set -euo pipefail
-      etcdctl() { {{ etcd.ctl }} {{ etcd.endpoints_flag }}='{{ etcd.voters.endpoints }}' "$@"; }
-      members=$(etcdctl member list)
-      case $members in *'//{{ here.host }}:'*) echo '{{ here.name }} is still a member' >&2; exit 1 ;; esac
-      echo 'etcd no longer has {{ here.name }}'
-    expect: etcd no longer has
+    call: etcd_assert_not_member {{ here.name }} {{ etcd.voters | names }}
     timeoutSeconds: 60
     retryEverySeconds: 5
 noWayBack:

@@ -8,62 +8,28 @@ why:
 preconditions:
   - note: {en: "Its clock agrees with the workstation's", zh: "时钟与操作机一致"}
     on: workstation
-    shell: |
-      set -euo pipefail
-      theirs=$({{ here.ssh }} 'date +%s' </dev/null)
-      skew=$(( theirs - $(date +%s) ))
-      echo "clock skew: ${skew#-} s"
-      [ "${skew#-}" -le 2 ]
-    expect: "clock skew: [012] s"
+    call: assert_clock {{ here.name }}
     timeoutSeconds: 30
-  - note: {en: "It is the machine that the plan names", zh: "确认是计划中的机器"}
-    on: "{{ here.name }}"
-    shell: |
-      set -euo pipefail
-      {{ shell.here(here) }}
-      echo 'this is {{ here.name }}'
-    expect: this is {{ here.name }}
   - when: is_named_by_host
     note: {en: "Its host name is the name that its node will have", zh: "其主机名与将要使用的节点名一致"}
     on: "{{ here.name }}"
-    shell: |
-      set -euo pipefail
-      {{ shell.here(here) }}
-      name=$(hostname)
-      [ "$name" = '{{ here.name }}' ] || { {{ shell.other_name(here) }}; exit 1; }
-      echo 'its host name is {{ here.name }}'
-    expect: its host name is {{ here.name }}
+    call: assert_hostname
 run:
   - ship: hosts
   - note: {en: "Write the names to /etc/hosts, as one block that can be replaced", zh: "将名称以可替换的整块写入 /etc/hosts"}
     on: "{{ here.name }}"
-    shell: |
-      set -euo pipefail
-      {{ shell.here(here) }}
-      awk '/^# replank {{ cluster }}: begin$/ { skip = 1 } !skip { print } /^# replank {{ cluster }}: end$/ { skip = 0 }' /etc/hosts > /etc/hosts.replank-new
-      cat /etc/hosts.replank >> /etc/hosts.replank-new
-      cat /etc/hosts.replank-new > /etc/hosts
-      rm -f /etc/hosts.replank-new /etc/hosts.replank
+    call: hosts_write_block /etc/hosts.replank
 verify:
   - note: {en: "Its name resolves to its address", zh: "名称可解析到其地址"}
     on: "{{ here.name }}"
-    shell: |
-      set -euo pipefail
-      getent ahosts '{{ here.name }}' | awk '$1 == "{{ here.address }}" { found = 1 } END { exit !found }'
-      echo '{{ here.name }} is {{ here.address }}'
-    expect: "{{ here.name }} is "
+    call: assert_resolves {{ here.name }} {{ here.address }}
 noWayBack:
   en: "{% if remove_leftovers %}The older installation on {{ here.name }} is removed with its data, and cannot be brought back.{% endif %}"
   zh: "{% if remove_leftovers %}{{ here.name }} 上的旧安装及其数据将被删除，无法恢复。{% endif %}"
 rollback:
   - note: {en: "Remove the block from /etc/hosts", zh: "从 /etc/hosts 中移除该块"}
     on: "{{ here.name }}"
-    shell: |
-      set -euo pipefail
-      {{ shell.here(here) }}
-      awk '/^# replank {{ cluster }}: begin$/ { skip = 1 } !skip { print } /^# replank {{ cluster }}: end$/ { skip = 0 }' /etc/hosts > /etc/hosts.replank-new
-      cat /etc/hosts.replank-new > /etc/hosts
-      rm -f /etc/hosts.replank-new
+    call: hosts_write_block
 trouble:
   - when: is_named_by_host
     symptom: {en: "Its host name is different", zh: "主机名不符"}

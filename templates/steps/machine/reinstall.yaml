@@ -7,80 +7,29 @@ risk:
   en: "{% if was_member %}Until this machine joins again, etcd has only {{ etcd.voters.count }} members.{% endif %}"
   zh: "{% if was_member %}在该机器重新加入之前，etcd 只有 {{ etcd.voters.count }} 个成员。{% endif %}"
 preconditions:
-  - note: {en: "It is neither a node nor an etcd member any more", zh: "它已不是集群节点，也不是 etcd 成员"}
+  - note: {en: "It is not a node any more", zh: "它已不是节点"}
     on: workstation
-    shell: |
-      set -euo pipefail
-      {{ shell.nodes_called(api.kubectl, here.name) }}
-      [ "$found" = 0 ] || { echo '{{ here.name }} is a node of the cluster: remove it first' >&2; exit 1; }
-      members=$({{ etcd.witness.ssh }} "{{ etcd.witness.sudo }}{{ etcd.ctl }} --endpoints='{{ etcd.voters.endpoints }}' member list" </dev/null)
-      case $members in *', {{ member.peer_url }},'*) echo '{{ here.name }} is a member of etcd: remove it first' >&2; exit 1 ;; esac
-      echo 'the cluster does not know it any more'
-    expect: the cluster does not know it any more
+    call: node_assert_absent {{ here.name }}
+    timeoutSeconds: 60
+    retryEverySeconds: 5
+  - note: {en: "It is not an etcd member", zh: "它不是 etcd 成员"}
+    on: "{{ etcd.witness.name }}"
+    call: etcd_assert_not_member {{ here.name }} {{ etcd.voters | names }}
     timeoutSeconds: 60
     retryEverySeconds: 5
 run:
   - note: {en: "Reinstall the machine with {{ os.name }} now; this command only waits for the result, for up to four hours", zh: "请你现在重装系统为 {{ os.name }}；本命令只等待结果，最长四小时"}
     on: workstation
-    shell: |
-      set -euo pipefail
-      {{ shell.is_system(os) }}
-      cat <<'WHAT_TO_DO'
-      Install {{ os.name }} on {{ here.name }} now:
-        * what is on its disk is lost: bring away what does not belong to the cluster
-        * the same host name, {{ here.name }}, and the same address, {{ here.address }}
-        * user {{ here.user }}, with your key{% if kubean is defined %} and that of kubean's operator{% endif %} in authorized_keys{% if here.sudo %}, and sudo without a password{% endif %}
-
-        * python3, and the time from the same servers as everywhere else
-        {% for file in brought %}
-        * {{ file }}, the same as on the other machines
-        {% endfor %}
-      Its host key is another one afterwards. Compare the new one with what the console shows, then:
-        ssh-keygen -R '{% if here.port == 22 %}{{ here.address }}{% else %}[{{ here.address }}]:{{ here.port }}{% endif %}'
-        ssh -p {{ here.port }} {{ here.user }}@{{ here.address }}
-      WHAT_TO_DO
-      SECONDS=0
-      before=
-      while [ "$SECONDS" -lt 14400 ]; do
-        # Nobody accepts a host key here: that is left to the person who can see the console.
-        if system=$({{ here.ssh }} '. /etc/os-release; echo "$ID $VERSION_ID"' </dev/null 2>/dev/null | tail -n 1); then
-          if is_system "${system% *}" "${system##* }"; then echo '{{ here.name }} runs {{ os.name }}'; exit 0; fi
-          now="{{ here.name }} runs $system"
-        else
-          complaint=$({{ here.ssh }} true </dev/null 2>&1 || true)
-          case $complaint in
-            *'REMOTE HOST IDENTIFICATION HAS CHANGED'* | *'Host key verification failed'*) now='it has another host key: compare it with the console, then do as said above' ;;
-            *'Permission denied'*) now='it answers, and does not know your key' ;;
-            *) now='it does not answer' ;;
-          esac
-        fi
-        if [ "$now" != "$before" ]; then echo "waiting: $now"; before=$now; fi
-        sleep 15
-      done
-      echo '{{ here.name }} does not run {{ os.name }} after four hours; run this step again to go on waiting' >&2
-      exit 1
+    call: os_wait_for_reinstallation {{ here.name }} {{ os.id }} {{ os.version }} "your key{% if kubean is defined %} and that of kubean's operator{% endif %}" {{ brought | join(' ') }}
     timeoutSeconds: 14520
-    expect: "{{ here.name }} runs {{ os.name }}"
 verify:
   - note: {en: "It is the same machine, with the new operating system", zh: "机器未变，操作系统已更换"}
     on: "{{ here.name }}"
-    shell: |
-      set -euo pipefail
-      {{ shell.here(here) }}
-      {{ shell.is_system(os) }}
-      {{ shell.fits(here, os) }}
-      echo 'it runs {{ os.name }}, as {{ here.name }}'
-    expect: it runs
+    call: os_assert {{ os.id }} {{ os.version }}
     timeoutSeconds: 60
   - note: {en: "Its clock agrees with the workstation's", zh: "时钟与操作机一致"}
     on: workstation
-    shell: |
-      set -euo pipefail
-      theirs=$({{ here.ssh }} 'date +%s' </dev/null)
-      skew=$(( theirs - $(date +%s) ))
-      echo "clock skew: ${skew#-} s"
-      [ "${skew#-}" -le 2 ]
-    expect: "clock skew: [012] s"
+    call: assert_clock {{ here.name }}
     timeoutSeconds: 300
     retryEverySeconds: 15
 noWayBack:

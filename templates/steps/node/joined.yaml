@@ -3,20 +3,14 @@
 run:
   - note: {en: "The node has registered, and is Ready", zh: "节点已注册并就绪"}
     on: workstation
-    shell: |
-      set -euo pipefail
-      {{ api.kubectl | replace('--request-timeout=20s', '--request-timeout=0') }} wait --for=condition=Ready 'node/{{ here.name }}' --timeout=60s
-    expect: condition met
+    call: node_wait_ready {{ here.name }}
     timeoutSeconds: 300
     retryEverySeconds: 2
   - note: {en: "A pod with the pod network runs on it; the pod is deleted again", zh: "使用 Pod 网络的 Pod 可在该节点上运行；随后删除该 Pod"}
     on: workstation
-    shell: |
-      set -euo pipefail
-      {{ node.run_probe_pod(api.kubectl, here) }}
-    expect: a pod has run
+    call: node_assert_pod_starts {{ here.name }}
     timeoutSeconds: 240
     retryEverySeconds: 60
 trouble:
-  - symptom: {en: "`no pod with the pod network starts on …`", zh: "`no pod with the pod network starts on …`（节点上无法启动使用 Pod 网络的 Pod）"}
+  - symptom: {en: "`expected a pod with the pod network to start`", zh: "`expected a pod with the pod network to start`（节点上无法启动使用 Pod 网络的 Pod）"}
     action: {en: "The lines above it are the events of the pod. `failed to find plugin`: the container runtime on {{ here.name }} looks for CNI plugins in another directory than the one that has them (`bin_dir` of containerd). `already has an IP address`: the machine still has the bridge of an earlier cluster, so reboot it. Otherwise read the log of the network plugin's pod on this node. Then run this step again.", zh: "该消息之前的几行是 Pod 的事件。`failed to find plugin`：{{ here.name }} 上的容器运行时在别的目录中查找 CNI 插件（containerd 的 `bin_dir`）。`already has an IP address`：机器上仍有旧集群的网桥，请重启机器。其他情况请查看该节点上网络插件 Pod 的日志。然后重新执行本步骤。"}

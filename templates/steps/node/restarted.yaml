@@ -2,9 +2,6 @@
 run:
   - note: {en: "The kubelet has reported since the restart, and the node is Ready", zh: "kubelet 重启后已上报状态，节点就绪"}
     on: workstation
-    shell: |
-      set -euo pipefail
-      {{ node.wait_reported_and_ready(api.kubectl, here) }}
-    expect: condition met
+    call: node_wait_reported {{ here.name }}
     timeoutSeconds: 360
     retryEverySeconds: 5

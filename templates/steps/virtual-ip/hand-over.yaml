@@ -10,107 +10,39 @@ preconditions:
   - each: staying
     note: {en: "{{ item.name }} is ready to take the address", zh: "{{ item.name }} 可以接管该地址"}
     on: "{{ item.name }}"
-    shell: |
-      set -euo pipefail
-      {{ shell.here(item) }}
-      {{ daemon.runs(virtual_ip.daemon) }}
-      if grep -qs '^# Made by replank ' /etc/keepalived/check_apiserver.sh; then /etc/keepalived/check_apiserver.sh; fi
-      {{ shell.api_responds(api, virtual_ip.own_url) }} > /dev/null
-      {{ vrrp.no_fault(virtual_ip.daemon) }}
-      echo 'ready to take the address'
-    expect: ready to take the address
+    call: handover_assert_ready
     timeoutSeconds: 60
     retryEverySeconds: 5
 run:
   - note: {en: "Record which machine holds the address, for the rollback", zh: "记录当前持有者，供回滚使用"}
     on: workstation
-    shell: |
-      set -euo pipefail
-      mkdir -p "${REPLANK_RECORD:-$HOME/replank-backups}/{{ migration }}"
-      {{ shell.holders(everyone, virtual_ip.address) }}
-      file="${REPLANK_RECORD:-$HOME/replank-backups}/{{ migration }}/virtual-ip-holder"
-      # A second run must not forget who held it before the first. At an instant without a holder nothing is noted.
-      [ -s "$file" ] || [ "$(wc -w <<< "$holders")" = 1 ] || { echo "expected one holder of the address, found:$holders" >&2; exit 1; }
-      [ -s "$file" ] || printf '%s\n' "$holders" > "$file"
-      echo "held by:$(cat "$file")"
-    expect: "held by: [a-z0-9.-]+$"
+    call: handover_record_holder {{ everyone | names }}
     timeoutSeconds: 120
   - each: leaving
     note: {en: "{{ item.name }}: stop keepalived, unless the machine holds the address", zh: "{{ item.name }}：若未持有该地址，则停止 keepalived"}
     on: "{{ item.name }}"
-    shell: |
-      set -euo pipefail
-      {{ shell.here(item) }}
-      if ip -o addr show to '{{ virtual_ip.address }}' | grep -q .; then
-        echo 'holds the address: stops last'
-      else
-        {{ daemon.disabled(virtual_ip.daemon) | indent(2) }}
-        echo 'stopped as a backup'
-      fi
-    expect: stops last|stopped as a backup
+    call: handover_stop_backup
     timeoutSeconds: 60
   - each: leaving
     note: {en: "{{ item.name }}: if the machine holds the address, close its connections and release the address", zh: "{{ item.name }}：若持有该地址，则断开其连接并释放地址"}
     on: "{{ item.name }}"
-    shell: |
-      set -euo pipefail
-      {{ shell.here(item) }}
-      {% if virtual_ip.has_balancer %}
-      if {{ daemon.runs(virtual_ip.daemon) }}; then
-        {{ vrrp.connections_end_and_address_goes(virtual_ip, service) | indent(2) }}
-      fi
-      {{ daemon.stopped(virtual_ip.daemon, 'disable') }}
-      {% if item.retires %}
-      {{ balancing.ended(balancer) }}
-      {% else %}
-      {{ daemon.started(service, 'restart') }}
-      {% endif %}
-      {% elif not service %}
-      {{ daemon.disabled(virtual_ip.daemon) }}
-      {% else %}
-      if {{ daemon.runs(virtual_ip.daemon) }}; then
-        systemctl stop {{ service.name }}
-        {{ daemon.disabled(virtual_ip.daemon) | indent(2) }}
-      fi
-      # Also where an earlier run was interrupted after the stop.
-      systemctl start --no-block {{ service.name }}
-      {% endif %}
-      echo 'keepalived is stopped'
-    expect: keepalived is stopped
+    call: handover_stop_holder{% if item.retires and balancer %} balancer_retire{{ ' check' if not balancer.is_proved }}{% endif %}
     timeoutSeconds: 120
 verify:
   - note: {en: "Exactly one machine holds the address, and it is a candidate that stays", zh: "该地址只由一台保留的候选节点持有"}
     on: workstation
-    shell: |
-      set -euo pipefail
-      {{ shell.holders(everyone, virtual_ip.address) }}
-      echo "held by:$holders"
-    expect: "^held by: ({% for m in staying %}{{ m.name }}{% if not loop.last %}|{% endif %}{% endfor %})$"
+    call: vip_assert_holder {{ everyone | names }} {{ staying | names }}
     timeoutSeconds: 60
     retryEverySeconds: 5
   - note: {en: "The API responds at the virtual IP", zh: "通过虚拟 IP 可访问 API"}
     on: workstation
-    shell: |
-      set -euo pipefail
-      kubectl --server=https://{{ virtual_ip.host }}:{{ virtual_ip.api_port }}{% if virtual_ip.name %} --tls-server-name={{ virtual_ip.name }}{% endif %} --request-timeout=20s get --raw=/readyz
-    expect: ^ok
+    call: api_assert_ready https://{{ virtual_ip.host }}:{{ virtual_ip.api_port }} {{ virtual_ip.name or '' }}
     timeoutSeconds: 90
     retryEverySeconds: 5
   - each: leaving
     note: {en: "{% if item.retires and virtual_ip.has_balancer %}{{ item.name }} forwards no traffic any more{% else %}{{ item.name }} serves its own API again{% endif %}", zh: "{% if item.retires and virtual_ip.has_balancer %}{{ item.name }} 不再转发流量{% else %}{{ item.name }} 的 API 已恢复{% endif %}"}
     on: "{{ item.name }}"
-    shell: |
-      set -euo pipefail
-      {% if item.retires and virtual_ip.has_balancer %}
-      {{ balancing.is_gone(balancer) }}
-      if {{ daemon.is_enabled(virtual_ip.daemon) }}; then exit 1; fi
-      echo 'routes no requests, and is no candidate'
-      {% else %}
-      {{ daemon.runs(service) if service else 'systemctl is-active --quiet kubelet' }}
-      if {{ daemon.is_enabled(virtual_ip.daemon) }}; then exit 1; fi
-      echo 'serves, and is no candidate'
-      {% endif %}
-    expect: and is no candidate
+    call: handover_assert_done{{ ' retired' if item.retires and balancer }}
     timeoutSeconds: 180
     retryEverySeconds: 5
 rollback:
@@ -118,118 +50,18 @@ rollback:
     each: leaving
     note: {en: "{{ item.name }}: start {{ balancer.name }} before the address comes back", zh: "{{ item.name }}：在虚拟 IP 漂回之前启动 {{ balancer.name }}"}
     on: "{{ item.name }}"
-    shell: |
-      set -euo pipefail
-      {{ shell.here(item) }}
-      {{ balancing.listens_again(balancer) }}
-  - note: {en: "If a candidate that this step stopped held the address before: release it on the candidates that stay, on the holder last", zh: "若虚拟 IP 原先在本步骤停止的候选节点上：由保留的候选节点逐台释放，当前持有者最后释放"}
+    call: balancer_undo_retire
+  - note: {en: "If a candidate that this step stopped held the address: release it on the candidates that stay, and let that one take it", zh: "若地址原由本步骤停止的候选机器持有：在保留的候选机器上释放地址，再由原持有者接管"}
     on: workstation
-    shell: |
-      set -euo pipefail
-      noted="${REPLANK_RECORD:-$HOME/replank-backups}/{{ migration }}/virtual-ip-holder"
-      if [ ! -e "$noted" ]; then echo 'the step stopped before it noted who holds the address: nobody has to let go'; exit 0; fi
-      before=$(tr -d ' ' < "$noted")
-      leaving=' {% for m in leaving %}{{ m.name }} {% endfor %}'
-      case $leaving in
-        *" $before "*) ;;
-        *) echo "the address was on $before, which stays"; exit 0 ;;
-      esac
-      # Nobody lets go for somebody who does not answer.
-      while read -r name reach; do
-        $reach true || { echo "$name does not answer" >&2; exit 1; }
-      done <<'CANDIDATES'
-      {% for m in leaving %}
-      {{ m.name }} {{ m.ssh | replace('ssh ', 'ssh -n ') }}
-      {% endfor %}
-      CANDIDATES
-      # As on the way there: connections end before the address goes. An old candidate that started first would take it from under them.
-      while read -r name reach; do
-        $reach bash -s <<'THERE' || { echo "$name did not let go, or does not answer" >&2; exit 1; }
-      set -euo pipefail
-      {{ shell.full_path() }}
-      if ip -o addr show to '{{ virtual_ip.address }}' | grep -q .; then
-      {% if virtual_ip.has_balancer %}
-        {{ vrrp.connections_end_and_address_goes(virtual_ip, service) | indent(2) }}
-      {% elif not service %}
-        {{ daemon.stopped(virtual_ip.daemon) | indent(2) }}
-      {% else %}
-        systemctl stop {{ service.name }}
-        {{ daemon.stopped(virtual_ip.daemon) | indent(2) }}
-      {% endif %}
-      else
-        {{ daemon.stopped(virtual_ip.daemon) | indent(2) }}
-      fi
-      {% if service and not virtual_ip.has_balancer %}
-      # Also where an earlier run was interrupted after the stop, and the address is held here no more.
-      systemctl start --no-block {{ service.name }}
-      {% endif %}
-      THERE
-      done <<'CANDIDATES'
-      {% for m in staying | reverse %}
-      {{ m.name }} {{ m.ssh }} {{ m.sudo }}
-      {% endfor %}
-      CANDIDATES
-      echo 'those that stay have let go'
-    expect: those that stay have let go|which stays|nobody has to let go
-    timeoutSeconds: 120
-  - note: {en: "Make the machine that held the address a candidate first: with `nopreempt`, the first one keeps it", zh: "先让原持有者重新成为候选节点：由于 `nopreempt`，先启动者会保留该地址"}
-    on: workstation
-    shell: |
-      set -euo pipefail
-      noted="${REPLANK_RECORD:-$HOME/replank-backups}/{{ migration }}/virtual-ip-holder"
-      before=
-      if [ -e "$noted" ]; then before=$(tr -d ' ' < "$noted"); fi
-      while read -r name reach; do
-        if [ "$name" != "$before" ]; then continue; fi
-        $reach bash -s <<'THERE' || { echo "$name is no candidate, or does not answer" >&2; exit 1; }
-      set -euo pipefail
-      {{ shell.full_path() }}
-      {{ daemon.started(virtual_ip.daemon) }}
-      # Three advertisements and the skew.
-      for _ in $(seq 50); do
-        if ip -o addr show to '{{ virtual_ip.address }}' | grep -q .; then break; fi
-        sleep 0.2
-      done
-      THERE
-      done <<'CANDIDATES'
-      {% for m in leaving %}
-      {{ m.name }} {{ m.ssh }} {{ m.sudo }}
-      {% endfor %}
-      CANDIDATES
-      echo 'the holder comes first'
-    expect: the holder comes first
-    timeoutSeconds: 120
+    call: handover_return {{ leaving | names }} {{ staying | reverse | list | names }}
+    timeoutSeconds: 240
   - each: leaving
     note: {en: "{{ item.name }}: make it a candidate again", zh: "{{ item.name }}：重新成为候选节点"}
     on: "{{ item.name }}"
-    shell: |
-      set -euo pipefail
-      {{ shell.here(item) }}
-      {{ vrrp.old_candidate_again(virtual_ip, balancer) }}
-    expect: ^active$
+    call: handover_restore_candidate{{ ' balancer_undo_retire' if balancer }}
   - note: {en: "Start {% if virtual_ip.has_balancer %}{{ balancer.name }} and {% endif %}keepalived again on the candidates that stay", zh: "在保留的候选节点上重新启动 {% if virtual_ip.has_balancer %}{{ balancer.name }} 与 {% endif %}keepalived"}
     on: workstation
-    shell: |
-      set -euo pipefail
-      while read -r name reach; do
-        $reach bash -s <<'THERE' || { echo "$name is no candidate, or does not answer" >&2; exit 1; }
-      set -euo pipefail
-      {{ shell.full_path() }}
-      {% if virtual_ip.has_balancer %}
-      {{ daemon.started(service) }}
-      {% endif %}
-      {{ daemon.started(virtual_ip.daemon) }}
-      THERE
-      done <<'CANDIDATES'
-      {% for m in staying %}
-      {{ m.name }} {{ m.ssh }} {{ m.sudo }}
-      {% endfor %}
-      CANDIDATES
-      # When the step is done again, somebody else may hold it.
-      noted="${REPLANK_RECORD:-$HOME/replank-backups}/{{ migration }}/virtual-ip-holder"
-      if [ -e "$noted" ]; then {{ shell.brought_back('"$noted"') }}; fi
-      echo 'all are candidates'
-    expect: all are candidates
+    call: handover_finish_rollback {{ staying | names }}
     timeoutSeconds: 120
 leaves:
   - "{{ daemon.leaves(virtual_ip.daemon) }}"

@@ -7,74 +7,36 @@ risk:
   en: "If a reload adds a health check, keepalived 2.0 releases the address for about two seconds, and {{ here.name }} takes it back (seen with 2.0.20; 2.2.7 keeps it). The API is not available at {{ virtual_ip.address }} meanwhile."
   zh: "若 reload 新增了健康检查，keepalived 2.0 会释放该地址约两秒，随后由 {{ here.name }} 重新取得（2.0.20 实测如此；2.2.7 不会释放）。期间无法通过 {{ virtual_ip.address }} 访问 API。"
 preconditions:
-  - note: {en: "The API responds on this machine, and keepalived runs", zh: "本机可访问 API，keepalived 正在运行"}
+  - note: {en: "keepalived runs", zh: "keepalived 正在运行"}
     on: "{{ here.name }}"
-    shell: |
-      set -euo pipefail
-      {{ shell.here(here) }}
-      {{ daemon.runs(virtual_ip.daemon) }}
-      {{ shell.api_responds(api, virtual_ip.own_url) }}
-    expect: ^ok
+    call: keepalived_assert_runs
+    timeoutSeconds: 60
+    retryEverySeconds: 5
+  - note: {en: "The API responds on this machine", zh: "本机上的 API 有响应"}
+    on: "{{ here.name }}"
+    call: api_assert_responds {{ virtual_ip.own_url }}
     timeoutSeconds: 60
     retryEverySeconds: 5
 run:
   - note: {en: "Back up the previous configuration", zh: "备份原有配置"}
     on: "{{ here.name }}"
-    shell: |
-      set -euo pipefail
-      {{ shell.here(here) }}
-      {{ vrrp.kept(migration, step) }}
+    call: keepalived_backup
   - ship: check_apiserver.sh
   - ship: keepalived.conf
   - note: {en: "Check the configuration, then reload keepalived", zh: "校验配置，然后重新加载 keepalived"}
     on: "{{ here.name }}"
-    shell: |
-      set -euo pipefail
-      {{ shell.here(here) }}
-      {% if virtual_ip.daemon.pod %}
-      {{ daemon.entered(virtual_ip.daemon) }}
-      {{ vrrp.written(virtual_ip) }}
-      {{ vrrp.health_check_passes(virtual_ip, 'in_pod ') }}
-      in_pod keepalived --config-test --use-file "$file"
-      {% else %}
-      {{ vrrp.health_check_passes(virtual_ip) }}
-      keepalived --config-test --use-file /etc/keepalived/keepalived.conf
-      systemctl enable keepalived
-      {% endif %}
-      {{ daemon.reloaded(virtual_ip.daemon) }}
-      sleep 5
-      {{ vrrp.no_fault(virtual_ip.daemon) }}
-      {{ vrrp.is_active(virtual_ip.daemon) }}
-    expect: ^active$
+    call: keepalived_apply
     timeoutSeconds: 180
 verify:
   - note: {en: "Exactly one machine holds the address", zh: "恰有一台机器持有该地址"}
     on: workstation
-    shell: |
-      set -euo pipefail
-      {{ shell.holders(everyone, virtual_ip.address) }}
-      echo "held by:$holders"
-    expect: "^held by: [a-z0-9.-]+$"
+    call: vip_assert_holder {{ everyone | names }}
     timeoutSeconds: 60
     retryEverySeconds: 5
 rollback:
-  - on: "{{ here.name }}"
-    shell: |
-      set -euo pipefail
-      {{ shell.here(here) }}
-      {{ vrrp.copy(migration, step) }}
-      if [ ! -e "$archive" ]; then echo 'nothing to bring back here: the step stopped before it changed the configuration'; exit 0; fi
-      tar -tzf "$archive" > /dev/null
-      {% if virtual_ip.daemon.pod %}
-      rm -f /etc/keepalived/check_apiserver.sh.replank /etc/keepalived/keepalived.conf.replank
-      # The pod would not see files that are made anew.
-      tar -C / -xzf "$archive" --overwrite
-      {% else %}
-      rm -f /etc/keepalived/check_apiserver.sh
-      tar -C / -xzf "$archive"
-      {% endif %}
-      {{ daemon.reloaded(virtual_ip.daemon) }}
-      {{ shell.brought_back('"$archive"') }}
+  - note: {en: "Restore the previous configuration, and reload keepalived", zh: "恢复原来的配置，并重新加载 keepalived"}
+    on: "{{ here.name }}"
+    call: keepalived_restore
 leaves:
   - "/var/backups/replank/{{ migration }}"
 trouble:

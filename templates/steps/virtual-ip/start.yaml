@@ -7,85 +7,33 @@ preconditions:
   - when: "!others"
     note: {en: "No machine uses the address yet", zh: "该地址尚未被占用"}
     on: "{{ here.name }}"
-    shell: |
-      set -euo pipefail
-      command -v ping > /dev/null || { echo 'ping is needed' >&2; exit 1; }
-      if ping -c 2 -W 1 '{{ virtual_ip.address }}' > /dev/null 2>&1; then
-        holds=$(ip -o addr show to '{{ virtual_ip.address }}')
-        [ -n "$holds" ] || { echo 'another machine answers at {{ virtual_ip.address }}' >&2; exit 1; }
-      fi
-      echo 'no other machine answers there'
-    expect: no other machine answers there
+    call: keepalived_assert_address_unused
     timeoutSeconds: 30
   - note: {en: "The API responds on this machine", zh: "本机可访问 API"}
     on: "{{ here.name }}"
-    shell: |
-      set -euo pipefail
-      {{ shell.here(here) }}
-      {{ shell.api_responds(api, virtual_ip.own_url) }}
-    expect: ^ok
+    call: api_assert_responds {{ virtual_ip.own_url }}
     timeoutSeconds: 60
     retryEverySeconds: 5
 run:
   - note: {en: "Create the directory, and back up what is already in it", zh: "创建目录，并备份其中已有的内容"}
     on: "{{ here.name }}"
-    shell: |
-      set -euo pipefail
-      {{ shell.here(here) }}
-      install -d -m 0755 /etc/keepalived
-      {{ vrrp.kept(migration, step) }}
+    call: keepalived_backup
   - ship: check_apiserver.sh
   - ship: keepalived.conf
   - note: {en: "{{ 'Write' if virtual_ip.daemon.pod else 'Check' }} the configuration, then start keepalived", zh: "{{ '写入' if virtual_ip.daemon.pod else '校验' }}配置，然后启动 keepalived"}
     on: "{{ here.name }}"
-    shell: |
-      set -euo pipefail
-      {{ shell.here(here) }}
-      {% if virtual_ip.daemon.pod %}
-      {{ vrrp.written(virtual_ip) }}
-      {{ vrrp.health_check_passes(virtual_ip) }}
-      {% else %}
-      {{ vrrp.health_check_passes(virtual_ip) }}
-      test -s /etc/keepalived/keepalived.conf
-      keepalived --config-test --use-file /etc/keepalived/keepalived.conf
-      {% endif %}
-      {{ daemon.enabled(virtual_ip.daemon, 'restart') }}
-      # Three advertisements and the skew, and a second more: by then a candidate that should not take the address has shown that.
-      sleep 5
-      {{ vrrp.no_fault(virtual_ip.daemon) }}
-      {{ vrrp.is_active(virtual_ip.daemon) }}
-    expect: ^active$
+    call: keepalived_start
     timeoutSeconds: 180
 verify:
   - note: {en: "{% if others %}The address stays where it was{% else %}It holds the address{% endif %}", zh: "{% if others %}虚拟 IP 仍在原处{% else %}它持有虚拟 IP{% endif %}"}
     on: workstation
-    shell: |
-      set -euo pipefail
-      {{ shell.holders(everyone, virtual_ip.address) }}
-      echo "held by:$holders"
-    expect: "{% if others %}^held by: ({% for m in others %}{{ m.name }}{% if not loop.last %}|{% endif %}{% endfor %})${% else %}^held by: {{ here.name }}${% endif %}"
+    call: vip_assert_holder {{ everyone | names }} {{ (others or [here]) | names }}
     timeoutSeconds: 60
     retryEverySeconds: 5
 rollback:
-  - on: "{{ here.name }}"
-    shell: |
-      set -euo pipefail
-      {{ shell.here(here) }}
-      if {{ shell.made_in_this_run(migration, step, '/etc/keepalived/keepalived.conf') }}; then
-        {{ daemon.disabled(virtual_ip.daemon) | indent(2) }}
-        rm -f /etc/keepalived/keepalived.conf
-      else
-        echo 'this step has written no keepalived.conf: keepalived is left as it is'
-      fi
-      if {{ shell.made_in_this_run(migration, step, '/etc/keepalived/check_apiserver.sh') }}; then rm -f /etc/keepalived/check_apiserver.sh; fi
-      {% if virtual_ip.daemon.pod %}
-      rm -f /etc/keepalived/check_apiserver.sh.replank /etc/keepalived/keepalived.conf.replank
-      {% endif %}
-      {{ vrrp.copy(migration, step) }}
-      if [ -e "$archive" ]; then
-        tar -C / -xzf "$archive"
-        {{ shell.brought_back('"$archive"') }}
-      fi
+  - note: {en: "Stop keepalived, and restore its previous files", zh: "停止 keepalived，并恢复其原来的文件"}
+    on: "{{ here.name }}"
+    call: keepalived_undo_start
 leaves:
   - "/var/backups/replank/{{ migration }}"
 trouble:

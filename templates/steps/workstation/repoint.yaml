@@ -6,56 +6,23 @@ why:
 preconditions:
   - note: {en: "The API is available at the new address", zh: "可通过新地址访问 API"}
     on: workstation
-    shell: |
-      set -euo pipefail
-      {{ join_ready }}
-    expect: ^ok
+    call: api_assert_ready {{ join_url }}
     timeoutSeconds: 60
     retryEverySeconds: 5
 run:
   - note: {en: "Back up the kubeconfig, and change the server address in it", zh: "备份 kubeconfig，并修改其中的 server 地址"}
     on: workstation
-    shell: |
-      set -euo pipefail
-      mkdir -p "${REPLANK_RECORD:-$HOME/replank-backups}/{{ migration }}"
-      umask 077
-      # Each step keeps its own: a later one does not begin where the first did. Whole or not at all: a second run forgets nothing.
-      kept="${REPLANK_RECORD:-$HOME/replank-backups}/{{ migration }}/{{ step | replace('/', '.') }}.kubeconfig"
-      if [ ! -e "$kept" ]; then
-        kubectl config view --raw > "$kept.part"
-        mv "$kept.part" "$kept"
-      fi
-      context=$(kubectl config current-context)
-      name=$(kubectl config view -o jsonpath="{.contexts[?(@.name==\"$context\")].context.cluster}")
-      kubectl config set-cluster "$name" --server={{ join_url }}
+    call: kubeconfig_repoint {{ join_url }}
 verify:
-  - note: {en: "The kubeconfig names the new address", zh: "kubeconfig 已指向新地址"}
+  - note: {en: "The kubeconfig has the new address, and the API responds through it", zh: "kubeconfig 已是新地址，且可通过它访问 API"}
     on: workstation
-    shell: |
-      set -euo pipefail
-      kubectl config view --minify -o jsonpath='{.clusters[0].cluster.server}{"\n"}'
-    expect: ^{{ join_url | pattern }}$
-    retryEverySeconds: 5
-  - note: {en: "The API responds through this kubeconfig", zh: "通过该 kubeconfig 可访问 API"}
-    on: workstation
-    shell: |
-      set -euo pipefail
-      timeout 60 kubectl get nodes > /dev/null
-      echo 'the kubeconfig points to the API'
-    expect: points to the API
+    call: kubeconfig_assert_works {{ join_url }}
     timeoutSeconds: 90
     retryEverySeconds: 5
 rollback:
   - note: {en: "Restore the previous server address", zh: "恢复原有的 server 地址"}
     on: workstation
-    shell: |
-      set -euo pipefail
-      kept="${REPLANK_RECORD:-$HOME/replank-backups}/{{ migration }}/{{ step | replace('/', '.') }}.kubeconfig"
-      if [ ! -e "$kept" ]; then echo 'nothing to bring back: the step stopped before it changed the kubeconfig'; exit 0; fi
-      server=$(kubectl --kubeconfig "$kept" config view --minify -o jsonpath='{.clusters[0].cluster.server}')
-      context=$(kubectl config current-context)
-      name=$(kubectl config view -o jsonpath="{.contexts[?(@.name==\"$context\")].context.cluster}")
-      kubectl config set-cluster "$name" --server="$server"
+    call: kubeconfig_restore
 leaves:
   - "~/replank-backups/{{ migration }}"
 trouble:

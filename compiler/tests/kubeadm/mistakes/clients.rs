@@ -11,13 +11,12 @@ fn a_kubelet_is_sent_to_an_address_that_its_authority_vouches_for_and_reads_it()
     for node in ["node-1", "node-2"] {
         let id = format!("65-repoint-clients/{node}");
         assert!(plan.place("50-move-virtual-ip/hand-over") < plan.place(&id), "the certificates of the new ones cover the address");
-        let trusted = format!("curl --globoff --silent --cacert /etc/kubernetes/pki/ca.crt --max-time 5 {VIRTUAL_IP}/readyz");
-        assert!(plan.part(&id, "preconditions").contains(&trusted));
-        let run = plan.part(&id, "run");
-        in_order(&run, &["/etc/kubernetes/kubelet.conf /etc/kubernetes/bootstrap-kubelet.conf; do", "systemctl restart"]);
+        assert_eq!(plan.calls(&id, "preconditions"), format!("{node}: api_assert_responds {VIRTUAL_IP} /etc/kubernetes/pki/ca.crt\n"));
+        assert_eq!(plan.calls(&id, "run"), format!("{node}: kubelet_repoint {VIRTUAL_IP}\n"));
+        in_order(&plan.function(&id, "run", "kubelet_set_server"), &["{kubelet,bootstrap-kubelet}.conf; do", "unit_restart kubelet"]);
         // The cluster is called default-cluster in one and kubernetes in the other: its name is read.
-        in_order(&run, &["jsonpath='{.clusters[0].name}'", &format!("set-cluster \"$cluster\" --server={VIRTUAL_IP}")]);
-        assert!(!run.contains("sed -i"));
+        in_order(&plan.function(&id, "run", "kubeconfig_set_server"), &["{.clusters[0].name}", "set-cluster \"$cluster\""]);
+        assert!(!plan.part(&id, "run").contains("sed -i"));
     }
 }
 
@@ -27,8 +26,8 @@ fn a_promoted_node_asks_whether_the_old_certificates_cover_the_address_before_an
     let plan = example();
     for name in NEW {
         let id = format!("40-add-control-plane/{name}");
-        let trusted = format!("--cacert /etc/kubernetes/pki/ca.crt --max-time 5 {VIRTUAL_IP}/readyz");
-        assert!(plan.part(&id, "preconditions").contains(&trusted), "{id}");
+        let trusted = format!("{name}: api_assert_responds {VIRTUAL_IP} /etc/kubernetes/pki/ca.crt\n");
+        assert!(plan.calls(&id, "preconditions").contains(&trusted), "{id}");
     }
 }
 
@@ -36,13 +35,14 @@ fn a_promoted_node_asks_whether_the_old_certificates_cover_the_address_before_an
 #[test]
 fn service_proxies_are_started_anew_on_every_node() {
     let plan = example();
-    let run = plan.part("65-repoint-clients/service-proxies", "run");
+    let id = "65-repoint-clients/service-proxies";
+    assert_eq!(plan.calls(id, "run"), format!("workstation: kube_proxy_set_server {VIRTUAL_IP}\nworkstation: kube_proxy_restart\n"));
+    in_order(&plan.function(id, "run", "kube_proxy_set_server"), &["configmap_set_server kube-system kube-proxy kubeconfig.conf"]);
     in_order(
-        &run,
-        &["patch configmap kube-proxy", "rollout restart daemonset/kube-proxy", "rollout status daemonset/kube-proxy --timeout="],
+        &plan.function(id, "run", "kube_proxy_restart"),
+        &["rollout restart daemonset/kube-proxy", "rollout_wait kube-system daemonset/kube-proxy"],
     );
-    assert!(run.contains(r"jsonpath='{.data.kubeconfig\.conf}'"));
-    assert!(!plan.everything().contains("kubectl apply"), "an object without the last applied one would be merged with nothing");
+    assert!(!plan.everything().contains(" apply "), "an object without the last applied one would be merged with nothing");
 }
 
 /// The document leaves cluster-info and kubeadm-config as they were.
@@ -50,9 +50,8 @@ fn service_proxies_are_started_anew_on_every_node() {
 fn the_cluster_says_where_it_is_to_whoever_joins_later() {
     let plan = example();
     let id = "85-settle-control-plane/cluster";
-    let run = plan.part(id, "run");
-    in_order(&run, &["kubeadm init phase upload-config kubeadm --config", "-n kube-public patch configmap cluster-info"]);
-    assert!(run.contains(&format!("server: ).*#\\1{VIRTUAL_IP}#")));
+    let publish = format!("configmap_set_server kube-public cluster-info kubeconfig {VIRTUAL_IP}\n");
+    in_order(&plan.calls(id, "run"), &["kubeadm_upload_configuration", &publish]);
     let uploaded = &plan.documents(&format!("steps/{id}/kubeadm.yaml"))[0];
     assert_eq!(uploaded["controlPlaneEndpoint"], "10.200.20.241:443");
     let members = ["http://10.200.20.101:2379", "http://10.200.20.102:2379", "http://10.200.20.103:2379"];
@@ -65,7 +64,7 @@ fn the_cluster_says_where_it_is_to_whoever_joins_later() {
 fn releases_that_list_their_control_planes_are_told_of_the_new_ones() {
     let id = "85-settle-control-plane/cluster";
     let before = at_release("v1.21.14", "v1beta2");
-    assert!(before.part(id, "run").contains("--from-file=ClusterStatus="));
+    assert!(before.calls(id, "run").contains("kubeadm_write_cluster_status"));
     let status = &before.documents(&format!("steps/{id}/cluster-status.yaml"))[0];
     let expected = serde_json::json!({
         "apiVersion": "kubeadm.k8s.io/v1beta2",
@@ -88,17 +87,9 @@ fn the_pod_network_learns_of_the_new_members_once_and_before_an_old_one_leaves()
     assert!(NEW.iter().all(|name| plan.place(&format!("30-grow-etcd/{name}")) < plan.place(id)));
     assert!(OLD.iter().all(|name| plan.place(id) < plan.place(&format!("80-swap-etcd/{name}"))));
     let members = "http://10.200.20.101:2379,http://10.200.20.102:2379,http://10.200.20.103:2379";
-    let run = plan.part(id, "run");
-    in_order(
-        &run,
-        &[
-            "patch configmap calico-config --type merge",
-            &format!("\"etcd_endpoints\":\"{members}\""),
-            "rollout restart daemonset/calico-node deployment/calico-kube-controllers",
-            "rollout status daemonset/calico-node --timeout=60m",
-            "rollout status deployment/calico-kube-controllers --timeout=10m",
-        ],
-    );
+    let set = format!("calico_set_endpoints kube-system calico-config {members}\n");
+    in_order(&plan.calls(id, "run"), &[&set, "calico_restart kube-system calico-node calico-kube-controllers\n"]);
+    in_order(&plan.function(id, "run", "calico_restart"), &["rollout restart", "\"daemonset/$2\" 60m", "\"deployment/$3\" 10m"]);
     assert!(!plan.everything().contains("calico-policy-controller"));
     assert_eq!(plan.steps().filter(|step| step["action"].as_str().unwrap().starts_with("network.repoint")).count(), 1);
 }
@@ -106,9 +97,9 @@ fn the_pod_network_learns_of_the_new_members_once_and_before_an_old_one_leaves()
 /// A DaemonSet that waits for its pods to be deleted restarts nothing: that is found before the first change.
 #[test]
 fn a_daemon_set_that_would_not_be_rolled_out_stops_the_plan_at_its_first_step() {
-    let first = example().part("10-prepare/workstation", "preconditions");
-    for name in ["calico-node", "kube-proxy --ignore-not-found"] {
-        assert!(first.contains(&format!("get daemonset {name} -o jsonpath='{{.spec.updateStrategy.type}}'")), "{name}");
+    let first = example().calls("10-prepare/workstation", "preconditions");
+    for name in ["calico-node", "kube-proxy"] {
+        assert!(first.contains(&format!("daemonset_assert_rolling kube-system {name}\n")), "{name}");
     }
 }
 

@@ -1,16 +1,17 @@
 //! Mistakes about control planes: which keys travel, what certificates cover, how API servers are counted, who asks whom.
 
 use crate::kubeadm::compiled::{NEW, OLD, edited, example, in_order};
+use crate::kubeadm::machine::Machine;
 
 /// The document copies the whole directory of certificates, the other machine's own among them.
 #[test]
 fn only_authorities_and_the_key_for_service_accounts_travel() {
     let plan = example();
     for name in NEW {
-        let run = plan.part(&format!("40-add-control-plane/{name}"), "run");
-        let packed = run.lines().find(|line| line.contains("tar -C /etc/kubernetes/pki -cf -")).unwrap();
-        let listed: Vec<_> = packed.split_once("-cf - ").unwrap().1.split_once('\'').unwrap().0.split(' ').collect();
-        assert_eq!(listed, ["ca.crt", "ca.key", "sa.key", "sa.pub", "front-proxy-ca.crt", "front-proxy-ca.key"]);
+        let id = format!("40-add-control-plane/{name}");
+        assert!(plan.calls(&id, "run").lines().any(|call| call.contains(" control_plane_copy_keys ") && call.ends_with(name)));
+        let keys = plan.function(&id, "run", "control_plane_shared_keys");
+        assert!(keys.ends_with("{ echo ca.crt ca.key sa.key sa.pub front-proxy-ca.crt front-proxy-ca.key; }"), "{keys}");
     }
 }
 
@@ -22,16 +23,10 @@ fn a_new_machine_joins_before_the_authorities_come_and_again_after_an_interrupti
         ("    workers: [oldmaster-1, oldmaster-2, oldmaster-3, node-1, node-2]", "    workers: [node-1, node-2]"),
     ]);
     for name in NEW {
-        in_order(
-            &plan.part(&format!("40-add-control-plane/{name}"), "run"),
-            &[
-                "it has joined before",
-                "rm -f /etc/kubernetes/bootstrap-kubelet.conf",
-                "kubeadm join --config",
-                "-cf - ca.crt ca.key",
-                "kubeadm init phase certs",
-            ],
-        );
+        let id = format!("40-add-control-plane/{name}");
+        in_order(&plan.calls(&id, "run"), &[&format!("kubeadm_join {name} "), "control_plane_copy_keys", "control_plane_start"]);
+        in_order(&plan.function(&id, "run", "kubeadm_join"), &["has joined before", "kubeadm_clear_interrupted_join", "kubeadm_run_join"]);
+        in_order(&plan.function(&id, "run", "kubeadm_clear_interrupted_join"), &["rm -f /etc/kubernetes/bootstrap-kubelet.conf"]);
     }
 }
 
@@ -49,11 +44,10 @@ fn kubeadm_makes_each_certificate_for_its_machine_and_the_address() {
             (&"cluster.local".into(), &"10.96.0.0/12".into())
         );
         assert_eq!(machine["localAPIEndpoint"]["advertiseAddress"], address);
-        in_order(
-            &plan.part(&id, "run"),
-            &["for certificate in apiserver apiserver-kubelet-client front-proxy-client", "-checkip 10.200.20.241"],
-        );
-        assert!(plan.part(&id, "verify").contains("-checkip 10.200.20.241"));
+        assert!(plan.calls(&id, "run").contains("control_plane_start 10.200.20.241\n"));
+        let start = plan.function(&id, "run", "control_plane_start");
+        in_order(&start, &["in apiserver apiserver-kubelet-client front-proxy-client", "certificate_covers \"$1\""]);
+        assert!(plan.calls(&id, "verify").contains("api_assert_certificate_covers 10.200.20.241 6443\n"));
     }
     assert!(!plan.everything().contains("certs renew"), "it would keep the names of before");
     assert!(!plan.everything().contains("openssl req"));
@@ -73,8 +67,8 @@ fn nobody_counts_api_servers_and_each_step_looks_where_the_api_is_published() {
     let plan = example();
     assert!(plan.files.values().all(|text| !text.contains("apiserver-count")));
     for name in OLD {
-        let verify = plan.part(&format!("72-demote-control-planes/{name}"), "verify");
-        in_order(&verify, &["get endpoints kubernetes -n default", "10.200.20.101 10.200.20.102 10.200.20.103"]);
+        let verify = plan.calls(&format!("72-demote-control-planes/{name}"), "verify");
+        in_order(&verify, &["api_assert_endpoints 10.200.20.101 10.200.20.102 10.200.20.103"]);
     }
 }
 
@@ -90,8 +84,7 @@ fn nobody_takes_calicos_controllers_for_a_part_of_the_control_plane() {
 /// A node counts as ready for a while after its kubelet has lost the API.
 #[test]
 fn a_kubelet_that_was_repointed_is_heard_of_anew() {
-    let verify = example().part("65-repoint-clients/node-1", "verify");
-    in_order(&verify, &["kube-node-lease get lease 'node-1'", "wait --for=condition=Ready"]);
+    assert_eq!(example().calls("65-repoint-clients/node-1", "verify"), "workstation: node_wait_reported node-1\n");
 }
 
 /// The document names one port in nginx, another in its checks, and a third for clients.
@@ -104,20 +97,20 @@ fn every_port_comes_from_one_declaration() {
         let nginx = plan.file("steps/47-start-load-balancers/master-1/nginx.conf");
         assert_eq!(nginx.matches(&format!(":{port} max_fails=")).count(), 3);
         assert!(nginx.contains("listen 443 "));
-        assert!(plan.part("10-prepare/master-1", "preconditions").contains(&format!("for port in {port} 10257 10259")));
-        assert!(plan.part("85-settle-control-plane/cluster", "run").contains(&format!(r#""name":"https","port":{port},"protocol":"TCP""#)));
+        let check = plan.script("10-prepare/master-1", "preconditions", "master-1", "control_plane_assert_possible");
+        in_order(&check, &[&format!("PLAN_API_PORT={port}\n"), "assert_ports_free \"$PLAN_API_PORT\" 10257 10259"]);
+        assert!(
+            plan.calls("85-settle-control-plane/cluster", "run").contains(&format!(r#""name":"https","port":{port},"protocol":"TCP""#))
+        );
     }
 }
 
 /// The document copies the kubeconfigs of scheduler and controllers from an old master, at which they go on asking.
 #[test]
 fn scheduler_and_controllers_ask_the_api_server_of_their_own_machine() {
-    let run = example().part("40-add-control-plane/master-2", "run");
-    in_order(
-        &run,
-        &["for file in admin controller-manager scheduler", "init phase kubeconfig", "for name in controller-manager scheduler"],
-    );
-    assert!(run.contains("--server=https://10.200.20.102:6443 --kubeconfig=\"$file\""));
+    let start = example().function("40-add-control-plane/master-2", "run", "control_plane_start");
+    let own = r#"kubeconfig_repoint_files "https://$(machine_host "$THIS_HOST"):$PLAN_API_PORT" /etc/kubernetes/{controller-manager,scheduler}.conf"#;
+    in_order(&start, &["in admin controller-manager scheduler", "init phase kubeconfig", own]);
 }
 
 /// The document removes load balancers and API servers in one sentence and leaves the keys of the cluster where they are.
@@ -125,17 +118,19 @@ fn scheduler_and_controllers_ask_the_api_server_of_their_own_machine() {
 fn the_keys_of_the_cluster_leave_with_the_api_server() {
     let plan = example();
     for name in OLD {
-        let run = plan.part(&format!("72-demote-control-planes/{name}"), "run");
-        in_order(
-            &run,
-            &[
-                "manifests/kube-apiserver.yaml",
-                "still runs",
-                "/etc/kubernetes/admin.conf",
-                "rm -f /etc/kubernetes/pki/ca.key /etc/kubernetes/pki/sa.key",
-            ],
-        );
-        assert!(!run.contains("rm -f /etc/kubernetes/pki/ca.crt"), "the kubelet reads the authority's certificate");
+        let remove = plan.script(&format!("72-demote-control-planes/{name}"), "run", name, "control_plane_remove");
+        let machine = Machine::new();
+        let files = ["manifests/kube-apiserver.yaml", "admin.conf", "pki/ca.key", "pki/sa.key", "pki/ca.crt"]
+            .map(|file| format!("/etc/kubernetes/{file}"));
+        for file in &files {
+            machine.write(file, "something");
+        }
+        // The keys stay while a component runs. The kubelet reads the certificate of the authority.
+        for (pgrep, left) in [("exit 0", [false, true, true, true, true]), ("exit 1", [false, false, false, false, true])] {
+            machine.program("pgrep", pgrep);
+            machine.run(&format!("sleep() {{ SECONDS=$((SECONDS + 100)); }}\n{remove}"));
+            assert_eq!(files.each_ref().map(|file| machine.has(file)), left);
+        }
     }
 }
 

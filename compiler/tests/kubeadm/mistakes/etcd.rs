@@ -7,12 +7,17 @@ use crate::kubeadm::compiled::{NEW, OLD, example, in_order};
 fn a_disk_is_looked_at_and_never_wiped_or_mounted() {
     let plan = example();
     for name in NEW {
-        let preconditions = plan.part(&format!("10-prepare/{name}"), "preconditions");
+        let id = format!("10-prepare/{name}");
         in_order(
-            &preconditions,
-            &["findmnt --verify --tab-file /etc/fstab", "mountpoint -q '/var/lib/etcd'", "findmnt -n --fstab --target"],
+            &plan.calls(&id, "preconditions"),
+            &[&format!("{name}: etcd_assert_absent"), &format!("{name}: control_plane_assert_mounts")],
         );
-        assert!(preconditions.contains("old data lies in /var/lib/etcd"));
+        let mounts = plan.function(&id, "preconditions", "control_plane_assert_mounts");
+        in_order(
+            &mounts,
+            &["findmnt --verify --tab-file /etc/fstab", "mountpoint -q \"$PLAN_ETCD_DATA_DIR\"", "findmnt -n --fstab --target"],
+        );
+        assert!(plan.function(&id, "preconditions", "etcd_assert_no_data").contains("$PLAN_ETCD_DATA_DIR"));
     }
     let everything = plan.everything();
     for word in ["/dev/sd", "umount", "mount /", "mkfs"] {
@@ -23,9 +28,10 @@ fn a_disk_is_looked_at_and_never_wiped_or_mounted() {
 /// The document adds members in the words of etcd 2.
 #[test]
 fn a_member_is_added_in_the_words_of_etcd_three() {
-    let run = example().part("30-grow-etcd/master-1", "run");
-    assert!(run.contains("env -i ETCDCTL_API=3"));
-    in_order(&run, &["member add", "--peer-urls='http://10.200.20.101:2380'"]);
+    let (plan, id) = (example(), "30-grow-etcd/master-1");
+    assert!(plan.calls(id, "run").contains("etcd_add_member master-1 "));
+    assert!(plan.function(id, "run", "etcd_ctl").contains("env -i ETCDCTL_API=3"));
+    in_order(&plan.function(id, "run", "etcd_add_member"), &[r#"add "${@:3}" --peer-urls="#]);
 }
 
 /// The document lists three adds in a row.
@@ -34,8 +40,9 @@ fn each_member_votes_before_the_next_is_added() {
     let plan = example();
     for (name, count) in NEW.iter().zip(4..) {
         let id = format!("30-grow-etcd/{name}");
-        let verify = plan.step(&id)["verify"].to_string();
-        assert!(verify.contains(&format!("{count} members, all voting and started")), "{id}");
+        let members = [OLD, NEW].concat()[..count].join(",");
+        assert!(plan.calls(&id, "verify").contains(&format!("etcd_assert_writable {members}\n")), "{id}");
+        assert!(plan.function(&id, "verify", "etcd_assert_writable").contains("etcd_assert_healthy"));
         assert_eq!(plan.step(&id)["after"]["etcd"]["started"], count);
     }
     let needs = &plan.step("30-grow-etcd/master-3")["needs"];
@@ -65,12 +72,12 @@ fn old_api_servers_end_before_the_members_that_they_name() {
 #[test]
 fn a_member_leaves_when_the_others_are_well_and_leads_no_more() {
     let plan = example();
-    for (name, left) in OLD.iter().zip([5, 4, 3]) {
+    for (name, gone) in OLD.iter().zip(1..) {
         let id = format!("80-swap-etcd/{name}");
-        assert!(plan.part(&id, "preconditions").contains("endpoint health"));
-        in_order(&plan.part(&id, "run"), &["snapshot save", "move-leader", "member remove", "systemctl disable --now etcd"]);
-        in_order(&plan.part(&id, "verify"), &["endpoint health", "put 'replank/"]);
-        assert!(plan.step(&id)["verify"].to_string().contains(&format!("{left} members, all voting and started")));
+        let left = [OLD, NEW].concat()[gone..].join(",");
+        assert!(plan.calls(&id, "preconditions").contains(&format!("etcd_assert_healthy {left} {name}\n")));
+        in_order(&plan.calls(&id, "run"), &["etcd_snapshot", "etcd_move_leader", "etcd_remove_member", &format!("{name}: etcd_uninstall")]);
+        assert!(plan.calls(&id, "verify").contains(&format!("etcd_assert_writable {left}\n")));
     }
 }
 
@@ -93,15 +100,17 @@ fn data_keys_and_manifests_of_every_control_plane_are_kept_before_the_first_chan
     let plan = example();
     assert!(plan.place("20-back-up/etcd") < plan.place("30-grow-etcd/master-1"));
     assert!(plan.place("20-back-up/control-plane") < plan.place("30-grow-etcd/master-1"));
-    assert!(plan.part("20-back-up/etcd", "run").contains("snapshot save"));
-    let (run, verify) = (plan.part("20-back-up/control-plane", "run"), plan.part("20-back-up/control-plane", "verify"));
+    assert!(plan.calls("20-back-up/etcd", "run").contains("etcd_back_up"));
+    let (run, verify) = (plan.calls("20-back-up/control-plane", "run"), plan.calls("20-back-up/control-plane", "verify"));
     for name in OLD {
-        assert!(run.contains(&format!("/{name}.tar.gz.part")), "{name}");
-        assert!(verify.contains(&format!("/{name}.tar.gz\" > /dev/null")), "{name}");
+        assert!(run.contains(&format!("control_plane_back_up {name}\n")), "{name}");
+        assert!(verify.contains(&format!("control_plane_assert_backup {name}\n")), "{name}");
         // A way back brings back what its own step kept: what lay there by then.
         let id = format!("72-demote-control-planes/{name}");
-        let kept = format!("/72-demote-control-planes.{name}.tar.gz");
-        assert!(plan.part(&id, "run").contains(&kept) && plan.part(&id, "rollback").contains(&kept), "{name}");
+        assert!(plan.calls(&id, "run").starts_with(&format!("workstation: control_plane_backup_for_demotion {name}\n")));
+        for (part, function) in [("run", "control_plane_backup_for_demotion"), ("rollback", "control_plane_undo_demotion")] {
+            assert!(plan.function(&id, part, function).contains("$(record_file tar.gz)"));
+        }
     }
-    assert_eq!(run.matches("tar -C / -czf - etc/kubernetes").count(), 3);
+    assert!(plan.function("20-back-up/control-plane", "run", "control_plane_back_up").contains("paths=(/etc/kubernetes)"));
 }

@@ -1,6 +1,19 @@
 //! Mistakes about what stands in front: nginx, and the address that moves.
 
 use crate::kubeadm::compiled::{NEW, OLD, edited, example, in_order};
+use crate::kubeadm::machine::Machine;
+
+const INCLUDED: &str = "/etc/nginx/stream.d/kube-apiserver.conf";
+
+/// A machine with a running nginx, which records its checks and changes in /calls.
+fn with_nginx() -> Machine {
+    let machine = Machine::new();
+    machine.write(INCLUDED, "upstream");
+    machine.program("nginx", r#"echo "nginx $1" >> "$root/calls""#);
+    machine.program("systemctl", r#"case $* in 'is-active --quiet keepalived') exit 3 ;; is-*) echo active; echo enabled ;; cat*) ;; *) echo "$*" >> "$root/calls" ;; esac"#);
+    machine.program("ss", "exit 0");
+    machine
+}
 
 /// The document says `max_fails=0`: an API server that is gone gets its share of connections for ever.
 #[test]
@@ -27,21 +40,23 @@ fn nginx_that_serves_others_as_well_gets_one_file_and_no_more() {
     let nginx = plan.file(&format!("steps/{id}/nginx.conf"));
     assert!(!nginx.contains("stream {") && !nginx.contains("events {") && nginx.contains("upstream kube_apiserver {"));
     assert_eq!(plan.step(id)["artifacts"][0]["destination"], "/etc/nginx/stream.d/kube-apiserver.conf");
-    assert!(plan.part("10-prepare/master-1", "preconditions").contains("no stream block includes /etc/nginx/stream.d"));
-    let run = plan.part(id, "run");
-    in_order(&run, &["nginx -t", "systemctl reload nginx"]);
-    assert!(!run.contains("systemctl restart nginx"), "what else it serves goes on");
-    assert!(!plan.part(id, "rollback").contains("disable --now nginx"));
+    assert!(plan.function("10-prepare/master-1", "preconditions", "nginx_assert_usable").contains("stream"));
+    let machine = with_nginx();
+    for (part, function) in [("run", "balancer_backup"), ("run", "balancer_start"), ("rollback", "balancer_undo_start")] {
+        machine.done(&plan.script(id, part, "master-1", function));
+    }
+    assert_eq!(machine.read("/calls"), "nginx -t\nenable nginx\nreload nginx\nnginx -t\nreload nginx\n");
 }
 
 #[test]
 fn nginx_that_serves_others_as_well_goes_on_where_nobody_is_led_to_the_api_any_more() {
     let plan = edited(&[("      port: 443\n", "      port: 443\n      configuration: included\n")]);
-    let hand_over = plan.part("50-move-virtual-ip/hand-over", "run");
-    assert!(!hand_over.contains("disable --now nginx"), "{hand_over}");
-    in_order(&hand_over, &["/etc/nginx/stream.d/kube-apiserver.conf.removed-by-replank", "systemctl restart nginx"]);
-    let back = plan.part("50-move-virtual-ip/hand-over", "rollback");
-    in_order(&back, &["/etc/nginx/stream.d/kube-apiserver.conf.removed-by-replank", "systemctl restart nginx"]);
+    let (id, machine) = ("50-move-virtual-ip/hand-over", with_nginx());
+    machine.done(&plan.script(id, "run", "oldmaster-1", "handover_stop_holder"));
+    assert_eq!(machine.read(INCLUDED), "");
+    machine.done(&plan.script(id, "rollback", "oldmaster-1", "balancer_undo_retire"));
+    assert_eq!(machine.read(INCLUDED), "upstream");
+    assert_eq!(machine.read("/calls"), "disable --now keepalived\nnginx -t\nrestart nginx\nnginx -t\nrestart nginx\n");
 }
 
 /// The document starts keepalived on the new machines and stops it on the old ones in one breath.
@@ -55,18 +70,12 @@ fn new_candidates_wait_and_the_holder_stops_last() {
         let conf = plan.file(&format!("steps/{id}/keepalived.conf"));
         in_order(conf, &["state BACKUP", "nopreempt", "virtual_router_id 241"]);
     }
-    let run = plan.part("50-move-virtual-ip/hand-over", "run");
-    in_order(
-        &run,
-        &[
-            "holds the address: stops last",
-            "systemctl kill --signal=TERM nginx",
-            "systemctl stop keepalived",
-            "systemctl disable keepalived",
-        ],
-    );
-    let verify = plan.step("50-move-virtual-ip/hand-over")["verify"].to_string();
-    assert!(verify.contains("^held by: (master-1|master-2|master-3)$"), "{verify}");
+    let id = "50-move-virtual-ip/hand-over";
+    in_order(&plan.calls(id, "run"), &["oldmaster-3: handover_stop_backup", "oldmaster-1: handover_stop_holder"]);
+    in_order(&plan.function(id, "run", "handover_stop_backup"), &["holds_address \"$PLAN_VIP\" ||"]);
+    in_order(&plan.function(id, "run", "handover_release"), &["_kill\" \"$PLAN_BALANCER\"", "_stop\" keepalived"]);
+    in_order(&plan.function(id, "run", "handover_stop_holder"), &["handover_release", "_disable\" keepalived"]);
+    assert!(plan.calls(id, "verify").contains(&format!("vip_assert_holder {} {}\n", [OLD, NEW].concat().join(","), NEW.join(","))));
 }
 
 /// How long nobody holds the address follows from VRRP, and is said before it happens.

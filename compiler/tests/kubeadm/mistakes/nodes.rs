@@ -1,14 +1,15 @@
 //! Mistakes about nodes: drains, labels, taints, and nodes that nobody opens again.
 
 use crate::kubeadm::compiled::{NEW, OLD, at_release, example, in_order};
+use crate::kubeadm::machine::Machine;
 
 /// The document drains without an option for pods with an emptyDir, and would stop at the first such pod. The word is that of the
 /// workstation's kubectl, whichever release the cluster runs: `--delete-local-data` is an unknown flag since v1.31.
 #[test]
 fn a_drain_gives_up_empty_directories_and_ends() {
     for (version, schema) in [("v1.18.20", "v1beta2"), ("v1.22.17", "v1beta3")] {
-        let run = at_release(version, schema).part("40-add-control-plane/master-1", "run");
-        in_order(&run, &["drain 'master-1' --ignore-daemonsets --delete-emptydir-data --timeout=900s", "echo 'master-1 is drained'"]);
+        let drain = at_release(version, schema).script("40-add-control-plane/master-1", "run", "workstation", "node_drain");
+        in_order(&drain, &["drain \"$1\" --ignore-daemonsets --delete-emptydir-data --timeout=900s", "\nnode_drain master-1"]);
     }
 }
 
@@ -17,9 +18,11 @@ fn a_drain_gives_up_empty_directories_and_ends() {
 fn each_node_that_is_closed_is_opened_again() {
     let plan = example();
     for name in NEW {
-        let run = plan.part(&format!("40-add-control-plane/{name}"), "run");
-        in_order(&run, &[&format!("drain '{name}'"), "kubeadm init phase control-plane all", &format!("uncordon '{name}'")]);
-        assert!(plan.part(&format!("40-add-control-plane/{name}"), "rollback").contains("uncordon"));
+        let id = format!("40-add-control-plane/{name}");
+        let run = plan.calls(&id, "run");
+        in_order(&run, &[&format!("node_drain {name}"), "control_plane_start", &format!("control_plane_mark {name}")]);
+        assert!(!run.contains("cordoned") && plan.function(&id, "run", "control_plane_mark").contains("action=uncordon"));
+        assert!(plan.calls(&id, "rollback").contains("node_uncordon"));
     }
 }
 
@@ -34,14 +37,13 @@ fn labels_and_taints_are_those_that_kubeadm_gives_in_each_release() {
         ("v1.24.17", "v1beta3", vec![control_plane, no_external], vec![master, control_plane]),
         ("v1.27.16", "v1beta3", vec![control_plane, no_external], vec![control_plane]),
     ] {
-        let plan = at_release(version, schema);
-        let run = plan.part("40-add-control-plane/master-2", "run");
-        let lines = |verb: &str| -> Vec<String> {
-            let rest = |line: &str| line.split_once(&format!(" {verb} --overwrite node 'master-2' ")).map(|(_, rest)| rest.to_owned());
-            run.lines().filter_map(rest).collect()
-        };
-        assert_eq!(lines("label"), labels.iter().map(|label| format!("'{label}='")).collect::<Vec<_>>(), "{version}");
-        assert_eq!(lines("taint"), taints.iter().map(|taint| format!("'{taint}=:NoSchedule'")).collect::<Vec<_>>(), "{version}");
+        let machine = Machine::new();
+        machine.program("kubectl", "echo \"${*:3}\"");
+        let run =
+            machine.done(&at_release(version, schema).script("40-add-control-plane/master-2", "run", "workstation", "control_plane_mark"));
+        let labels = labels.iter().map(|label| format!("label --overwrite node master-2 {label}=\n"));
+        let taints = taints.iter().map(|taint| format!("taint --overwrite node master-2 {taint}=:NoSchedule\n"));
+        assert_eq!(run, labels.chain(taints).collect::<String>() + "uncordon master-2\n", "{version}");
     }
 }
 
@@ -50,20 +52,20 @@ fn labels_and_taints_are_those_that_kubeadm_gives_in_each_release() {
 fn an_old_control_plane_loses_both_labels_and_both_taints_and_takes_pods() {
     let plan = example();
     for name in OLD {
-        let run = plan.part(&format!("72-demote-control-planes/{name}"), "run");
-        let both = "node-role.kubernetes.io/master node-role.kubernetes.io/control-plane";
-        in_order(
-            &run,
-            &[
-                &format!("for label in {both}"),
-                "\"$label-\"",
-                &format!("for taint in {both}"),
-                "\"$taint-\"",
-                &format!("uncordon '{name}'"),
-            ],
-        );
-        // What is not there is not taken away: a missing taint is no error.
-        assert!(run.contains("case \" $taints \" in *\" $taint \"*)"));
+        let unmark = plan.script(&format!("72-demote-control-planes/{name}"), "run", "workstation", "control_plane_set_marks");
+        let [old, new] = ["master", "control-plane"].map(|role| format!("node-role.kubernetes.io/{role}"));
+        let machine = Machine::new();
+        // A taint that is missing is not removed, which would be an error.
+        for taints in [vec![&old, &new], vec![]] {
+            machine.write("/taints", &taints.iter().map(|taint| format!("{taint}=:NoSchedule\n")).collect::<Vec<_>>().concat());
+            let get = format!("*--show-labels*) echo 'a=b,{old}=,{new}=' ;; *taints*) cat taints ;; *unschedulable*) echo 'cordoned true'");
+            machine.program("kubectl", &format!("case $* in {get} ;; *) echo \"${{*:3}}\" ;; esac"));
+            let removed: Vec<_> = taints.iter().map(|taint| format!("taint node {name} {taint}-\n")).collect();
+            assert_eq!(
+                machine.done(&unmark),
+                format!("label node {name} {old}-\nlabel node {name} {new}-\n{}uncordon {name}\n", removed.concat())
+            );
+        }
     }
 }
 
@@ -73,12 +75,12 @@ fn room_is_counted_before_a_node_is_drained_and_the_next_ones_take_nothing() {
     let plan = example();
     for (index, name) in NEW.iter().enumerate() {
         let id = format!("40-add-control-plane/{name}");
-        let preconditions = plan.part(&id, "preconditions");
-        assert!(preconditions.contains("pods would move, and there is room for"));
-        assert!(preconditions.contains("these volumes lie on"));
-        for other in &NEW[index..] {
-            assert!(plan.part(&id, "run").contains(&format!("-e '{other}'")), "{other} takes pods while {name} is drained");
-        }
+        let next = NEW[index..].join(",");
+        in_order(
+            &plan.calls(&id, "preconditions"),
+            &[&format!("node_assert_capacity {name} {next}\n"), &format!("node_assert_no_volumes {name}\n")],
+        );
+        in_order(&plan.calls(&id, "run"), &[&format!("node_cordon {next}\n"), "node_drain"]);
     }
 }
 

@@ -32,6 +32,14 @@
 
 - name: "{{ replank_step }}: its commands"
   block:
+    - name: "{{ replank_step }}: combine its step.sh with the library, where the playbook runs"
+      ansible.builtin.raw: "file=$(mktemp) && bash {{ (playbook_dir | dirname ~ '/' ~ replank_script) | quote }} standalone > \"$file\" && echo \"$file\""
+      delegate_to: localhost
+      become: false
+      register: replank_standalone
+      changed_when: false
+      check_mode: false
+
     - name: "{{ replank_step }}: each command"
       ansible.builtin.include_tasks: command.yml
       loop: "{{ replank_commands }}"
@@ -46,3 +54,10 @@
     - name: "{{ replank_step }}: let others work"
       ansible.builtin.raw: "{{ replank_runner }} drop"
       changed_when: false
+
+    - name: "{{ replank_step }}: delete the combined script"
+      ansible.builtin.raw: "rm -f {{ replank_standalone.stdout | trim | quote }}"
+      delegate_to: localhost
+      become: false
+      changed_when: false
+      check_mode: false

@@ -2,7 +2,7 @@
 # One command of a step: step.yml includes this file for each.
 - name: "{{ replank_step }} {{ replank_command[1] }} on {{ replank_command[2] }}: {{ replank_command[5] | default('') }}"
   ansible.builtin.script:
-    cmd: "{{ (playbook_dir | dirname ~ '/' ~ replank_script) | quote }} {{ replank_command[1] }} {{ replank_step | basename }}"
+    cmd: "{{ replank_standalone.stdout | trim | quote }} {{ replank_command[1] }} {{ replank_step | basename }}"
     executable: bash
     chdir: "{{ replank_plan if replank_command[2] == 'workstation' else omit }}"
   delegate_to: "{{ replank_command[2] }}"

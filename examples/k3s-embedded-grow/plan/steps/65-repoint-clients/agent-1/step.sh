@@ -1,275 +1,38 @@
 #!/usr/bin/env bash
-# Made by replank 0.2.0 for step 65-repoint-clients/agent-1.
-# Caused by line 38, column 5 of the spec: /spec/target/virtualIp. Change the spec, not this file.
-#
-# The commands of this step, in order. `bash run.sh 65-repoint-clients/agent-1` carries them out, each on the machine that it names.
-# A command succeeds when it exits with 0 and a line of its standard output matches `expect`, an extended regular expression. It has `within`
-# seconds. With `every` it is repeated at that interval, until it succeeds or the time is over.
-# shellcheck disable=SC2016,SC2317
-
-migration=one-becomes-three
-
+# Made by replank 0.2.0 from /spec/target/virtualIp. Change the spec, not this file.
+# shellcheck disable=SC2016
 commands() {
+step 65-repoint-clients/agent-1
 title 'Point the worker agent-1 at the new address'
-reach agent-1 root@10.30.0.21 22
+setting PLAN_API_SERVER https://10.30.0.11:6443
 
-precondition on=agent-1 expect='in reach' within=60 every=5 \
-  note='It can reach that address' <<'COMMAND'
-set -euo pipefail
-ip -o addr show to '10.30.0.21' | grep -q . || { echo 'stop: this machine is not agent-1 (10.30.0.21)' >&2; exit 1; }
-timeout 5 bash -c ': </dev/tcp/10.30.0.100/6443'
-echo 'in reach'
-COMMAND
+precondition on=agent-1 within=60 every=5 note='It can reach that address' \
+  -- assert_reaches 10.30.0.100 6443
+precondition on=workstation within=60 note='The running agent has exactly the options in the spec' \
+  -- k3s_assert_settings agent-1 k3s-agent
 
-precondition on=workstation expect='k3s runs as the spec says' within=60 \
-  note='The running agent has exactly the options in the spec' <<'COMMAND'
-set -euo pipefail
-ssh -o BatchMode=yes -o ConnectTimeout=10 -o ServerAliveInterval=15 -p 22 root@10.30.0.21 'bash -s -- k3s-agent agent-1 10.30.0.21' < steps/20-back-up/control-plane/compare-settings.sh
-COMMAND
+run on=workstation within=120 note='Copy the token of the running servers, unless the agent has one' \
+  -- k3s_copy_token server-1 agent-1 k3s-agent
+run on=agent-1 within=120 note='Back up the current configuration' \
+  -- k3s_backup_configuration k3s-agent
+run on=workstation within=120 note='Copy the install script from server-1, unless it is there' \
+  -- k3s_provide_file copy /opt/k3s/vendor/install-k3s.sh script agent-1 server-1
+run on=workstation within=120 note='Copy config.yaml to agent-1' \
+  -- install_file config.yaml agent-1 /etc/rancher/k3s/config.yaml root:root 0600
+run on=workstation within=120 note='Copy install.env to agent-1' \
+  -- install_file install.env agent-1 /etc/rancher/k3s/install.env root:root 0600
+run on=agent-1 within=120 note='Install the configuration' \
+  -- k3s_reconfigure
+run on=agent-1 within=450 note='Restart the agent' \
+  -- k3s_restart k3s-agent
 
-run on=workstation within=120 \
-  note='Copy the token of the running servers' <<'COMMAND'
-set -euo pipefail
-ssh -o BatchMode=yes -o ConnectTimeout=10 -o ServerAliveInterval=15 -p 22 root@10.30.0.11 'cat /var/lib/rancher/k3s/server/token' </dev/null |
-  ssh -o BatchMode=yes -o ConnectTimeout=10 -o ServerAliveInterval=15 -p 22 root@10.30.0.21 "sh -c 'mkdir -p /etc/rancher/k3s; umask 077; cat > /etc/rancher/k3s/join-token.replank-new'"
-COMMAND
+verify on=workstation within=360 every=5 note='The kubelet has reported since the restart, and the node is Ready' \
+  -- node_wait_reported agent-1
 
-run on=agent-1 expect='the token is in its place' within=60 \
-  note='Use this token, unless the agent already has one' <<'COMMAND'
-set -euo pipefail
-ip -o addr show to '10.30.0.21' | grep -q . || { echo 'stop: this machine is not agent-1 (10.30.0.21)' >&2; exit 1; }
-new='/etc/rancher/k3s/join-token.replank-new'
-if [ -s '/etc/rancher/k3s/join-token' ]; then rm -f "$new"; else mv -f "$new" '/etc/rancher/k3s/join-token'; fi
-echo 'the token is in its place'
-COMMAND
-
-run on=agent-1 within=120 \
-  note='Back up the current configuration' <<'COMMAND'
-set -euo pipefail
-ip -o addr show to '10.30.0.21' | grep -q . || { echo 'stop: this machine is not agent-1 (10.30.0.21)' >&2; exit 1; }
-install -d -m 0700 /var/backups/replank/one-becomes-three
-archive=/var/backups/replank/one-becomes-three/65-repoint-clients.agent-1.tar.gz
-mkdir -p /etc/rancher/k3s
-if [ ! -e "$archive" ]; then
-  umask 077
-  tar -C / -czf "$archive.part" etc/systemd/system/k3s-agent.service etc/systemd/system/k3s-agent.service.env etc/rancher
-  mv "$archive.part" "$archive"
-fi
-COMMAND
-
-run on=workstation within=120 \
-  note='Copy the install script from server-1, unless it is there' <<'COMMAND'
-set -euo pipefail
-if ssh -o BatchMode=yes -o ConnectTimeout=10 -o ServerAliveInterval=15 -p 22 root@10.30.0.21 'test -s /opt/k3s/vendor/install-k3s.sh' </dev/null; then exit 0; fi
-ssh -o BatchMode=yes -o ConnectTimeout=10 -o ServerAliveInterval=15 -p 22 root@10.30.0.11 cat /opt/k3s/vendor/install-k3s.sh </dev/null | ssh -o BatchMode=yes -o ConnectTimeout=10 -o ServerAliveInterval=15 -p 22 root@10.30.0.21 install -D -m 0755 /dev/stdin /opt/k3s/vendor/install-k3s.sh.replank-part
-ssh -o BatchMode=yes -o ConnectTimeout=10 -o ServerAliveInterval=15 -p 22 root@10.30.0.21 mv -n /opt/k3s/vendor/install-k3s.sh.replank-part /opt/k3s/vendor/install-k3s.sh </dev/null
-COMMAND
-
-run on=workstation within=120 \
-  note='Copy config.yaml to agent-1' <<'COMMAND'
-set -euo pipefail
-scp -q -o BatchMode=yes -o ConnectTimeout=10 -o ServerAliveInterval=15 -P 22 'steps/65-repoint-clients/agent-1/config.yaml' 'root@10.30.0.21:replank-incoming'
-ssh -o BatchMode=yes -o ConnectTimeout=10 -o ServerAliveInterval=15 -p 22 root@10.30.0.21 'install -D -o root -g root -m 0600 replank-incoming /etc/rancher/k3s/config.yaml.replank-new && mv -f /etc/rancher/k3s/config.yaml.replank-new /etc/rancher/k3s/config.yaml && rm -f replank-incoming'
-COMMAND
-
-run on=workstation within=120 \
-  note='Copy install.env to agent-1' <<'COMMAND'
-set -euo pipefail
-scp -q -o BatchMode=yes -o ConnectTimeout=10 -o ServerAliveInterval=15 -P 22 'steps/65-repoint-clients/agent-1/install.env' 'root@10.30.0.21:replank-incoming'
-ssh -o BatchMode=yes -o ConnectTimeout=10 -o ServerAliveInterval=15 -p 22 root@10.30.0.21 'install -D -o root -g root -m 0600 replank-incoming /etc/rancher/k3s/install.env.replank-new && mv -f /etc/rancher/k3s/install.env.replank-new /etc/rancher/k3s/install.env && rm -f replank-incoming'
-COMMAND
-
-run on=agent-1 expect='the agent is active' within=300 \
-  note='Install the configuration and restart the agent' <<'COMMAND'
-set -euo pipefail
-ip -o addr show to '10.30.0.21' | grep -q . || { echo 'stop: this machine is not agent-1 (10.30.0.21)' >&2; exit 1; }
-test -s '/etc/rancher/k3s/join-token' || { echo 'no token in /etc/rancher/k3s/join-token on agent-1' >&2; exit 1; }
-if [ -d /etc/rancher/k3s/config.yaml.d ]; then find /etc/rancher/k3s/config.yaml.d -maxdepth 1 ! -type d -iregex '.*\.ya?ml' -delete; fi
-env -i PATH="$PATH" HOME=/root sh -c 'set -a; . /etc/rancher/k3s/install.env; set +a; exec sh "$1"' sh '/opt/k3s/vendor/install-k3s.sh'
-systemctl daemon-reload
-before=$(systemctl show -p ExecMainStartTimestampMonotonic k3s-agent)
-systemctl restart --no-block k3s-agent
-for _ in $(seq 60); do
-  [ "$(systemctl show -p ExecMainStartTimestampMonotonic k3s-agent)" = "$before" ] || break
-  sleep 2
-done
-[ "$(systemctl show -p ExecMainStartTimestampMonotonic k3s-agent)" != "$before" ] || { echo 'k3s-agent was not restarted within two minutes' >&2; exit 1; }
-for _ in $(seq 90); do
-  if systemctl is-active --quiet k3s-agent; then echo 'the agent is active'; exit 0; fi
-  sleep 2
-done
-journalctl --no-pager -u k3s-agent -n 40 >&2 || true
-exit 1
-COMMAND
-
-verify on=workstation expect='condition met' within=360 every=5 \
-  note='The kubelet has reported since the restart, and the node is Ready' <<'COMMAND'
-set -euo pipefail
-renewed() { kubectl --server=https://10.30.0.11:6443 --request-timeout=20s -n kube-node-lease get lease 'agent-1' --ignore-not-found -o jsonpath='{.spec.renewTime}'; }
-before=$(renewed)
-deadline=$((SECONDS + 120))
-until now=$(renewed) && [ -n "$now" ] && [ "$now" != "$before" ]; do
-  [ "$SECONDS" -lt "$deadline" ] || { echo 'the kubelet of agent-1 has not renewed its Lease for two minutes' >&2; exit 1; }
-  sleep 2
-done
-kubectl --server=https://10.30.0.11:6443 --request-timeout=0 wait --for=condition=Ready 'node/agent-1' --timeout=180s
-COMMAND
-
-rollback on=agent-1 within=120 \
-  note='Restore the previous configuration and restart the agent' <<'COMMAND'
-set -euo pipefail
-ip -o addr show to '10.30.0.21' | grep -q . || { echo 'stop: this machine is not agent-1 (10.30.0.21)' >&2; exit 1; }
-archive=/var/backups/replank/one-becomes-three/65-repoint-clients.agent-1.tar.gz
-if [ ! -e "$archive" ]; then echo 'nothing to bring back here: the step stopped before it changed the configuration'; exit 0; fi
-tar -tzf "$archive" > /dev/null
-rm -f /etc/rancher/k3s/config.yaml /etc/rancher/k3s/install.env
-tar -C / -xzf "$archive"
-systemctl daemon-reload
-systemctl restart --no-block k3s-agent
-mv -f "$archive" "$archive".brought-back
-COMMAND
-
-rollback on=workstation expect='condition met' within=360 every=5 \
-  note='The kubelet has reported since the restart, and the node is Ready' <<'COMMAND'
-set -euo pipefail
-renewed() { kubectl --server=https://10.30.0.11:6443 --request-timeout=20s -n kube-node-lease get lease 'agent-1' --ignore-not-found -o jsonpath='{.spec.renewTime}'; }
-before=$(renewed)
-deadline=$((SECONDS + 120))
-until now=$(renewed) && [ -n "$now" ] && [ "$now" != "$before" ]; do
-  [ "$SECONDS" -lt "$deadline" ] || { echo 'the kubelet of agent-1 has not renewed its Lease for two minutes' >&2; exit 1; }
-  sleep 2
-done
-kubectl --server=https://10.30.0.11:6443 --request-timeout=0 wait --for=condition=Ready 'node/agent-1' --timeout=180s
-COMMAND
-
-trouble 'The agent does not become active' 'Its pods keep running meanwhile. Read the log above; if the cause is not clear, run the rollback.'
+rollback on=agent-1 within=180 note='Restore the previous configuration and restart the agent' \
+  -- k3s_restore_configuration unit_restart k3s-agent
+rollback on=workstation within=360 every=5 note='The kubelet has reported since the restart, and the node is Ready' \
+  -- node_wait_reported agent-1
 }
-
-# From here on all step.sh are alike. Without arguments, this file prints its commands for people to copy. `step.sh run.2` runs the second command
-# of `run` on this machine. A batch takes the name of the machine as well: `step.sh run.2 worker-7`.
-
-machines() {
-  local row
-  while read -r -a row; do
-    if [ "${row[0]}" = "$machine" ]; then name=${row[0]} address=${row[1]} ssh=${row[2]}; fi
-  done
-  if [ -z "$name" ]; then echo "stop: this step is about one of several machines: add its name, not '$machine'" >&2; exit 64; fi
-}
-
-# Puts the words of the machine in the place of «…»; a text of a step with one machine has none.
-fill() {
-  filled=$1
-  if [ -n "$name" ]; then
-    filled=${filled//«name»/"$name"}
-    filled=${filled//«address»/"$address"}
-    filled=${filled//«ssh»/"$ssh"}
-  fi
-}
-
-say() { local label=$1; shift; case $what in list) printf '%s' "$label"; printf '\t%s' "$@"; echo ;; esac; }
-title() { fill "$1"; say title "$filled"; if [ "$what" = show ]; then printf '# %s\n' "$filled"; fi; }
-asks() { fill "$1"; say asks "$filled"; }
-trouble() { fill "$1"; local symptom=$filled; fill "$2"; say trouble "$symptom" "$filled"; }
-reach() { fill "$1"; local who=$filled; fill "$2"; login[$who]="$filled $3"; }
-precondition() { one preconditions "$@"; }
-run() { one run "$@"; }
-verify() { one verify "$@"; }
-rollback() { one rollback "$@"; }
-
-one() {
-  local part=$1 text filled on='' expect='' within='' every='' note=''
-  shift
-  local "$@"
-  count[$part]=$((${count[$part]:-0} + 1))
-  local id=$part.${count[$part]}
-  case $what in list | show | "$id") ;; *) return ;; esac
-  fill "$on"; on=$filled
-  fill "$note"; note=$filled
-  fill "$expect"; expect=$filled
-  if [ "$what" = list ]; then printf 'command\t%s\t%s\t%s\t%s\t%s\n' "$id" "$on" "${login[$on]:--}" "$within" "$note"; return; fi
-  # Only what is wanted is read: bash takes its time, byte by byte.
-  IFS= read -r -d '' text
-  fill "${text%$'\n'}"; text=$filled
-  case $what in
-    show)
-      printf '\n# %s on %s%s\n' "$id" "$on" "${note:+: $note}"
-      printf '# must succeed within %s s%s%s\n' "$within" "${every:+; until then repeat it every $every s}" "${expect:+, and print a line that matches: $expect}"
-      printf '(\n%s\n)\n' "$text"
-      ;;
-    *) here; exit ;;
-  esac
-}
-
-# Runs `text` on this machine until it succeeds or its time is over. What it prints is passed on as it comes, from files: a service that it leaves
-# behind may keep its output open.
-here() {
-  local files child='' guard='' relay status reason
-  files=$(mktemp -d) || exit 1
-  trap 'kill $guard 2> /dev/null; rm -rf "$files"' EXIT
-  trap 'trap "" TERM; kill $child 2> /dev/null; wait $child 2> /dev/null; echo "ended, because the connection or run.sh has ended" >&2; exit 143' TERM HUP INT
-  if [ "$on" != workstation ] && [ -w /run ] && type -P flock > /dev/null; then
-    exec 9> "/run/replank.$migration.lock"
-    flock -w 10 9 || { echo 'stop: a command of a plan still runs on this machine, from a try whose connection was lost: wait until it has ended' >&2; exit 75; }
-  fi
-  # The end of the input means that nobody waits for this command any more.
-  if [ -n "$attached" ]; then
-    { while read -r || [ "$?" -gt 128 ]; do :; done <&5; kill "$$"; } > /dev/null 2>&1 9>&- &
-    guard=$!
-  fi
-  # A login by ssh or sudo may lack what the shell of root has.
-  if [ "$on" != workstation ]; then export PATH="$PATH:/usr/local/sbin:/usr/local/bin:/usr/sbin:/sbin"; fi
-  SECONDS=0
-  while :; do
-    : > "$files/out"
-    : > "$files/err"
-    exec 3< "$files/out" 4< "$files/err"
-    timeout -k 10 "$((within > SECONDS ? within - SECONDS : 1))" bash -c "$text" > "$files/out" 2> "$files/err" < /dev/null 3<&- 4<&- 5<&- 9>&- &
-    child=$!
-    while sleep 0.5 > /dev/null 2>&1 && kill -0 "$child" 2> /dev/null; do
-      cat <&3
-      cat <&4 >&2
-    done 5<&- 9>&- &
-    relay=$!
-    wait "$child"
-    status=$?
-    { kill -KILL "$relay"; wait "$relay"; } 2> /dev/null
-    child=''
-    if [ -s "$files/out" ]; then cat <&3; fi
-    if [ -s "$files/err" ]; then cat <&4 >&2; fi
-    if [ "$status" -eq 0 ]; then
-      if [ -z "$expect" ] || grep -Eq -- "$expect" "$files/out"; then exit 0; fi
-      reason="no line of its output matches: $expect"
-      status=1
-    elif [ "$status" -eq 124 ] || [ "$status" -eq 137 ]; then
-      reason="it did not end within $within s"
-    else
-      reason="it exited with $status"
-    fi
-    if [ -z "$every" ] || [ "$((SECONDS + every))" -ge "$within" ]; then break; fi
-    sleep "$every" > /dev/null 2>&1 9>&- &
-    child=$!
-    wait "$child"
-  done
-  echo "failed: $reason" >&2
-  exit "$status"
-}
-
-main() {
-  set -uo pipefail
-  # bash ends every `read` after TMOUT seconds, and hardened systems export it.
-  unset TMOUT 2> /dev/null
-  local -A count=() login=()
-  local name='' address='' ssh='' filled='' attached='' what machine
-  if [ "${1:-}" = attached ]; then attached=yes; shift; exec 5<&0; fi
-  what=${1:-show} machine=${2:-}
-  # An unknown word, such as --dry-run, could be meant to prevent the command.
-  if [ "$#" -gt 2 ] || [[ $machine == -* ]]; then echo "stop: expected a command and at most the name of a machine, found: $*" >&2; exit 64; fi
-  commands
-  case $what in
-    list | show) ;;
-    *) echo "stop: this step has no command $what" >&2; exit 64 ;;
-  esac
-}
-
-# The last line: a file that arrived in part does nothing.
-main "$@"; exit
+# shellcheck source=/dev/null
+source "$(dirname "$0")/../../../lib/load.sh"

@@ -1,316 +1,42 @@
 #!/usr/bin/env bash
-# Made by replank 0.2.0 for step 40-add-control-plane/phy-3.
-# Caused by line 59, column 34 of the spec: /spec/target/controlPlane/2. Change the spec, not this file.
-#
-# The commands of this step, in order. `bash run.sh 40-add-control-plane/phy-3` carries them out, each on the machine that it names.
-# A command succeeds when it exits with 0 and a line of its standard output matches `expect`, an extended regular expression. It has `within`
-# seconds. With `every` it is repeated at that interval, until it succeeds or the time is over.
-# shellcheck disable=SC2016,SC2317
-
-migration=uecm-tier-1
-
+# Made by replank 0.2.0 from /spec/target/controlPlane/2. Change the spec, not this file.
+# shellcheck disable=SC2016
 commands() {
+step 40-add-control-plane/phy-3
 title 'Add phy-3 as a control plane'
-reach phy-3 root@10.20.0.23 2222
+setting PLAN_API_SERVER https://10.20.0.21:10443
 
-precondition on=phy-3 expect='the datastore is in reach' within=60 \
-  note='It can reach the datastore' <<'COMMAND'
-set -euo pipefail
-ip -o addr show to '10.20.0.23' | grep -q . || { echo 'stop: this machine is not phy-3 (10.20.0.23)' >&2; exit 1; }
-timeout 5 bash -c ': </dev/tcp/10.20.0.21/2379'
-timeout 5 bash -c ': </dev/tcp/10.20.0.22/2379'
-test ! -e /var/lib/rancher/k3s/server/db/etcd || { echo 'with server/db/etcd on disk k3s ignores its datastore endpoint' >&2; exit 1; }
-echo 'the datastore is in reach'
-COMMAND
+precondition on=phy-3 within=60 note='It can reach the datastore' \
+  -- k3s_assert_datastore phy-1,phy-2
+precondition on=workstation within=60 every=5 note='The API is available' \
+  -- api_assert_ready https://10.20.0.21:10443
 
-precondition on=workstation expect='^ok' within=60 every=5 \
-  note='The API is available' <<'COMMAND'
-set -euo pipefail
-kubectl --server=https://10.20.0.21:10443 --request-timeout=20s get --raw=/readyz
-COMMAND
+run on=workstation within=60 note='Delete the node-password Secret of an earlier node with this name' \
+  -- k3s_free_node_name phy-3
+run on=workstation within=60 note='Disable the components that are disabled on phy-1 by `.skip` files' \
+  -- k3s_copy_skip_files phy-1 phy-3
+run on=workstation within=120 note='Copy the token of the running servers; stop if this server has a different one' \
+  -- k3s_copy_token phy-1 phy-3 k3s
+run on=workstation within=120 note='Copy config.yaml to phy-3' \
+  -- install_file config.yaml phy-3 /etc/rancher/k3s/config.yaml root:root 0600
+run on=workstation within=120 note='Copy install.env to phy-3' \
+  -- install_file install.env phy-3 /etc/rancher/k3s/install.env root:root 0600
+run on=phy-3 within=420 note='Install and start k3s in a clean environment' \
+  -- k3s_start k3s 300
 
-run on=workstation expect='the name is free' within=60 \
-  note='Delete the node-password Secret of an earlier node with this name' <<'COMMAND'
-set -euo pipefail
-nodes=$(kubectl --server=https://10.20.0.21:10443 --request-timeout=20s get nodes --no-headers -o custom-columns=NAME:.metadata.name)
-found=$(grep -cxF 'phy-3' <<< "$nodes" || true)
-if [ "$found" = 0 ]; then kubectl --server=https://10.20.0.21:10443 --request-timeout=20s -n kube-system delete secret 'phy-3.node-password.k3s' --ignore-not-found; fi
-echo 'the name is free, or its own'
-COMMAND
+verify on=workstation within=300 every=2 note='The node has registered, and is Ready' \
+  -- node_wait_ready phy-3
+verify on=workstation within=240 every=60 note='A pod with the pod network runs on it; the pod is deleted again' \
+  -- node_assert_pod_starts phy-3
+verify on=workstation within=120 every=5 note='Its own API server is ready' \
+  -- api_assert_ready https://10.20.0.23:10443
+verify on=phy-3 within=60 every=5 note='Its certificate includes the virtual IP' \
+  -- api_assert_certificate_covers 10.20.0.100 10443
 
-run on=workstation expect='switched off by file' within=60 \
-  note='Disable the components that are disabled on phy-1 by `.skip` files' <<'COMMAND'
-set -euo pipefail
-files=$(ssh -o BatchMode=yes -o ConnectTimeout=10 -o ServerAliveInterval=15 -p 2222 root@10.20.0.21 'find /var/lib/rancher/k3s/server -maxdepth 3 -path "*/manifests/*.skip"' </dev/null)
-if [ -n "$files" ]; then
-  ssh -o BatchMode=yes -o ConnectTimeout=10 -o ServerAliveInterval=15 -p 2222 root@10.20.0.23 "sh -c 'install -d -m 0700 /var/lib/rancher/k3s/server; exec xargs -n 1 install -D -m 0600 /dev/null'" <<< "$files"
-fi
-echo "switched off by file: ${files:-nothing}"
-COMMAND
-
-run on=workstation within=120 \
-  note='Copy the token of the running servers' <<'COMMAND'
-set -euo pipefail
-ssh -o BatchMode=yes -o ConnectTimeout=10 -o ServerAliveInterval=15 -p 2222 root@10.20.0.21 'cat /var/lib/rancher/k3s/server/token' </dev/null |
-  ssh -o BatchMode=yes -o ConnectTimeout=10 -o ServerAliveInterval=15 -p 2222 root@10.20.0.23 "sh -c 'mkdir -p /etc/rancher/k3s; umask 077; cat > /etc/rancher/k3s/join-token.replank-new'"
-COMMAND
-
-run on=phy-3 expect='the token is in its place' within=60 \
-  note='Use this token; the command stops if the server already has a different one' <<'COMMAND'
-set -euo pipefail
-ip -o addr show to '10.20.0.23' | grep -q . || { echo 'stop: this machine is not phy-3 (10.20.0.23)' >&2; exit 1; }
-new='/etc/rancher/k3s/join-token.replank-new'
-# A token may be written with the authority's digest before the password, or without. A server that reads another password starts no more.
-password() { sed 's/.*://' "$1"; }
-for known in '/etc/rancher/k3s/join-token' '/var/lib/rancher/k3s/server/token'; do
-  if [ -s "$known" ] && [ "$(password "$known")" != "$(password "$new")" ]; then
-    rm -f "$new"
-    echo "$known holds another token: with it, or with the new one, this server would not start" >&2
-    exit 1
-  fi
-done
-if [ -s '/etc/rancher/k3s/join-token' ]; then rm -f "$new"; else mv -f "$new" '/etc/rancher/k3s/join-token'; fi
-echo 'the token is in its place'
-COMMAND
-
-run on=workstation within=120 \
-  note='Copy config.yaml to phy-3' <<'COMMAND'
-set -euo pipefail
-scp -q -o BatchMode=yes -o ConnectTimeout=10 -o ServerAliveInterval=15 -P 2222 'steps/40-add-control-plane/phy-3/config.yaml' 'root@10.20.0.23:replank-incoming'
-ssh -o BatchMode=yes -o ConnectTimeout=10 -o ServerAliveInterval=15 -p 2222 root@10.20.0.23 'install -D -o root -g root -m 0600 replank-incoming /etc/rancher/k3s/config.yaml.replank-new && mv -f /etc/rancher/k3s/config.yaml.replank-new /etc/rancher/k3s/config.yaml && rm -f replank-incoming'
-COMMAND
-
-run on=workstation within=120 \
-  note='Copy install.env to phy-3' <<'COMMAND'
-set -euo pipefail
-scp -q -o BatchMode=yes -o ConnectTimeout=10 -o ServerAliveInterval=15 -P 2222 'steps/40-add-control-plane/phy-3/install.env' 'root@10.20.0.23:replank-incoming'
-ssh -o BatchMode=yes -o ConnectTimeout=10 -o ServerAliveInterval=15 -p 2222 root@10.20.0.23 'install -D -o root -g root -m 0600 replank-incoming /etc/rancher/k3s/install.env.replank-new && mv -f /etc/rancher/k3s/install.env.replank-new /etc/rancher/k3s/install.env && rm -f replank-incoming'
-COMMAND
-
-run on=phy-3 expect='the API server is ready' within=420 \
-  note='Install and start k3s in a clean environment' <<'COMMAND'
-set -euo pipefail
-ip -o addr show to '10.20.0.23' | grep -q . || { echo 'stop: this machine is not phy-3 (10.20.0.23)' >&2; exit 1; }
-test -s '/etc/rancher/k3s/join-token' || { echo 'no token in /etc/rancher/k3s/join-token on phy-3' >&2; exit 1; }
-env -i PATH="$PATH" HOME=/root sh -c 'set -a; . /etc/rancher/k3s/install.env; set +a; exec sh "$1"' sh '/opt/k3s/vendor/install-k3s.sh'
-systemctl daemon-reload
-systemctl restart --no-block k3s
-for _ in $(seq 150); do
-  if [ "$(/usr/local/bin/k3s kubectl --request-timeout=5s get --raw=/readyz 2>/dev/null)" = ok ]; then echo 'the API server is ready'; exit 0; fi
-  sleep 2
-done
-systemctl status --no-pager --lines=0 k3s >&2 || true
-journalctl --no-pager -u k3s -n 40 >&2 || true
-echo 'not ready within 300 s' >&2
-exit 1
-COMMAND
-
-verify on=workstation expect='condition met' within=300 every=2 \
-  note='The node has registered, and is Ready' <<'COMMAND'
-set -euo pipefail
-kubectl --server=https://10.20.0.21:10443 --request-timeout=0 wait --for=condition=Ready 'node/phy-3' --timeout=60s
-COMMAND
-
-verify on=workstation expect='a pod has run' within=240 every=60 \
-  note='A pod with the pod network runs on it; the pod is deleted again' <<'COMMAND'
-set -euo pipefail
-pod=replank-probe-$(cksum <<< 'phy-3' | cut -d ' ' -f 1)
-images=$(kubectl --server=https://10.20.0.21:10443 --request-timeout=20s get node 'phy-3' -o jsonpath='{.status.images[*].names[*]}')
-image=$(tr ' ' '\n' <<< "$images" | awk '/pause:[^@]*$/ && !found { found = $0 } END { print found ? found : "registry.k8s.io/pause:3.10" }')
-kubectl --server=https://10.20.0.21:10443 --request-timeout=20s -n kube-system delete pod "$pod" --ignore-not-found
-kubectl --server=https://10.20.0.21:10443 --request-timeout=20s -n kube-system run "$pod" --image="$image" --image-pull-policy=Never --restart=Never --overrides='{"apiVersion": "v1", "spec": {"nodeName": "phy-3", "tolerations": [{"operator": "Exists"}], "automountServiceAccountToken": false, "terminationGracePeriodSeconds": 0, "activeDeadlineSeconds": 300}}'
-result=failed
-deadline=$((SECONDS + 180))
-while [ "$SECONDS" -lt "$deadline" ]; do
-  state=$(kubectl --server=https://10.20.0.21:10443 --request-timeout=20s -n kube-system get pod "$pod" --no-headers -o custom-columns='IP:.status.podIP,PHASE:.status.phase,REASON:.status.containerStatuses[0].state.waiting.reason' || true)
-  case $state in '<none>'*) ;; *Running* | *Image*) result=started; break ;; esac
-  sleep 2
-done
-if [ "$result" = failed ]; then
-  kubectl --server=https://10.20.0.21:10443 --request-timeout=20s -n kube-system get events --field-selector "involvedObject.name=$pod" --no-headers -o custom-columns=REASON:.reason,MESSAGE:.message | tail -n 3 >&2 || true
-fi
-kubectl --server=https://10.20.0.21:10443 --request-timeout=20s -n kube-system delete pod "$pod" --ignore-not-found
-[ "$result" = started ] || { echo 'no pod with the pod network starts on phy-3 within three minutes' >&2; exit 1; }
-echo "a pod has run on phy-3, at ${state%% *}"
-COMMAND
-
-verify on=workstation expect='^ok' within=120 every=5 \
-  note='Its own API server is ready' <<'COMMAND'
-set -euo pipefail
-kubectl --server=https://10.20.0.23:10443 --request-timeout=20s get --raw=/readyz
-COMMAND
-
-verify on=phy-3 expect='does match certificate' within=60 every=5 \
-  note='Its certificate includes the virtual IP' <<'COMMAND'
-set -euo pipefail
-openssl s_client -connect 10.20.0.23:10443 </dev/null 2>/dev/null | openssl x509 -noout -checkip 10.20.0.100
-COMMAND
-
-rollback on=phy-3 within=300 \
-  note='Stop and uninstall k3s' <<'COMMAND'
-set -euo pipefail
-ip -o addr show to '10.20.0.23' | grep -q . || { echo 'stop: this machine is not phy-3 (10.20.0.23)' >&2; exit 1; }
-# The server's data holds the keys of the cluster's authorities; a server that joins again takes them from the datastore.
-if grep -qs '^# Made by replank .* for step 40-add-control-plane/phy-3\.$' /etc/rancher/k3s/install.env && [ ! /var/backups/replank/uecm-tier-1/run -nt /etc/rancher/k3s/install.env ]; then
-  if systemctl cat k3s >/dev/null 2>&1; then systemctl disable --now k3s; fi
-  if [ -x /usr/local/bin/k3s-killall.sh ]; then
-    # Its exit status is that of its last command, which restores IPv6 rules and fails where there are none.
-    /usr/local/bin/k3s-killall.sh > /dev/null || echo 'k3s-killall.sh ended with an error' >&2
-  fi
-  for disk in $(awk '$2 ~ /^\/var\/lib\/rancher\/k3s(\/|$)/ && $1 !~ /^#/ && $4 !~ /noauto/ { print $2 }' /etc/fstab 2>/dev/null || true); do
-    if ! mountpoint -q "$disk"; then mkdir -p "$disk"; mount "$disk"; fi
-  done
-  for disk in /etc/systemd/system/var-lib-rancher-k3s*.mount; do
-    if [ -e "$disk" ]; then systemctl start "${disk##*/}"; fi
-  done
-  if systemctl is-active --quiet k3s; then echo 'k3s still runs' >&2; exit 1; fi
-  rm -f /etc/systemd/system/k3s.service /etc/systemd/system/k3s.service.env
-  systemctl daemon-reload
-  rm -f /usr/local/bin/k3s-uninstall.sh /usr/local/bin/k3s-killall.sh
-  rm -rf -- /etc/rancher/k3s/k3s.yaml /var/lib/rancher/k3s/server
-  rm -f /etc/rancher/k3s/config.yaml /etc/rancher/k3s/install.env
-else
-  echo 'no k3s of this step is installed here: no unit is stopped or deleted'
-  if grep -qs '^# Made by replank .* for step 40-add-control-plane/phy-3\.$' /etc/rancher/k3s/config.yaml && [ ! /var/backups/replank/uecm-tier-1/run -nt /etc/rancher/k3s/config.yaml ]; then rm -f /etc/rancher/k3s/config.yaml; fi
-fi
-COMMAND
-
-rollback on=workstation within=120 every=5 \
-  note='Delete the Node object' <<'COMMAND'
-set -euo pipefail
-kubectl --server=https://10.20.0.21:10443 --request-timeout=20s delete node 'phy-3' --ignore-not-found
-COMMAND
-
-trouble '`bootstrap data already found and encrypted with different token`' 'The token in /etc/rancher/k3s/join-token is not the token of the cluster. Compare it with /var/lib/rancher/k3s/server/token on phy-1 without printing either, put the correct one in place, and run the step again.'
-trouble 'The step was interrupted' 'Run it again from its preconditions. Files are replaced as a whole, and the install script can run twice.'
-trouble '`no pod with the pod network starts on …`' 'The lines above it are the events of the pod. `failed to find plugin`: the container runtime on phy-3 looks for CNI plugins in another directory than the one that has them (`bin_dir` of containerd). `already has an IP address`: the machine still has the bridge of an earlier cluster, so reboot it. Otherwise read the log of the network plugin'\''s pod on this node. Then run this step again.'
+rollback on=phy-3 within=300 note='Stop and uninstall k3s' \
+  -- k3s_undo_start k3s
+rollback on=workstation within=120 every=5 note='Delete the Node object' \
+  -- node_delete phy-3
 }
-
-# From here on all step.sh are alike. Without arguments, this file prints its commands for people to copy. `step.sh run.2` runs the second command
-# of `run` on this machine. A batch takes the name of the machine as well: `step.sh run.2 worker-7`.
-
-machines() {
-  local row
-  while read -r -a row; do
-    if [ "${row[0]}" = "$machine" ]; then name=${row[0]} address=${row[1]} ssh=${row[2]}; fi
-  done
-  if [ -z "$name" ]; then echo "stop: this step is about one of several machines: add its name, not '$machine'" >&2; exit 64; fi
-}
-
-# Puts the words of the machine in the place of «…»; a text of a step with one machine has none.
-fill() {
-  filled=$1
-  if [ -n "$name" ]; then
-    filled=${filled//«name»/"$name"}
-    filled=${filled//«address»/"$address"}
-    filled=${filled//«ssh»/"$ssh"}
-  fi
-}
-
-say() { local label=$1; shift; case $what in list) printf '%s' "$label"; printf '\t%s' "$@"; echo ;; esac; }
-title() { fill "$1"; say title "$filled"; if [ "$what" = show ]; then printf '# %s\n' "$filled"; fi; }
-asks() { fill "$1"; say asks "$filled"; }
-trouble() { fill "$1"; local symptom=$filled; fill "$2"; say trouble "$symptom" "$filled"; }
-reach() { fill "$1"; local who=$filled; fill "$2"; login[$who]="$filled $3"; }
-precondition() { one preconditions "$@"; }
-run() { one run "$@"; }
-verify() { one verify "$@"; }
-rollback() { one rollback "$@"; }
-
-one() {
-  local part=$1 text filled on='' expect='' within='' every='' note=''
-  shift
-  local "$@"
-  count[$part]=$((${count[$part]:-0} + 1))
-  local id=$part.${count[$part]}
-  case $what in list | show | "$id") ;; *) return ;; esac
-  fill "$on"; on=$filled
-  fill "$note"; note=$filled
-  fill "$expect"; expect=$filled
-  if [ "$what" = list ]; then printf 'command\t%s\t%s\t%s\t%s\t%s\n' "$id" "$on" "${login[$on]:--}" "$within" "$note"; return; fi
-  # Only what is wanted is read: bash takes its time, byte by byte.
-  IFS= read -r -d '' text
-  fill "${text%$'\n'}"; text=$filled
-  case $what in
-    show)
-      printf '\n# %s on %s%s\n' "$id" "$on" "${note:+: $note}"
-      printf '# must succeed within %s s%s%s\n' "$within" "${every:+; until then repeat it every $every s}" "${expect:+, and print a line that matches: $expect}"
-      printf '(\n%s\n)\n' "$text"
-      ;;
-    *) here; exit ;;
-  esac
-}
-
-# Runs `text` on this machine until it succeeds or its time is over. What it prints is passed on as it comes, from files: a service that it leaves
-# behind may keep its output open.
-here() {
-  local files child='' guard='' relay status reason
-  files=$(mktemp -d) || exit 1
-  trap 'kill $guard 2> /dev/null; rm -rf "$files"' EXIT
-  trap 'trap "" TERM; kill $child 2> /dev/null; wait $child 2> /dev/null; echo "ended, because the connection or run.sh has ended" >&2; exit 143' TERM HUP INT
-  if [ "$on" != workstation ] && [ -w /run ] && type -P flock > /dev/null; then
-    exec 9> "/run/replank.$migration.lock"
-    flock -w 10 9 || { echo 'stop: a command of a plan still runs on this machine, from a try whose connection was lost: wait until it has ended' >&2; exit 75; }
-  fi
-  # The end of the input means that nobody waits for this command any more.
-  if [ -n "$attached" ]; then
-    { while read -r || [ "$?" -gt 128 ]; do :; done <&5; kill "$$"; } > /dev/null 2>&1 9>&- &
-    guard=$!
-  fi
-  # A login by ssh or sudo may lack what the shell of root has.
-  if [ "$on" != workstation ]; then export PATH="$PATH:/usr/local/sbin:/usr/local/bin:/usr/sbin:/sbin"; fi
-  SECONDS=0
-  while :; do
-    : > "$files/out"
-    : > "$files/err"
-    exec 3< "$files/out" 4< "$files/err"
-    timeout -k 10 "$((within > SECONDS ? within - SECONDS : 1))" bash -c "$text" > "$files/out" 2> "$files/err" < /dev/null 3<&- 4<&- 5<&- 9>&- &
-    child=$!
-    while sleep 0.5 > /dev/null 2>&1 && kill -0 "$child" 2> /dev/null; do
-      cat <&3
-      cat <&4 >&2
-    done 5<&- 9>&- &
-    relay=$!
-    wait "$child"
-    status=$?
-    { kill -KILL "$relay"; wait "$relay"; } 2> /dev/null
-    child=''
-    if [ -s "$files/out" ]; then cat <&3; fi
-    if [ -s "$files/err" ]; then cat <&4 >&2; fi
-    if [ "$status" -eq 0 ]; then
-      if [ -z "$expect" ] || grep -Eq -- "$expect" "$files/out"; then exit 0; fi
-      reason="no line of its output matches: $expect"
-      status=1
-    elif [ "$status" -eq 124 ] || [ "$status" -eq 137 ]; then
-      reason="it did not end within $within s"
-    else
-      reason="it exited with $status"
-    fi
-    if [ -z "$every" ] || [ "$((SECONDS + every))" -ge "$within" ]; then break; fi
-    sleep "$every" > /dev/null 2>&1 9>&- &
-    child=$!
-    wait "$child"
-  done
-  echo "failed: $reason" >&2
-  exit "$status"
-}
-
-main() {
-  set -uo pipefail
-  # bash ends every `read` after TMOUT seconds, and hardened systems export it.
-  unset TMOUT 2> /dev/null
-  local -A count=() login=()
-  local name='' address='' ssh='' filled='' attached='' what machine
-  if [ "${1:-}" = attached ]; then attached=yes; shift; exec 5<&0; fi
-  what=${1:-show} machine=${2:-}
-  # An unknown word, such as --dry-run, could be meant to prevent the command.
-  if [ "$#" -gt 2 ] || [[ $machine == -* ]]; then echo "stop: expected a command and at most the name of a machine, found: $*" >&2; exit 64; fi
-  commands
-  case $what in
-    list | show) ;;
-    *) echo "stop: this step has no command $what" >&2; exit 64 ;;
-  esac
-}
-
-# The last line: a file that arrived in part does nothing.
-main "$@"; exit
+# shellcheck source=/dev/null
+source "$(dirname "$0")/../../../lib/load.sh"

@@ -1,19 +1,10 @@
 #!/usr/bin/env bash
-# Made by replank 0.2.0 for step 40-add-control-plane/lzx-test-add-node.
-# Caused by line 81, column 48 of the spec: /spec/target/controlPlane/2. Change the spec, not this file.
-#
-# The commands of this step, in order. `bash run.sh 40-add-control-plane/lzx-test-add-node` carries them out, each on the machine that it names.
-# A command succeeds when it exits with 0 and a line of its standard output matches `expect`, an extended regular expression. It has `within`
-# seconds. With `every` it is repeated at that interval, until it succeeds or the time is over.
-# shellcheck disable=SC2016,SC2317
-
-migration=replace-dead-server
-
+# Made by replank 0.2.0 from /spec/target/controlPlane/2. Change the spec, not this file.
+# shellcheck disable=SC2016
 commands() {
+step 40-add-control-plane/lzx-test-add-node
 title 'Add lzx-test-add-node as a server with ocboot'
-reach lzx-ha-env-2 root@192.168.0.244 22
-reach lzx-ha-env-3 root@192.168.0.243 22
-reach lzx-test-add-node root@192.168.0.239 22
+setting PLAN_API_SERVER https://192.168.0.244:6443
 
 precondition on=workstation expect='the servers are those that ocboot is told of' within=60 every=5 \
   note='The control planes of the cluster are exactly those that ocboot is configured with, and all are Ready' <<'COMMAND'
@@ -30,7 +21,6 @@ awk -v expected=' lzx-ha-env-2 lzx-ha-env-3' -v newcomer='lzx-test-add-node' '
 [ -z "$(kubectl --server=https://192.168.0.244:6443 --request-timeout=20s get node 'lzx-ha-env' --ignore-not-found -o name)" ] || { echo 'the node of lzx-ha-env, which has failed, is still there' >&2; exit 1; }
 echo 'the servers are those that ocboot is told of'
 COMMAND
-
 precondition on=lzx-ha-env-2 expect='2 other members, all voting and started' within=60 every=5 \
   note='All other etcd members are voters and respond, and no failed member is registered' <<'COMMAND'
 set -euo pipefail
@@ -42,9 +32,7 @@ etcdctl member list | awk -F', ' -v own='https://192.168.0.239:2380' '
   END { print n + 0, "other members" (bad ? "" : ", all voting and started"); exit bad || n != 2 }'
 etcdctl endpoint health
 COMMAND
-
-precondition on=lzx-ha-env-2 expect='fit for ocboot' within=60 \
-  note='lzx-ha-env-2 meets the requirements of ocboot' <<'COMMAND'
+precondition on=lzx-ha-env-2 expect='fit for ocboot' within=60 note='lzx-ha-env-2 meets the requirements of ocboot' <<'COMMAND'
 set -euo pipefail
 ip -o addr show to '192.168.0.244' | grep -q . || { echo 'stop: this machine is not lzx-ha-env-2 (192.168.0.244)' >&2; exit 1; }
 [ "$(nproc)" -ge 4 ] || { echo "ocboot wants 4 processors, found $(nproc)" >&2; exit 1; }
@@ -54,9 +42,7 @@ case $(hostname) in localhost*) echo 'ocboot stops at a machine called localhost
 command -v python3 > /dev/null || { echo 'missing: python3, with which ocboot works on this machine' >&2; exit 1; }
 echo 'fit for ocboot'
 COMMAND
-
-precondition on=lzx-ha-env-3 expect='fit for ocboot' within=60 \
-  note='lzx-ha-env-3 meets the requirements of ocboot' <<'COMMAND'
+precondition on=lzx-ha-env-3 expect='fit for ocboot' within=60 note='lzx-ha-env-3 meets the requirements of ocboot' <<'COMMAND'
 set -euo pipefail
 ip -o addr show to '192.168.0.243' | grep -q . || { echo 'stop: this machine is not lzx-ha-env-3 (192.168.0.243)' >&2; exit 1; }
 [ "$(nproc)" -ge 4 ] || { echo "ocboot wants 4 processors, found $(nproc)" >&2; exit 1; }
@@ -66,9 +52,7 @@ case $(hostname) in localhost*) echo 'ocboot stops at a machine called localhost
 command -v python3 > /dev/null || { echo 'missing: python3, with which ocboot works on this machine' >&2; exit 1; }
 echo 'fit for ocboot'
 COMMAND
-
-precondition on=lzx-test-add-node expect='fit for ocboot' within=60 \
-  note='lzx-test-add-node meets the requirements of ocboot' <<'COMMAND'
+precondition on=lzx-test-add-node expect='fit for ocboot' within=60 note='lzx-test-add-node meets the requirements of ocboot' <<'COMMAND'
 set -euo pipefail
 ip -o addr show to '192.168.0.239' | grep -q . || { echo 'stop: this machine is not lzx-test-add-node (192.168.0.239)' >&2; exit 1; }
 [ "$(nproc)" -ge 4 ] || { echo "ocboot wants 4 processors, found $(nproc)" >&2; exit 1; }
@@ -78,9 +62,8 @@ case $(hostname) in localhost*) echo 'ocboot stops at a machine called localhost
 command -v python3 > /dev/null || { echo 'missing: python3, with which ocboot works on this machine' >&2; exit 1; }
 echo 'fit for ocboot'
 COMMAND
-
-precondition on=lzx-ha-env-2 expect='the token is the one that ocboot writes' within=60 \
-  note='lzx-ha-env-2 has the token that ocboot writes into every unit' <<'COMMAND'
+precondition on=lzx-ha-env-2 expect='the token is the one that ocboot writes' within=60 note='lzx-ha-env-2 has the token that ocboot writes into every unit' \
+  <<'COMMAND'
 set -euo pipefail
 ip -o addr show to '192.168.0.244' | grep -q . || { echo 'stop: this machine is not lzx-ha-env-2 (192.168.0.244)' >&2; exit 1; }
 # Compared, and never shown. The whole form begins with K10 and a hash; what follows `server:` is the password.
@@ -89,9 +72,8 @@ case $token in K10*:server:*) token=${token#*:server:} ;; esac
 [ "$token" = 'mytoken@yunionio' ] || { echo 'the token of the cluster is another one: ocboot has a token of its own, and no key for it' >&2; exit 1; }
 echo 'the token is the one that ocboot writes'
 COMMAND
-
-precondition on=lzx-ha-env-3 expect='the token is the one that ocboot writes' within=60 \
-  note='lzx-ha-env-3 has the token that ocboot writes into every unit' <<'COMMAND'
+precondition on=lzx-ha-env-3 expect='the token is the one that ocboot writes' within=60 note='lzx-ha-env-3 has the token that ocboot writes into every unit' \
+  <<'COMMAND'
 set -euo pipefail
 ip -o addr show to '192.168.0.243' | grep -q . || { echo 'stop: this machine is not lzx-ha-env-3 (192.168.0.243)' >&2; exit 1; }
 # Compared, and never shown. The whole form begins with K10 and a hash; what follows `server:` is the password.
@@ -100,7 +82,6 @@ case $token in K10*:server:*) token=${token#*:server:} ;; esac
 [ "$token" = 'mytoken@yunionio' ] || { echo 'the token of the cluster is another one: ocboot has a token of its own, and no key for it' >&2; exit 1; }
 echo 'the token is the one that ocboot writes'
 COMMAND
-
 precondition on=workstation expect='the networks stay as they are' within=120 every=5 \
   note='The servers that stay run with the networks that ocboot will configure' <<'COMMAND'
 set -euo pipefail
@@ -125,9 +106,7 @@ OPTIONS
 done
 echo 'the networks stay as they are'
 COMMAND
-
-precondition on=workstation expect='the labels stay as they are' within=120 every=5 \
-  note='Their nodes have the labels that ocboot will set' <<'COMMAND'
+precondition on=workstation expect='the labels stay as they are' within=120 every=5 note='Their nodes have the labels that ocboot will set' <<'COMMAND'
 set -euo pipefail
 labelled() {
   kubectl --server=https://192.168.0.244:6443 --request-timeout=20s get node "$1" --no-headers -o custom-columns='CONTROLLER:.metadata.labels.onecloud\.yunion\.io/controller,HOST:.metadata.labels.onecloud\.yunion\.io/host' |
@@ -139,9 +118,8 @@ for name in lzx-ha-env-2 lzx-ha-env-3; do
 done
 echo 'the labels stay as they are'
 COMMAND
-
-precondition on=lzx-ha-env-2 expect='the interface is right' within=60 \
-  note='lzx-ha-env-2 has its address on eth0, or on the bridge of that interface' <<'COMMAND'
+precondition on=lzx-ha-env-2 expect='the interface is right' within=60 note='lzx-ha-env-2 has its address on eth0, or on the bridge of that interface' \
+  <<'COMMAND'
 set -euo pipefail
 ip -o addr show to '192.168.0.244' | grep -q . || { echo 'stop: this machine is not lzx-ha-env-2 (192.168.0.244)' >&2; exit 1; }
 ip -o link show dev 'eth0' > /dev/null
@@ -155,9 +133,8 @@ if [ -e /etc/yunion/host.conf ]; then
 fi
 echo 'the interface is right'
 COMMAND
-
-precondition on=lzx-ha-env-3 expect='the interface is right' within=60 \
-  note='lzx-ha-env-3 has its address on eth0, or on the bridge of that interface' <<'COMMAND'
+precondition on=lzx-ha-env-3 expect='the interface is right' within=60 note='lzx-ha-env-3 has its address on eth0, or on the bridge of that interface' \
+  <<'COMMAND'
 set -euo pipefail
 ip -o addr show to '192.168.0.243' | grep -q . || { echo 'stop: this machine is not lzx-ha-env-3 (192.168.0.243)' >&2; exit 1; }
 ip -o link show dev 'eth0' > /dev/null
@@ -171,9 +148,7 @@ if [ -e /etc/yunion/host.conf ]; then
 fi
 echo 'the interface is right'
 COMMAND
-
-precondition on=workstation expect='the clocks agree' within=120 \
-  note='The clocks of all machines agree' <<'COMMAND'
+precondition on=workstation expect='the clocks agree' within=120 note='The clocks of all machines agree' <<'COMMAND'
 set -euo pipefail
 while read -r name reach; do
   theirs=$($reach 'date +%s') || { echo "$name does not answer" >&2; exit 1; }
@@ -186,7 +161,6 @@ lzx-test-add-node ssh -n -o BatchMode=yes -o ConnectTimeout=10 -o ServerAliveInt
 MACHINES
 echo 'the clocks agree'
 COMMAND
-
 precondition on=lzx-ha-env-2 expect='ocboot is there, and reaches all' within=300 \
   note='ocboot master-v3.11.10-0 is unpacked, installs v1.28.5+k3s1, and can reach every machine' <<'COMMAND'
 set -euo pipefail
@@ -206,7 +180,6 @@ lzx-test-add-node root 192.168.0.239 22
 MACHINES
 echo 'ocboot is there, and reaches all'
 COMMAND
-
 precondition on=lzx-ha-env-2 expect='the OnecloudCluster stays as it is' within=180 every=5 \
   note='The OnecloudCluster and its database match what ocboot will apply' <<'COMMAND'
 set -euo pipefail
@@ -246,7 +219,6 @@ password=$(cat '/root/.cloudpods-database-password')
 timeout 5 bash -c ': </dev/tcp/192.168.0.252/3306' || { echo 'the database at 192.168.0.252:3306 is not reached' >&2; exit 1; }
 echo 'the OnecloudCluster stays as it is'
 COMMAND
-
 precondition on=lzx-ha-env-2 expect='it stays as it is' within=60 every=5 \
   note='Resource management is set as ocboot will set it, which depends on the operating system of lzx-ha-env-2' <<'COMMAND'
 set -euo pipefail
@@ -260,8 +232,7 @@ found=$(cloud '{.spec.disableResourceManagement}')
 echo 'it stays as it is'
 COMMAND
 
-run on=lzx-ha-env-2 expect=kept within=60 \
-  note='lzx-ha-env-2: back up what ocboot overwrites; the virtual IP moves here as well' <<'COMMAND'
+run on=lzx-ha-env-2 expect=kept within=60 note='lzx-ha-env-2: back up what ocboot overwrites; the virtual IP moves here as well' <<'COMMAND'
 set -euo pipefail
 ip -o addr show to '192.168.0.244' | grep -q . || { echo 'stop: this machine is not lzx-ha-env-2 (192.168.0.244)' >&2; exit 1; }
 install -d -m 0700 /var/backups/replank/replace-dead-server
@@ -289,9 +260,7 @@ tar -C / -czf "$archive.part" $found
 mv -f "$archive.part" "$archive"
 echo 'kept'
 COMMAND
-
-run on=lzx-ha-env-3 expect=kept within=60 \
-  note='lzx-ha-env-3: back up what ocboot overwrites' <<'COMMAND'
+run on=lzx-ha-env-3 expect=kept within=60 note='lzx-ha-env-3: back up what ocboot overwrites' <<'COMMAND'
 set -euo pipefail
 ip -o addr show to '192.168.0.243' | grep -q . || { echo 'stop: this machine is not lzx-ha-env-3 (192.168.0.243)' >&2; exit 1; }
 install -d -m 0700 /var/backups/replank/replace-dead-server
@@ -317,7 +286,6 @@ tar -C / -czf "$archive.part" $found
 mv -f "$archive.part" "$archive"
 echo 'kept'
 COMMAND
-
 run on=workstation expect='pods of onecloud that do not run' within=120 \
   note='Back up the OnecloudCluster and the settings of Calico, readable by you only, and note which pods do not run' <<'COMMAND'
 set -euo pipefail
@@ -333,31 +301,24 @@ fi
 echo "pods of onecloud that do not run: $(wc -l < "$kept.idle")"
 cat "$kept.idle"
 COMMAND
-
-run on=lzx-test-add-node expect='nothing holds k3s back' within=60 \
-  note='Allow k3s to start there, also after a rollback that was interrupted' <<'COMMAND'
+run on=lzx-test-add-node expect='nothing holds k3s back' within=60 note='Allow k3s to start there, also after a rollback that was interrupted' <<'COMMAND'
 set -euo pipefail
 ip -o addr show to '192.168.0.239' | grep -q . || { echo 'stop: this machine is not lzx-test-add-node (192.168.0.239)' >&2; exit 1; }
 rm -f /run/systemd/system/k3s.service.d/replank.conf
 systemctl daemon-reload
 echo 'nothing holds k3s back'
 COMMAND
-
-run on=workstation expect='the name is free' within=60 \
-  note='Delete the node-password Secret of an earlier node with this name' <<'COMMAND'
+run on=workstation expect='the name is free' within=60 note='Delete the node-password Secret of an earlier node with this name' <<'COMMAND'
 set -euo pipefail
 nodes=$(kubectl --server=https://192.168.0.244:6443 --request-timeout=20s get nodes --no-headers -o custom-columns=NAME:.metadata.name)
 found=$(grep -cxF 'lzx-test-add-node' <<< "$nodes" || true)
 if [ "$found" = 0 ]; then kubectl --server=https://192.168.0.244:6443 --request-timeout=20s -n kube-system delete secret 'lzx-test-add-node.node-password.k3s' --ignore-not-found; fi
 echo 'the name is free, or its own'
 COMMAND
-
-run on=workstation within=60 \
-  note='Copy the configuration of ocboot, which contains no password' <<'COMMAND'
+run on=workstation within=60 note='Copy the configuration of ocboot, which contains no password' <<'COMMAND'
 set -euo pipefail
 ssh -o BatchMode=yes -o ConnectTimeout=10 -o ServerAliveInterval=15 -p 22 root@192.168.0.244 "sh -c 'umask 077; cat > /opt/ocboot-master-v3.11.10-0/replank.yaml.part && mv -f /opt/ocboot-master-v3.11.10-0/replank.yaml.part /opt/ocboot-master-v3.11.10-0/replank.yaml'" < steps/40-add-control-plane/lzx-test-add-node/ocboot.yaml
 COMMAND
-
 run on=lzx-ha-env-2 expect='ocboot has ended without an error' within=5520 \
   note='Run ocboot, then delete every copy of the database password that the run has left' <<'COMMAND'
 set -euo pipefail
@@ -421,37 +382,11 @@ timeout --kill-after=60 5400 ./ocboot.sh run.py virt replank-with-password.yaml 
 echo 'ocboot has ended without an error'
 COMMAND
 
-verify on=workstation expect='condition met' within=300 every=2 \
-  note='The node has registered, and is Ready' <<'COMMAND'
-set -euo pipefail
-kubectl --server=https://192.168.0.244:6443 --request-timeout=0 wait --for=condition=Ready 'node/lzx-test-add-node' --timeout=60s
-COMMAND
-
-verify on=workstation expect='a pod has run' within=240 every=60 \
-  note='A pod with the pod network runs on it; the pod is deleted again' <<'COMMAND'
-set -euo pipefail
-pod=replank-probe-$(cksum <<< 'lzx-test-add-node' | cut -d ' ' -f 1)
-images=$(kubectl --server=https://192.168.0.244:6443 --request-timeout=20s get node 'lzx-test-add-node' -o jsonpath='{.status.images[*].names[*]}')
-image=$(tr ' ' '\n' <<< "$images" | awk '/pause:[^@]*$/ && !found { found = $0 } END { print found ? found : "registry.k8s.io/pause:3.10" }')
-kubectl --server=https://192.168.0.244:6443 --request-timeout=20s -n kube-system delete pod "$pod" --ignore-not-found
-kubectl --server=https://192.168.0.244:6443 --request-timeout=20s -n kube-system run "$pod" --image="$image" --image-pull-policy=Never --restart=Never --overrides='{"apiVersion": "v1", "spec": {"nodeName": "lzx-test-add-node", "tolerations": [{"operator": "Exists"}], "automountServiceAccountToken": false, "terminationGracePeriodSeconds": 0, "activeDeadlineSeconds": 300}}'
-result=failed
-deadline=$((SECONDS + 180))
-while [ "$SECONDS" -lt "$deadline" ]; do
-  state=$(kubectl --server=https://192.168.0.244:6443 --request-timeout=20s -n kube-system get pod "$pod" --no-headers -o custom-columns='IP:.status.podIP,PHASE:.status.phase,REASON:.status.containerStatuses[0].state.waiting.reason' || true)
-  case $state in '<none>'*) ;; *Running* | *Image*) result=started; break ;; esac
-  sleep 2
-done
-if [ "$result" = failed ]; then
-  kubectl --server=https://192.168.0.244:6443 --request-timeout=20s -n kube-system get events --field-selector "involvedObject.name=$pod" --no-headers -o custom-columns=REASON:.reason,MESSAGE:.message | tail -n 3 >&2 || true
-fi
-kubectl --server=https://192.168.0.244:6443 --request-timeout=20s -n kube-system delete pod "$pod" --ignore-not-found
-[ "$result" = started ] || { echo 'no pod with the pod network starts on lzx-test-add-node within three minutes' >&2; exit 1; }
-echo "a pod has run on lzx-test-add-node, at ${state%% *}"
-COMMAND
-
-verify on=workstation expect='^ok' within=300 every=5 \
-  note='Its API server is ready, and there are 3 control planes' <<'COMMAND'
+verify on=workstation within=300 every=2 note='The node has registered, and is Ready' \
+  -- node_wait_ready lzx-test-add-node
+verify on=workstation within=240 every=60 note='A pod with the pod network runs on it; the pod is deleted again' \
+  -- node_assert_pod_starts lzx-test-add-node
+verify on=workstation expect='^ok' within=300 every=5 note='Its API server is ready, and there are 3 control planes' <<'COMMAND'
 set -euo pipefail
 kubectl --server=https://192.168.0.239:6443 --request-timeout=20s get --raw=/readyz
 count=$(kubectl --server=https://192.168.0.244:6443 --request-timeout=20s get nodes -l node-role.kubernetes.io/control-plane=true --no-headers -o name | wc -l)
@@ -467,9 +402,8 @@ labelled() {
 found=$(labelled 'lzx-test-add-node')
 [ "$found" = 'controller host' ] || { echo "it is $found by its labels, expected controller host" >&2; exit 1; }
 COMMAND
-
-verify on=lzx-ha-env-2 expect='3 members, all voting and started' within=600 every=5 \
-  note='An existing member reports it as a voter of the same cluster' <<'COMMAND'
+verify on=lzx-ha-env-2 expect='3 members, all voting and started' within=600 every=5 note='An existing member reports it as a voter of the same cluster' \
+  <<'COMMAND'
 set -euo pipefail
 etcdctl() { env -i ETCDCTL_API=3 /usr/local/bin/etcdctl --command-timeout=10s --cacert=/var/lib/rancher/k3s/server/tls/etcd/server-ca.crt --cert=/var/lib/rancher/k3s/server/tls/etcd/client.crt --key=/var/lib/rancher/k3s/server/tls/etcd/client.key --endpoints='https://192.168.0.244:2379,https://192.168.0.243:2379,https://192.168.0.239:2379' "$@"; }
 etcdctl member list | awk -F', ' '
@@ -480,30 +414,26 @@ etcdctl endpoint health
 etcdctl endpoint status -w fields |
   awk -F' : ' '/^"ClusterID"/ { seen[$2] = 1 } END { for (id in seen) n++; if (n != 1) print n + 0, "clusters"; exit n != 1 }'
 COMMAND
-
-verify on=lzx-ha-env-2 expect='^ok' within=300 every=5 \
-  note='lzx-ha-env-2 can reach the API at the address of its Service: the rules for Services are back' <<'COMMAND'
+verify on=lzx-ha-env-2 expect='^ok' within=300 every=5 note='lzx-ha-env-2 can reach the API at the address of its Service: the rules for Services are back' \
+  <<'COMMAND'
 set -euo pipefail
 ip -o addr show to '192.168.0.244' | grep -q . || { echo 'stop: this machine is not lzx-ha-env-2 (192.168.0.244)' >&2; exit 1; }
 /usr/local/bin/k3s kubectl --server=https://10.96.0.1:443 --request-timeout=10s get --raw=/readyz
 COMMAND
-
-verify on=lzx-ha-env-3 expect='^ok' within=300 every=5 \
-  note='lzx-ha-env-3 can reach the API at the address of its Service: the rules for Services are back' <<'COMMAND'
+verify on=lzx-ha-env-3 expect='^ok' within=300 every=5 note='lzx-ha-env-3 can reach the API at the address of its Service: the rules for Services are back' \
+  <<'COMMAND'
 set -euo pipefail
 ip -o addr show to '192.168.0.243' | grep -q . || { echo 'stop: this machine is not lzx-ha-env-3 (192.168.0.243)' >&2; exit 1; }
 /usr/local/bin/k3s kubectl --server=https://10.96.0.1:443 --request-timeout=10s get --raw=/readyz
 COMMAND
-
 verify on=lzx-test-add-node expect='^ok' within=300 every=5 \
   note='lzx-test-add-node can reach the API at the address of its Service: the rules for Services are back' <<'COMMAND'
 set -euo pipefail
 ip -o addr show to '192.168.0.239' | grep -q . || { echo 'stop: this machine is not lzx-test-add-node (192.168.0.239)' >&2; exit 1; }
 /usr/local/bin/k3s kubectl --server=https://10.96.0.1:443 --request-timeout=10s get --raw=/readyz
 COMMAND
-
-verify on=lzx-ha-env-2 expect='pods are reached' within=300 every=5 \
-  note='lzx-ha-env-2 can reach the pods of the cluster DNS, also on other machines' <<'COMMAND'
+verify on=lzx-ha-env-2 expect='pods are reached' within=300 every=5 note='lzx-ha-env-2 can reach the pods of the cluster DNS, also on other machines' \
+  <<'COMMAND'
 set -euo pipefail
 ip -o addr show to '192.168.0.244' | grep -q . || { echo 'stop: this machine is not lzx-ha-env-2 (192.168.0.244)' >&2; exit 1; }
 pods=$(/usr/local/bin/k3s kubectl --request-timeout=20s -n kube-system get pods -l k8s-app=kube-dns --field-selector=status.phase=Running --no-headers -o custom-columns=IP:.status.podIP,NODE:.spec.nodeName)
@@ -512,9 +442,8 @@ while read -r address node; do
 done <<< "$pods"
 echo 'pods are reached'
 COMMAND
-
-verify on=lzx-ha-env-3 expect='pods are reached' within=300 every=5 \
-  note='lzx-ha-env-3 can reach the pods of the cluster DNS, also on other machines' <<'COMMAND'
+verify on=lzx-ha-env-3 expect='pods are reached' within=300 every=5 note='lzx-ha-env-3 can reach the pods of the cluster DNS, also on other machines' \
+  <<'COMMAND'
 set -euo pipefail
 ip -o addr show to '192.168.0.243' | grep -q . || { echo 'stop: this machine is not lzx-ha-env-3 (192.168.0.243)' >&2; exit 1; }
 pods=$(/usr/local/bin/k3s kubectl --request-timeout=20s -n kube-system get pods -l k8s-app=kube-dns --field-selector=status.phase=Running --no-headers -o custom-columns=IP:.status.podIP,NODE:.spec.nodeName)
@@ -523,7 +452,6 @@ while read -r address node; do
 done <<< "$pods"
 echo 'pods are reached'
 COMMAND
-
 verify on=lzx-test-add-node expect='pods are reached' within=300 every=5 \
   note='lzx-test-add-node can reach the pods of the cluster DNS, also on other machines' <<'COMMAND'
 set -euo pipefail
@@ -534,17 +462,13 @@ while read -r address node; do
 done <<< "$pods"
 echo 'pods are reached'
 COMMAND
-
-verify on=lzx-ha-env-2 expect='no copy is left' within=60 \
-  note='No copy of the database password is left there' <<'COMMAND'
+verify on=lzx-ha-env-2 expect='no copy is left' within=60 note='No copy of the database password is left there' <<'COMMAND'
 set -euo pipefail
 ip -o addr show to '192.168.0.244' | grep -q . || { echo 'stop: this machine is not lzx-ha-env-2 (192.168.0.244)' >&2; exit 1; }
 if [ -e /tmp/onecloud-manifests.yaml ]; then echo 'the password of the database lies in /tmp/onecloud-manifests.yaml: delete that file' >&2; exit 1; fi
 echo 'no copy is left'
 COMMAND
-
-verify on=lzx-ha-env-2 expect='does match certificate' within=120 every=5 \
-  note='lzx-ha-env-2 is a candidate with priority 100' <<'COMMAND'
+verify on=lzx-ha-env-2 expect='does match certificate' within=120 every=5 note='lzx-ha-env-2 is a candidate with priority 100' <<'COMMAND'
 set -euo pipefail
 ip -o addr show to '192.168.0.244' | grep -q . || { echo 'stop: this machine is not lzx-ha-env-2 (192.168.0.244)' >&2; exit 1; }
 told() { awk -v key="$1" '$1 == "-" && $2 == "name:" { name = $3 } $1 == "value:" && name == key { sub(/^ *value: */, ""); gsub(/"/, ""); print; exit }' /var/lib/rancher/k3s/agent/pod-manifests/keepalived.yaml; }
@@ -554,9 +478,7 @@ told() { awk -v key="$1" '$1 == "-" && $2 == "name:" { name = $3 } $1 == "value:
 [ "$(told KEEPALIVED_PRIORITY) $(told KEEPALIVED_STATE)" = '100 MASTER' ] || { echo "it is $(told KEEPALIVED_STATE) with $(told KEEPALIVED_PRIORITY)" >&2; exit 1; }
 openssl s_client -connect 192.168.0.244:6443 </dev/null 2>/dev/null | openssl x509 -noout -checkip 192.168.0.66
 COMMAND
-
-verify on=lzx-ha-env-3 expect='does match certificate' within=120 every=5 \
-  note='lzx-ha-env-3 is a candidate with priority 90' <<'COMMAND'
+verify on=lzx-ha-env-3 expect='does match certificate' within=120 every=5 note='lzx-ha-env-3 is a candidate with priority 90' <<'COMMAND'
 set -euo pipefail
 ip -o addr show to '192.168.0.243' | grep -q . || { echo 'stop: this machine is not lzx-ha-env-3 (192.168.0.243)' >&2; exit 1; }
 told() { awk -v key="$1" '$1 == "-" && $2 == "name:" { name = $3 } $1 == "value:" && name == key { sub(/^ *value: */, ""); gsub(/"/, ""); print; exit }' /var/lib/rancher/k3s/agent/pod-manifests/keepalived.yaml; }
@@ -566,9 +488,7 @@ told() { awk -v key="$1" '$1 == "-" && $2 == "name:" { name = $3 } $1 == "value:
 [ "$(told KEEPALIVED_PRIORITY) $(told KEEPALIVED_STATE)" = '90 BACKUP' ] || { echo "it is $(told KEEPALIVED_STATE) with $(told KEEPALIVED_PRIORITY)" >&2; exit 1; }
 openssl s_client -connect 192.168.0.243:6443 </dev/null 2>/dev/null | openssl x509 -noout -checkip 192.168.0.66
 COMMAND
-
-verify on=lzx-test-add-node expect='does match certificate' within=120 every=5 \
-  note='lzx-test-add-node is a candidate with priority 90' <<'COMMAND'
+verify on=lzx-test-add-node expect='does match certificate' within=120 every=5 note='lzx-test-add-node is a candidate with priority 90' <<'COMMAND'
 set -euo pipefail
 ip -o addr show to '192.168.0.239' | grep -q . || { echo 'stop: this machine is not lzx-test-add-node (192.168.0.239)' >&2; exit 1; }
 told() { awk -v key="$1" '$1 == "-" && $2 == "name:" { name = $3 } $1 == "value:" && name == key { sub(/^ *value: */, ""); gsub(/"/, ""); print; exit }' /var/lib/rancher/k3s/agent/pod-manifests/keepalived.yaml; }
@@ -578,9 +498,7 @@ told() { awk -v key="$1" '$1 == "-" && $2 == "name:" { name = $3 } $1 == "value:
 [ "$(told KEEPALIVED_PRIORITY) $(told KEEPALIVED_STATE)" = '90 BACKUP' ] || { echo "it is $(told KEEPALIVED_STATE) with $(told KEEPALIVED_PRIORITY)" >&2; exit 1; }
 openssl s_client -connect 192.168.0.239:6443 </dev/null 2>/dev/null | openssl x509 -noout -checkip 192.168.0.66
 COMMAND
-
-verify on=workstation expect='^held by: lzx-ha-env-2$' within=120 every=5 \
-  note='Only lzx-ha-env-2 holds the virtual IP' <<'COMMAND'
+verify on=workstation expect='^held by: lzx-ha-env-2$' within=120 every=5 note='Only lzx-ha-env-2 holds the virtual IP' <<'COMMAND'
 set -euo pipefail
 holders=
 while read -r name reach; do
@@ -594,7 +512,6 @@ CANDIDATES
 echo "held by:$holders"
 kubectl --server=https://192.168.0.66:6443 --request-timeout=20s get --raw=/readyz
 COMMAND
-
 verify on=workstation expect='pods of onecloud that do not run' within=1200 every=10 \
   note='The version of Cloudpods is unchanged, and every pod that ran before runs again' <<'COMMAND'
 set -euo pipefail
@@ -624,7 +541,6 @@ if systemctl cat k3s >/dev/null 2>&1; then
 fi
 echo 'k3s starts no more by itself'
 COMMAND
-
 rollback on=lzx-ha-env-2 expect='is no member' within=300 \
   note='Remove its member from etcd before k3s stops: a stopped member still counts for quorum, and the others could lose it' <<'COMMAND'
 set -euo pipefail
@@ -641,9 +557,7 @@ done
 echo 'not removed within a minute' >&2
 exit 1
 COMMAND
-
-rollback on=lzx-test-add-node expect='k3s is gone' within=600 \
-  note='Uninstall what ocboot installed' <<'COMMAND'
+rollback on=lzx-test-add-node expect='k3s is gone' within=600 note='Uninstall what ocboot installed' <<'COMMAND'
 set -euo pipefail
 ip -o addr show to '192.168.0.239' | grep -q . || { echo 'stop: this machine is not lzx-test-add-node (192.168.0.239)' >&2; exit 1; }
 rm -f /var/lib/rancher/k3s/agent/pod-manifests/keepalived.yaml
@@ -660,9 +574,7 @@ rm -rf -- /var/lib/rancher/k3s/server /run/systemd/system/k3s.service.d/replank.
 systemctl daemon-reload
 echo 'k3s is gone'
 COMMAND
-
-rollback on=lzx-ha-env-2 expect='is no member' within=300 \
-  note='Remove its member again, if k3s joined once more before it stopped' <<'COMMAND'
+rollback on=lzx-ha-env-2 expect='is no member' within=300 note='Remove its member again, if k3s joined once more before it stopped' <<'COMMAND'
 set -euo pipefail
 etcdctl() { env -i ETCDCTL_API=3 /usr/local/bin/etcdctl --command-timeout=10s --cacert=/var/lib/rancher/k3s/server/tls/etcd/server-ca.crt --cert=/var/lib/rancher/k3s/server/tls/etcd/client.crt --key=/var/lib/rancher/k3s/server/tls/etcd/client.key --endpoints='https://192.168.0.244:2379,https://192.168.0.243:2379' "$@"; }
 for _ in $(seq 12); do
@@ -677,18 +589,14 @@ done
 echo 'not removed within a minute' >&2
 exit 1
 COMMAND
-
-rollback on=workstation expect='no longer has' within=120 \
-  note='Delete the Node object and its node-password Secret' <<'COMMAND'
+rollback on=workstation expect='no longer has' within=120 note='Delete the Node object and its node-password Secret' <<'COMMAND'
 set -euo pipefail
 rm -f "${REPLANK_RECORD:-$HOME/replank-backups}/replace-dead-server/40-add-control-plane.lzx-test-add-node.idle"
 kubectl --server=https://192.168.0.244:6443 --request-timeout=20s delete node 'lzx-test-add-node' --ignore-not-found --wait=false
 kubectl --server=https://192.168.0.244:6443 --request-timeout=20s -n kube-system delete secret 'lzx-test-add-node.node-password.k3s' --ignore-not-found
 echo 'the cluster no longer has lzx-test-add-node'
 COMMAND
-
-rollback on=lzx-ha-env-2 expect='as it was|nothing to bring back' within=120 \
-  note='lzx-ha-env-2: restore what ocboot has overwritten' <<'COMMAND'
+rollback on=lzx-ha-env-2 expect='as it was|nothing to bring back' within=120 note='lzx-ha-env-2: restore what ocboot has overwritten' <<'COMMAND'
 set -euo pipefail
 ip -o addr show to '192.168.0.244' | grep -q . || { echo 'stop: this machine is not lzx-ha-env-2 (192.168.0.244)' >&2; exit 1; }
 archive=/var/backups/replank/replace-dead-server/40-add-control-plane.lzx-test-add-node.tar.gz
@@ -712,9 +620,7 @@ done
 systemctl daemon-reload
 echo 'as it was'
 COMMAND
-
-rollback on=lzx-ha-env-3 expect='as it was|nothing to bring back' within=120 \
-  note='lzx-ha-env-3: restore what ocboot has overwritten' <<'COMMAND'
+rollback on=lzx-ha-env-3 expect='as it was|nothing to bring back' within=120 note='lzx-ha-env-3: restore what ocboot has overwritten' <<'COMMAND'
 set -euo pipefail
 ip -o addr show to '192.168.0.243' | grep -q . || { echo 'stop: this machine is not lzx-ha-env-3 (192.168.0.243)' >&2; exit 1; }
 archive=/var/backups/replank/replace-dead-server/40-add-control-plane.lzx-test-add-node.tar.gz
@@ -734,7 +640,6 @@ done <<< "$(tar -tzf "$archive")"
 systemctl daemon-reload
 echo 'as it was'
 COMMAND
-
 rollback on=lzx-ha-env-2 expect='the host is as it was|nothing to bring back' within=120 \
   note='lzx-ha-env-2: restore the host'\''s own firewall, swap, resolver and SELinux' <<'COMMAND'
 set -euo pipefail
@@ -775,7 +680,6 @@ fi
 mv -f "$archive" "$archive".brought-back
 echo 'the host is as it was'
 COMMAND
-
 rollback on=lzx-ha-env-3 expect='the host is as it was|nothing to bring back' within=120 \
   note='lzx-ha-env-3: restore the host'\''s own firewall, swap, resolver and SELinux' <<'COMMAND'
 set -euo pipefail
@@ -816,142 +720,6 @@ fi
 mv -f "$archive" "$archive".brought-back
 echo 'the host is as it was'
 COMMAND
-
-trouble 'ocboot waits for control planes until it fails' 'It counts the nodes with the label `node-role.kubernetes.io/control-plane=true` and requires exactly 3. It fails if the node of a failed server still exists, or if there is a server that is not in its configuration. Correct that, then run the step again from its preconditions.'
-trouble 'ocboot failed, or its run was killed' 'Copies of the database password may be left in /opt/ocboot-master-v3.11.10-0/host_inventory.yml and /opt/ocboot-master-v3.11.10-0/replank-with-password.yaml, where ocboot runs, and in /tmp/onecloud-manifests.yaml on lzx-ha-env-2. Run the step again, which deletes them at its end, or delete them by hand.'
-trouble 'Pods on different machines cannot reach each other' 'Compare `calico-config` and `calico-node` in kube-system with ~/replank-backups/replace-dead-server/40-add-control-plane.lzx-test-add-node.calico.yaml on the workstation, which shows them as they were before. k3s deploys them from /var/lib/rancher/k3s/server/manifests/calico.yaml on lzx-ha-env-2; a change to that file takes effect within seconds.'
-trouble 'A manual setting is missing on a server' 'It is in /var/backups/replank/replace-dead-server on that server. If ocboot has no option for it, restore it by hand and restart k3s there, one server at a time.'
-trouble 'The networks, the token or the labels differ from what ocboot will write' 'Nothing has been changed yet. For networks and labels, write the values in use under `ocboot` in the spec, and compile the plan again. ocboot has no option for another token: remove `ocboot` from the spec, and servers join with the token of `distribution.k3s.token`.'
-trouble 'After the step, a server needs its own firewall rules, swap or kernel parameters again' 'They are in /var/backups/replank/replace-dead-server/40-add-control-plane.lzx-test-add-node.host on that server: `iptables`, `firewalld`, `swaps`, and the files below `files`. Restore by hand what you need, without the rules of pods and Services (KUBE-, cali), and make sure that the servers can reach each other at ports 2379, 2380, 6443 and 10250. Before the next reboot, compare etc/default/grub with the file in use, and reboot one server at a time.'
-trouble 'The step was interrupted' 'Run it again from its preconditions. ocboot can run twice, and the backups from before its first run are not overwritten.'
-trouble '`no pod with the pod network starts on …`' 'The lines above it are the events of the pod. `failed to find plugin`: the container runtime on lzx-test-add-node looks for CNI plugins in another directory than the one that has them (`bin_dir` of containerd). `already has an IP address`: the machine still has the bridge of an earlier cluster, so reboot it. Otherwise read the log of the network plugin'\''s pod on this node. Then run this step again.'
 }
-
-# From here on all step.sh are alike. Without arguments, this file prints its commands for people to copy. `step.sh run.2` runs the second command
-# of `run` on this machine. A batch takes the name of the machine as well: `step.sh run.2 worker-7`.
-
-machines() {
-  local row
-  while read -r -a row; do
-    if [ "${row[0]}" = "$machine" ]; then name=${row[0]} address=${row[1]} ssh=${row[2]}; fi
-  done
-  if [ -z "$name" ]; then echo "stop: this step is about one of several machines: add its name, not '$machine'" >&2; exit 64; fi
-}
-
-# Puts the words of the machine in the place of «…»; a text of a step with one machine has none.
-fill() {
-  filled=$1
-  if [ -n "$name" ]; then
-    filled=${filled//«name»/"$name"}
-    filled=${filled//«address»/"$address"}
-    filled=${filled//«ssh»/"$ssh"}
-  fi
-}
-
-say() { local label=$1; shift; case $what in list) printf '%s' "$label"; printf '\t%s' "$@"; echo ;; esac; }
-title() { fill "$1"; say title "$filled"; if [ "$what" = show ]; then printf '# %s\n' "$filled"; fi; }
-asks() { fill "$1"; say asks "$filled"; }
-trouble() { fill "$1"; local symptom=$filled; fill "$2"; say trouble "$symptom" "$filled"; }
-reach() { fill "$1"; local who=$filled; fill "$2"; login[$who]="$filled $3"; }
-precondition() { one preconditions "$@"; }
-run() { one run "$@"; }
-verify() { one verify "$@"; }
-rollback() { one rollback "$@"; }
-
-one() {
-  local part=$1 text filled on='' expect='' within='' every='' note=''
-  shift
-  local "$@"
-  count[$part]=$((${count[$part]:-0} + 1))
-  local id=$part.${count[$part]}
-  case $what in list | show | "$id") ;; *) return ;; esac
-  fill "$on"; on=$filled
-  fill "$note"; note=$filled
-  fill "$expect"; expect=$filled
-  if [ "$what" = list ]; then printf 'command\t%s\t%s\t%s\t%s\t%s\n' "$id" "$on" "${login[$on]:--}" "$within" "$note"; return; fi
-  # Only what is wanted is read: bash takes its time, byte by byte.
-  IFS= read -r -d '' text
-  fill "${text%$'\n'}"; text=$filled
-  case $what in
-    show)
-      printf '\n# %s on %s%s\n' "$id" "$on" "${note:+: $note}"
-      printf '# must succeed within %s s%s%s\n' "$within" "${every:+; until then repeat it every $every s}" "${expect:+, and print a line that matches: $expect}"
-      printf '(\n%s\n)\n' "$text"
-      ;;
-    *) here; exit ;;
-  esac
-}
-
-# Runs `text` on this machine until it succeeds or its time is over. What it prints is passed on as it comes, from files: a service that it leaves
-# behind may keep its output open.
-here() {
-  local files child='' guard='' relay status reason
-  files=$(mktemp -d) || exit 1
-  trap 'kill $guard 2> /dev/null; rm -rf "$files"' EXIT
-  trap 'trap "" TERM; kill $child 2> /dev/null; wait $child 2> /dev/null; echo "ended, because the connection or run.sh has ended" >&2; exit 143' TERM HUP INT
-  if [ "$on" != workstation ] && [ -w /run ] && type -P flock > /dev/null; then
-    exec 9> "/run/replank.$migration.lock"
-    flock -w 10 9 || { echo 'stop: a command of a plan still runs on this machine, from a try whose connection was lost: wait until it has ended' >&2; exit 75; }
-  fi
-  # The end of the input means that nobody waits for this command any more.
-  if [ -n "$attached" ]; then
-    { while read -r || [ "$?" -gt 128 ]; do :; done <&5; kill "$$"; } > /dev/null 2>&1 9>&- &
-    guard=$!
-  fi
-  # A login by ssh or sudo may lack what the shell of root has.
-  if [ "$on" != workstation ]; then export PATH="$PATH:/usr/local/sbin:/usr/local/bin:/usr/sbin:/sbin"; fi
-  SECONDS=0
-  while :; do
-    : > "$files/out"
-    : > "$files/err"
-    exec 3< "$files/out" 4< "$files/err"
-    timeout -k 10 "$((within > SECONDS ? within - SECONDS : 1))" bash -c "$text" > "$files/out" 2> "$files/err" < /dev/null 3<&- 4<&- 5<&- 9>&- &
-    child=$!
-    while sleep 0.5 > /dev/null 2>&1 && kill -0 "$child" 2> /dev/null; do
-      cat <&3
-      cat <&4 >&2
-    done 5<&- 9>&- &
-    relay=$!
-    wait "$child"
-    status=$?
-    { kill -KILL "$relay"; wait "$relay"; } 2> /dev/null
-    child=''
-    if [ -s "$files/out" ]; then cat <&3; fi
-    if [ -s "$files/err" ]; then cat <&4 >&2; fi
-    if [ "$status" -eq 0 ]; then
-      if [ -z "$expect" ] || grep -Eq -- "$expect" "$files/out"; then exit 0; fi
-      reason="no line of its output matches: $expect"
-      status=1
-    elif [ "$status" -eq 124 ] || [ "$status" -eq 137 ]; then
-      reason="it did not end within $within s"
-    else
-      reason="it exited with $status"
-    fi
-    if [ -z "$every" ] || [ "$((SECONDS + every))" -ge "$within" ]; then break; fi
-    sleep "$every" > /dev/null 2>&1 9>&- &
-    child=$!
-    wait "$child"
-  done
-  echo "failed: $reason" >&2
-  exit "$status"
-}
-
-main() {
-  set -uo pipefail
-  # bash ends every `read` after TMOUT seconds, and hardened systems export it.
-  unset TMOUT 2> /dev/null
-  local -A count=() login=()
-  local name='' address='' ssh='' filled='' attached='' what machine
-  if [ "${1:-}" = attached ]; then attached=yes; shift; exec 5<&0; fi
-  what=${1:-show} machine=${2:-}
-  # An unknown word, such as --dry-run, could be meant to prevent the command.
-  if [ "$#" -gt 2 ] || [[ $machine == -* ]]; then echo "stop: expected a command and at most the name of a machine, found: $*" >&2; exit 64; fi
-  commands
-  case $what in
-    list | show) ;;
-    *) echo "stop: this step has no command $what" >&2; exit 64 ;;
-  esac
-}
-
-# The last line: a file that arrived in part does nothing.
-main "$@"; exit
+# shellcheck source=/dev/null
+source "$(dirname "$0")/../../../lib/load.sh"

@@ -1,191 +1,21 @@
 #!/usr/bin/env bash
-# Made by replank 0.2.0 for step 85-settle-control-plane/workstation.
-# Caused by line 49, column 20 of the spec: /spec/target/controlPlane/0. Change the spec, not this file.
-#
-# The commands of this step, in order. `bash run.sh 85-settle-control-plane/workstation` carries them out, each on the machine that it names.
-# A command succeeds when it exits with 0 and a line of its standard output matches `expect`, an extended regular expression. It has `within`
-# seconds. With `every` it is repeated at that interval, until it succeeds or the time is over.
-# shellcheck disable=SC2016,SC2317
-
-migration=centos-to-ubuntu
-
+# Made by replank 0.2.0 from /spec/target/controlPlane/0. Change the spec, not this file.
+# shellcheck disable=SC2016
 commands() {
+step 85-settle-control-plane/workstation
 title 'Point the kubeconfig of the workstation at the new address'
 
-precondition on=workstation expect='^ok' within=60 every=5 \
-  note='The API is available at the new address' <<'COMMAND'
-set -euo pipefail
-kubectl --server=https://10.6.1.11:6443 --request-timeout=20s get --raw=/readyz
-COMMAND
+precondition on=workstation within=60 every=5 note='The API is available at the new address' \
+  -- api_assert_ready https://10.6.1.11:6443
 
-run on=workstation within=120 \
-  note='Back up the kubeconfig, and change the server address in it' <<'COMMAND'
-set -euo pipefail
-mkdir -p "${REPLANK_RECORD:-$HOME/replank-backups}/centos-to-ubuntu"
-umask 077
-# Each step keeps its own: a later one does not begin where the first did. Whole or not at all: a second run forgets nothing.
-kept="${REPLANK_RECORD:-$HOME/replank-backups}/centos-to-ubuntu/85-settle-control-plane.workstation.kubeconfig"
-if [ ! -e "$kept" ]; then
-  kubectl config view --raw > "$kept.part"
-  mv "$kept.part" "$kept"
-fi
-context=$(kubectl config current-context)
-name=$(kubectl config view -o jsonpath="{.contexts[?(@.name==\"$context\")].context.cluster}")
-kubectl config set-cluster "$name" --server=https://10.6.1.11:6443
-COMMAND
+run on=workstation within=120 note='Back up the kubeconfig, and change the server address in it' \
+  -- kubeconfig_repoint https://10.6.1.11:6443
 
-verify on=workstation expect='^https://10.6.1.11:6443$' within=120 every=5 \
-  note='The kubeconfig names the new address' <<'COMMAND'
-set -euo pipefail
-kubectl config view --minify -o jsonpath='{.clusters[0].cluster.server}{"\n"}'
-COMMAND
+verify on=workstation within=90 every=5 note='The kubeconfig has the new address, and the API responds through it' \
+  -- kubeconfig_assert_works https://10.6.1.11:6443
 
-verify on=workstation expect='points to the API' within=90 every=5 \
-  note='The API responds through this kubeconfig' <<'COMMAND'
-set -euo pipefail
-timeout 60 kubectl get nodes > /dev/null
-echo 'the kubeconfig points to the API'
-COMMAND
-
-rollback on=workstation within=120 \
-  note='Restore the previous server address' <<'COMMAND'
-set -euo pipefail
-kept="${REPLANK_RECORD:-$HOME/replank-backups}/centos-to-ubuntu/85-settle-control-plane.workstation.kubeconfig"
-if [ ! -e "$kept" ]; then echo 'nothing to bring back: the step stopped before it changed the kubeconfig'; exit 0; fi
-server=$(kubectl --kubeconfig "$kept" config view --minify -o jsonpath='{.clusters[0].cluster.server}')
-context=$(kubectl config current-context)
-name=$(kubectl config view -o jsonpath="{.contexts[?(@.name==\"$context\")].context.cluster}")
-kubectl config set-cluster "$name" --server="$server"
-COMMAND
-
-trouble '`x509: certificate is valid for …, not …`' 'The certificate of the API server that responds there does not include this address. Stop, and look at the step that added the address.'
+rollback on=workstation within=120 note='Restore the previous server address' \
+  -- kubeconfig_restore
 }
-
-# From here on all step.sh are alike. Without arguments, this file prints its commands for people to copy. `step.sh run.2` runs the second command
-# of `run` on this machine. A batch takes the name of the machine as well: `step.sh run.2 worker-7`.
-
-machines() {
-  local row
-  while read -r -a row; do
-    if [ "${row[0]}" = "$machine" ]; then name=${row[0]} address=${row[1]} ssh=${row[2]}; fi
-  done
-  if [ -z "$name" ]; then echo "stop: this step is about one of several machines: add its name, not '$machine'" >&2; exit 64; fi
-}
-
-# Puts the words of the machine in the place of «…»; a text of a step with one machine has none.
-fill() {
-  filled=$1
-  if [ -n "$name" ]; then
-    filled=${filled//«name»/"$name"}
-    filled=${filled//«address»/"$address"}
-    filled=${filled//«ssh»/"$ssh"}
-  fi
-}
-
-say() { local label=$1; shift; case $what in list) printf '%s' "$label"; printf '\t%s' "$@"; echo ;; esac; }
-title() { fill "$1"; say title "$filled"; if [ "$what" = show ]; then printf '# %s\n' "$filled"; fi; }
-asks() { fill "$1"; say asks "$filled"; }
-trouble() { fill "$1"; local symptom=$filled; fill "$2"; say trouble "$symptom" "$filled"; }
-reach() { fill "$1"; local who=$filled; fill "$2"; login[$who]="$filled $3"; }
-precondition() { one preconditions "$@"; }
-run() { one run "$@"; }
-verify() { one verify "$@"; }
-rollback() { one rollback "$@"; }
-
-one() {
-  local part=$1 text filled on='' expect='' within='' every='' note=''
-  shift
-  local "$@"
-  count[$part]=$((${count[$part]:-0} + 1))
-  local id=$part.${count[$part]}
-  case $what in list | show | "$id") ;; *) return ;; esac
-  fill "$on"; on=$filled
-  fill "$note"; note=$filled
-  fill "$expect"; expect=$filled
-  if [ "$what" = list ]; then printf 'command\t%s\t%s\t%s\t%s\t%s\n' "$id" "$on" "${login[$on]:--}" "$within" "$note"; return; fi
-  # Only what is wanted is read: bash takes its time, byte by byte.
-  IFS= read -r -d '' text
-  fill "${text%$'\n'}"; text=$filled
-  case $what in
-    show)
-      printf '\n# %s on %s%s\n' "$id" "$on" "${note:+: $note}"
-      printf '# must succeed within %s s%s%s\n' "$within" "${every:+; until then repeat it every $every s}" "${expect:+, and print a line that matches: $expect}"
-      printf '(\n%s\n)\n' "$text"
-      ;;
-    *) here; exit ;;
-  esac
-}
-
-# Runs `text` on this machine until it succeeds or its time is over. What it prints is passed on as it comes, from files: a service that it leaves
-# behind may keep its output open.
-here() {
-  local files child='' guard='' relay status reason
-  files=$(mktemp -d) || exit 1
-  trap 'kill $guard 2> /dev/null; rm -rf "$files"' EXIT
-  trap 'trap "" TERM; kill $child 2> /dev/null; wait $child 2> /dev/null; echo "ended, because the connection or run.sh has ended" >&2; exit 143' TERM HUP INT
-  if [ "$on" != workstation ] && [ -w /run ] && type -P flock > /dev/null; then
-    exec 9> "/run/replank.$migration.lock"
-    flock -w 10 9 || { echo 'stop: a command of a plan still runs on this machine, from a try whose connection was lost: wait until it has ended' >&2; exit 75; }
-  fi
-  # The end of the input means that nobody waits for this command any more.
-  if [ -n "$attached" ]; then
-    { while read -r || [ "$?" -gt 128 ]; do :; done <&5; kill "$$"; } > /dev/null 2>&1 9>&- &
-    guard=$!
-  fi
-  # A login by ssh or sudo may lack what the shell of root has.
-  if [ "$on" != workstation ]; then export PATH="$PATH:/usr/local/sbin:/usr/local/bin:/usr/sbin:/sbin"; fi
-  SECONDS=0
-  while :; do
-    : > "$files/out"
-    : > "$files/err"
-    exec 3< "$files/out" 4< "$files/err"
-    timeout -k 10 "$((within > SECONDS ? within - SECONDS : 1))" bash -c "$text" > "$files/out" 2> "$files/err" < /dev/null 3<&- 4<&- 5<&- 9>&- &
-    child=$!
-    while sleep 0.5 > /dev/null 2>&1 && kill -0 "$child" 2> /dev/null; do
-      cat <&3
-      cat <&4 >&2
-    done 5<&- 9>&- &
-    relay=$!
-    wait "$child"
-    status=$?
-    { kill -KILL "$relay"; wait "$relay"; } 2> /dev/null
-    child=''
-    if [ -s "$files/out" ]; then cat <&3; fi
-    if [ -s "$files/err" ]; then cat <&4 >&2; fi
-    if [ "$status" -eq 0 ]; then
-      if [ -z "$expect" ] || grep -Eq -- "$expect" "$files/out"; then exit 0; fi
-      reason="no line of its output matches: $expect"
-      status=1
-    elif [ "$status" -eq 124 ] || [ "$status" -eq 137 ]; then
-      reason="it did not end within $within s"
-    else
-      reason="it exited with $status"
-    fi
-    if [ -z "$every" ] || [ "$((SECONDS + every))" -ge "$within" ]; then break; fi
-    sleep "$every" > /dev/null 2>&1 9>&- &
-    child=$!
-    wait "$child"
-  done
-  echo "failed: $reason" >&2
-  exit "$status"
-}
-
-main() {
-  set -uo pipefail
-  # bash ends every `read` after TMOUT seconds, and hardened systems export it.
-  unset TMOUT 2> /dev/null
-  local -A count=() login=()
-  local name='' address='' ssh='' filled='' attached='' what machine
-  if [ "${1:-}" = attached ]; then attached=yes; shift; exec 5<&0; fi
-  what=${1:-show} machine=${2:-}
-  # An unknown word, such as --dry-run, could be meant to prevent the command.
-  if [ "$#" -gt 2 ] || [[ $machine == -* ]]; then echo "stop: expected a command and at most the name of a machine, found: $*" >&2; exit 64; fi
-  commands
-  case $what in
-    list | show) ;;
-    *) echo "stop: this step has no command $what" >&2; exit 64 ;;
-  esac
-}
-
-# The last line: a file that arrived in part does nothing.
-main "$@"; exit
+# shellcheck source=/dev/null
+source "$(dirname "$0")/../../../lib/load.sh"

@@ -1,28 +1,18 @@
 #!/usr/bin/env bash
-# Made by replank 0.2.0 for step 10-prepare/inventory.
-# Caused by line 39, column 3 of the spec: /spec/source. Change the spec, not this file.
-#
-# The commands of this step, in order. `bash run.sh 10-prepare/inventory` carries them out, each on the machine that it names.
-# A command succeeds when it exits with 0 and a line of its standard output matches `expect`, an extended regular expression. It has `within`
-# seconds. With `every` it is repeated at that interval, until it succeeds or the time is over.
-# shellcheck disable=SC2016,SC2317
-
-migration=new-racks
-
+# Made by replank 0.2.0 from /spec/source. Change the spec, not this file.
+# shellcheck disable=SC2016
 commands() {
+step 10-prepare/inventory
 title 'Give the operator the inventory and variables of this plan'
 
-precondition on=workstation expect='no operation is under way' within=60 every=5 \
-  note='No operation is running' <<'COMMAND'
+precondition on=workstation expect='no operation is under way' within=60 every=5 note='No operation is running' <<'COMMAND'
 set -euo pipefail
 operations=$(kubectl --kubeconfig=/root/.kube/management.yaml --request-timeout=20s get clusteroperations.kubean.io -o jsonpath='{range .items[*]}{.metadata.name} {.spec.cluster} {.status.status}{"\n"}{end}')
 others=$(awk '$2 == "billing" && $3 != "Succeeded" && $3 != "Failed" { print $1 }' <<< "$operations")
 if [ -n "$others" ]; then echo "operations of billing that have not finished: ${others//$'\n'/, }" >&2; exit 1; fi
 echo 'no operation is under way'
 COMMAND
-
-precondition on=workstation expect='no passwords' within=60 \
-  note='The operator'\''s inventory contains no passwords' <<'COMMAND'
+precondition on=workstation expect='no passwords' within=60 note='The operator'\''s inventory contains no passwords' <<'COMMAND'
 set -euo pipefail
 live() { kubectl --kubeconfig=/root/.kube/management.yaml --request-timeout=20s -n kubean-system get configmap "$1" -o jsonpath="{.data.$2}"; }
 planned() { kubectl --kubeconfig=/root/.kube/management.yaml --request-timeout=20s create --dry-run=client -o jsonpath="{.data.$2}" -f "$1"; }
@@ -34,9 +24,7 @@ if [ -n "$secret" ]; then
 fi
 echo 'no passwords'
 COMMAND
-
-precondition on=workstation expect='nothing gets lost' within=120 \
-  note='No setting that the operator has today gets lost' <<'COMMAND'
+precondition on=workstation expect='nothing gets lost' within=120 note='No setting that the operator has today gets lost' <<'COMMAND'
 set -euo pipefail
 export LC_ALL=C
 live() { kubectl --kubeconfig=/root/.kube/management.yaml --request-timeout=20s -n kubean-system get configmap "$1" -o jsonpath="{.data.$2}"; }
@@ -188,7 +176,6 @@ compare "$variables" "$variables_of_plan" group_vars.yml
 [ -z "$different" ] || exit 1
 echo 'nothing gets lost'
 COMMAND
-
 precondition on=workstation expect='the DNS is as it was applied' within=120 every=5 \
   note='The cluster'\''s DNS was not changed by hand: kubespray would revert the changes' <<'COMMAND'
 set -euo pipefail
@@ -207,7 +194,6 @@ done
 [ -z "$changed" ] || exit 1
 echo 'the DNS is as it was applied'
 COMMAND
-
 precondition on=workstation expect='containerd loses nothing' within=1800 \
   note='No registry and no runtime configured in containerd gets lost (8 machines at a time)' <<'COMMAND'
 set -euo pipefail
@@ -251,8 +237,7 @@ fi
 echo 'containerd loses nothing'
 COMMAND
 
-run on=workstation expect='the configuration of the DNS is kept' within=120 \
-  note='Back up the configuration of the cluster'\''s DNS' <<'COMMAND'
+run on=workstation expect='the configuration of the DNS is kept' within=120 note='Back up the configuration of the cluster'\''s DNS' <<'COMMAND'
 set -euo pipefail
 notes="${REPLANK_RECORD:-$HOME/replank-backups}/new-racks/kubean"
 umask 077
@@ -264,9 +249,8 @@ for name in coredns nodelocaldns; do
 done
 echo 'the configuration of the DNS is kept'
 COMMAND
-
-run on=workstation expect='the configuration of containerd is kept' within=1800 \
-  note='Back up containerd'\''s configuration on each machine (8 at a time)' <<'COMMAND'
+run on=workstation expect='the configuration of containerd is kept' within=1800 note='Back up containerd'\''s configuration on each machine (8 at a time)' \
+  <<'COMMAND'
 set -euo pipefail
 there=$(cat <<'THERE'
 set -euo pipefail
@@ -292,7 +276,6 @@ export there
 on_each
 echo 'the configuration of containerd is kept'
 COMMAND
-
 run on=workstation expect='the operator works with' within=180 \
   note='Back up the operator'\''s inventory and variables, then replace them with those of the plan' <<'COMMAND'
 set -euo pipefail
@@ -332,8 +315,7 @@ mv "$notes/hosts.yml.part" "$notes/hosts.yml"
 echo 'the operator works with the inventory and variables of this plan'
 COMMAND
 
-verify on=workstation expect='it reads what was reviewed' within=60 every=5 \
-  note='The operator has the reviewed inventory and variables' <<'COMMAND'
+verify on=workstation expect='it reads what was reviewed' within=60 every=5 note='The operator has the reviewed inventory and variables' <<'COMMAND'
 set -euo pipefail
 live() { kubectl --kubeconfig=/root/.kube/management.yaml --request-timeout=20s -n kubean-system get configmap "$1" -o jsonpath="{.data.$2}"; }
 planned() { kubectl --kubeconfig=/root/.kube/management.yaml --request-timeout=20s create --dry-run=client -o jsonpath="{.data.$2}" -f "$1"; }
@@ -354,8 +336,7 @@ check 'billing-vars-conf' 'group_vars\.yml' group_vars.yml ''
 echo 'it reads what was reviewed'
 COMMAND
 
-rollback on=workstation within=180 \
-  note='Restore the operator'\''s previous inventory and variables' <<'COMMAND'
+rollback on=workstation within=180 note='Restore the operator'\''s previous inventory and variables' <<'COMMAND'
 set -euo pipefail
 live() { kubectl --kubeconfig=/root/.kube/management.yaml --request-timeout=20s -n kubean-system get configmap "$1" -o jsonpath="{.data.$2}"; }
 planned() { kubectl --kubeconfig=/root/.kube/management.yaml --request-timeout=20s create --dry-run=client -o jsonpath="{.data.$2}" -f "$1"; }
@@ -377,139 +358,6 @@ if [ -e "$notes/before.hosts.yml" ]; then
 fi
 rm -f "$notes/group_vars.yml" "$notes/hosts.yml"
 COMMAND
-
-trouble 'The cluster'\''s DNS was changed by hand (`ConfigMap … (< as it was applied, > as it is)`)' 'Nothing has been changed yet. `cluster.yml` rewrites this configuration, and names of other domains would no longer resolve. Put the changes into `variables` in the spec, under kubespray'\''s names: `coredns_external_zones` and `nodelocaldns_external_zones` for domains with their own name servers, `upstream_dns_servers`, `dns_etchosts`, and for anything else `coredns_additional_configs` (since v2.22) and `nodelocaldns_additional_configs` (since v2.27). After that, or if the changes are not needed any more, confirm the current text of each ConfigMap that the message names: `kubectl -n kube-system get configmap coredns -o yaml | kubectl apply set-last-applied --create-annotation=true -f -`. Then compile again, and start this step again.'
-trouble 'A registry or a runtime is configured in containerd only (`in the configuration of containerd, and not in the variables of the plan`)' 'Nothing has been changed yet. kubespray rewrites /etc/containerd/config.toml and restarts containerd; after that, images may fail to pull, or pods with that runtime may fail to start. Put registries into `containerd_registries_mirrors` under `variables` in the spec (up to kubespray v2.22: `containerd_registries` and `containerd_insecure_registries`), put runtimes into `containerd_additional_runtimes`, and compile again. If the line is not needed any more, delete it on the machine instead.'
-trouble 'The inventory contains passwords (`passwords of machines are in …`)' 'The plan is reviewed and committed, so it must not contain passwords. Put a key that can log in to every machine into the Secret billing-ssh-auth (type kubernetes.io/ssh-auth), reference it as `sshAuthRef` of billing, allow users other than root to use sudo without a password, delete the passwords from billing-hosts-conf, and test the key with an operation that runs `ping.yml`.'
-trouble 'The operator has a setting that the plan does not have (`< the operator has and the plan has not`)' 'Nothing has been changed yet. Add a variable to `variables` in the spec, and a group to its topology, and compile again. Delete from the ConfigMap what is not needed any more, and start this step again.'
-trouble 'A line cannot be compared (`… cannot be compared`)' 'The comparison does not support anchors, tags, and values in brackets or quotes that span several lines. Rewrite that line of the ConfigMap in block style; its meaning does not change.'
 }
-
-# From here on all step.sh are alike. Without arguments, this file prints its commands for people to copy. `step.sh run.2` runs the second command
-# of `run` on this machine. A batch takes the name of the machine as well: `step.sh run.2 worker-7`.
-
-machines() {
-  local row
-  while read -r -a row; do
-    if [ "${row[0]}" = "$machine" ]; then name=${row[0]} address=${row[1]} ssh=${row[2]}; fi
-  done
-  if [ -z "$name" ]; then echo "stop: this step is about one of several machines: add its name, not '$machine'" >&2; exit 64; fi
-}
-
-# Puts the words of the machine in the place of «…»; a text of a step with one machine has none.
-fill() {
-  filled=$1
-  if [ -n "$name" ]; then
-    filled=${filled//«name»/"$name"}
-    filled=${filled//«address»/"$address"}
-    filled=${filled//«ssh»/"$ssh"}
-  fi
-}
-
-say() { local label=$1; shift; case $what in list) printf '%s' "$label"; printf '\t%s' "$@"; echo ;; esac; }
-title() { fill "$1"; say title "$filled"; if [ "$what" = show ]; then printf '# %s\n' "$filled"; fi; }
-asks() { fill "$1"; say asks "$filled"; }
-trouble() { fill "$1"; local symptom=$filled; fill "$2"; say trouble "$symptom" "$filled"; }
-reach() { fill "$1"; local who=$filled; fill "$2"; login[$who]="$filled $3"; }
-precondition() { one preconditions "$@"; }
-run() { one run "$@"; }
-verify() { one verify "$@"; }
-rollback() { one rollback "$@"; }
-
-one() {
-  local part=$1 text filled on='' expect='' within='' every='' note=''
-  shift
-  local "$@"
-  count[$part]=$((${count[$part]:-0} + 1))
-  local id=$part.${count[$part]}
-  case $what in list | show | "$id") ;; *) return ;; esac
-  fill "$on"; on=$filled
-  fill "$note"; note=$filled
-  fill "$expect"; expect=$filled
-  if [ "$what" = list ]; then printf 'command\t%s\t%s\t%s\t%s\t%s\n' "$id" "$on" "${login[$on]:--}" "$within" "$note"; return; fi
-  # Only what is wanted is read: bash takes its time, byte by byte.
-  IFS= read -r -d '' text
-  fill "${text%$'\n'}"; text=$filled
-  case $what in
-    show)
-      printf '\n# %s on %s%s\n' "$id" "$on" "${note:+: $note}"
-      printf '# must succeed within %s s%s%s\n' "$within" "${every:+; until then repeat it every $every s}" "${expect:+, and print a line that matches: $expect}"
-      printf '(\n%s\n)\n' "$text"
-      ;;
-    *) here; exit ;;
-  esac
-}
-
-# Runs `text` on this machine until it succeeds or its time is over. What it prints is passed on as it comes, from files: a service that it leaves
-# behind may keep its output open.
-here() {
-  local files child='' guard='' relay status reason
-  files=$(mktemp -d) || exit 1
-  trap 'kill $guard 2> /dev/null; rm -rf "$files"' EXIT
-  trap 'trap "" TERM; kill $child 2> /dev/null; wait $child 2> /dev/null; echo "ended, because the connection or run.sh has ended" >&2; exit 143' TERM HUP INT
-  if [ "$on" != workstation ] && [ -w /run ] && type -P flock > /dev/null; then
-    exec 9> "/run/replank.$migration.lock"
-    flock -w 10 9 || { echo 'stop: a command of a plan still runs on this machine, from a try whose connection was lost: wait until it has ended' >&2; exit 75; }
-  fi
-  # The end of the input means that nobody waits for this command any more.
-  if [ -n "$attached" ]; then
-    { while read -r || [ "$?" -gt 128 ]; do :; done <&5; kill "$$"; } > /dev/null 2>&1 9>&- &
-    guard=$!
-  fi
-  # A login by ssh or sudo may lack what the shell of root has.
-  if [ "$on" != workstation ]; then export PATH="$PATH:/usr/local/sbin:/usr/local/bin:/usr/sbin:/sbin"; fi
-  SECONDS=0
-  while :; do
-    : > "$files/out"
-    : > "$files/err"
-    exec 3< "$files/out" 4< "$files/err"
-    timeout -k 10 "$((within > SECONDS ? within - SECONDS : 1))" bash -c "$text" > "$files/out" 2> "$files/err" < /dev/null 3<&- 4<&- 5<&- 9>&- &
-    child=$!
-    while sleep 0.5 > /dev/null 2>&1 && kill -0 "$child" 2> /dev/null; do
-      cat <&3
-      cat <&4 >&2
-    done 5<&- 9>&- &
-    relay=$!
-    wait "$child"
-    status=$?
-    { kill -KILL "$relay"; wait "$relay"; } 2> /dev/null
-    child=''
-    if [ -s "$files/out" ]; then cat <&3; fi
-    if [ -s "$files/err" ]; then cat <&4 >&2; fi
-    if [ "$status" -eq 0 ]; then
-      if [ -z "$expect" ] || grep -Eq -- "$expect" "$files/out"; then exit 0; fi
-      reason="no line of its output matches: $expect"
-      status=1
-    elif [ "$status" -eq 124 ] || [ "$status" -eq 137 ]; then
-      reason="it did not end within $within s"
-    else
-      reason="it exited with $status"
-    fi
-    if [ -z "$every" ] || [ "$((SECONDS + every))" -ge "$within" ]; then break; fi
-    sleep "$every" > /dev/null 2>&1 9>&- &
-    child=$!
-    wait "$child"
-  done
-  echo "failed: $reason" >&2
-  exit "$status"
-}
-
-main() {
-  set -uo pipefail
-  # bash ends every `read` after TMOUT seconds, and hardened systems export it.
-  unset TMOUT 2> /dev/null
-  local -A count=() login=()
-  local name='' address='' ssh='' filled='' attached='' what machine
-  if [ "${1:-}" = attached ]; then attached=yes; shift; exec 5<&0; fi
-  what=${1:-show} machine=${2:-}
-  # An unknown word, such as --dry-run, could be meant to prevent the command.
-  if [ "$#" -gt 2 ] || [[ $machine == -* ]]; then echo "stop: expected a command and at most the name of a machine, found: $*" >&2; exit 64; fi
-  commands
-  case $what in
-    list | show) ;;
-    *) echo "stop: this step has no command $what" >&2; exit 64 ;;
-  esac
-}
-
-# The last line: a file that arrived in part does nothing.
-main "$@"; exit
+# shellcheck source=/dev/null
+source "$(dirname "$0")/../../../lib/load.sh"

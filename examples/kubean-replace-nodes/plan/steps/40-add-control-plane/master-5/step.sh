@@ -1,19 +1,12 @@
 #!/usr/bin/env bash
-# Made by replank 0.2.0 for step 40-add-control-plane/master-5.
-# Caused by line 46, column 40 of the spec: /spec/target/controlPlane/2. Change the spec, not this file.
-#
-# The commands of this step, in order. `bash run.sh 40-add-control-plane/master-5` carries them out, each on the machine that it names.
-# A command succeeds when it exits with 0 and a line of its standard output matches `expect`, an extended regular expression. It has `within`
-# seconds. With `every` it is repeated at that interval, until it succeeds or the time is over.
-# shellcheck disable=SC2016,SC2317
-
-migration=new-racks
-
+# Made by replank 0.2.0 from /spec/target/controlPlane/2. Change the spec, not this file.
+# shellcheck disable=SC2016
 commands() {
+step 40-add-control-plane/master-5
 title 'Add master-5 to the cluster'
-asks This step cannot be rolled back whole. 'To undo this step, remove master-5 again, in an operation of its own: compile a plan whose target does not list it. Nothing else has to be undone first, and the cluster can be used as usual meanwhile.'
-reach etcd-3 root@10.8.0.23 22
-reach master-5 root@10.8.0.15 22
+asks 'This step cannot be rolled back. To undo this step, remove master-5 again, in an operation of its own: compile a plan whose target does not list it. '\
+'Nothing else has to be undone first, and the cluster can be used as usual meanwhile.'
+setting PLAN_API_SERVER https://10.8.0.13:6443
 
 precondition on=workstation expect='no other operation is under way' within=60 every=5 \
   note='No other operation is running, and the inventory is unchanged since the plan wrote it' <<'COMMAND'
@@ -46,9 +39,7 @@ check 'billing-vars-conf' 'group_vars\.yml' group_vars.yml ''
 if [ "$last" -gt 0 ]; then echo "this step was begun before: attempt $last, ${status:-not taken up yet}"; fi
 echo 'no other operation is under way'
 COMMAND
-
-precondition on=workstation expect='nobody (asks|knows it)' within=60 every=5 \
-  note='The machine is not yet registered in the cluster or in etcd' <<'COMMAND'
+precondition on=workstation expect='nobody (asks|knows it)' within=60 every=5 note='The machine is not yet registered in the cluster or in etcd' <<'COMMAND'
 set -euo pipefail
 operations=$(kubectl --kubeconfig=/root/.kube/management.yaml --request-timeout=20s get clusteroperations.kubean.io -o jsonpath='{range .items[*]}{.metadata.name} {.spec.cluster} {.status.status}{"\n"}{end}')
 others=$(awk '$2 == "billing" && $3 != "Succeeded" && $3 != "Failed" && $1 !~ /^new-racks-40-master-5(-0[2-9])?$/ { print $1 }' <<< "$operations")
@@ -69,9 +60,7 @@ members=$(ssh -o BatchMode=yes -o ConnectTimeout=10 -o ServerAliveInterval=15 -p
 case $members in *', https://10.8.0.15:2380,'*) echo 'https://10.8.0.15:2380 is registered as a member: remove that member by its ID first' >&2; exit 1 ;; esac
 echo 'nobody knows it'
 COMMAND
-
-precondition on=etcd-3 expect='members, all voting and started' within=60 every=5 \
-  note='All other etcd members are healthy voters' <<'COMMAND'
+precondition on=etcd-3 expect='members, all voting and started' within=60 every=5 note='All other etcd members are healthy voters' <<'COMMAND'
 set -euo pipefail
 etcdctl() { env -i ETCDCTL_API=3 /usr/local/bin/etcdctl --command-timeout=10s --cacert=/etc/ssl/etcd/ssl/ca.pem --cert=/etc/ssl/etcd/ssl/admin-etcd-3.pem --key=/etc/ssl/etcd/ssl/admin-etcd-3-key.pem --endpoints='https://10.8.0.21:2379,https://10.8.0.22:2379,https://10.8.0.23:2379,https://10.8.0.24:2379,https://10.8.0.25:2379' "$@"; }
 etcdctl member list | awk -F', ' -v expected=' https://10.8.0.21:2380 https://10.8.0.22:2380 https://10.8.0.23:2380 https://10.8.0.24:2380 https://10.8.0.25:2380' -v known='' -v besides='https://10.8.0.15:2380' '
@@ -84,15 +73,11 @@ etcdctl member list | awk -F', ' -v expected=' https://10.8.0.21:2380 https://10
   END { for (url in missing) { bad = 1; print "no member: " url }; print n + 0, "members" (bad ? "" : ", all voting and started"); exit bad }'
 etcdctl endpoint health
 COMMAND
-
-precondition on=workstation expect='^ok' within=60 every=5 \
-  note='The API is available' <<'COMMAND'
+precondition on=workstation expect='^ok' within=60 every=5 note='The API is available' <<'COMMAND'
 set -euo pipefail
 kubectl --server=https://10.8.0.13:6443 --request-timeout=20s get --raw=/readyz
 COMMAND
-
-precondition on=master-5 expect='this is master-5' within=60 \
-  note='It responds, and is the machine of the plan' <<'COMMAND'
+precondition on=master-5 expect='this is master-5' within=60 note='It responds, and is the machine of the plan' <<'COMMAND'
 set -euo pipefail
 ip -o addr show to '10.8.0.15' | grep -q . || { echo 'stop: this machine is not master-5 (10.8.0.15)' >&2; exit 1; }
 command -v python3 || command -v python || ls /usr/libexec/platform-python
@@ -143,9 +128,7 @@ rm -f /var/lib/kubelet/config.yaml
 HALF_JOINED
 echo 'half a join is cleared away'
 COMMAND
-
-run on=workstation expect='the operator works with the inventory of this step' within=120 \
-  note='Add the machine to the inventory' <<'COMMAND'
+run on=workstation expect='the operator works with the inventory of this step' within=120 note='Add the machine to the inventory' <<'COMMAND'
 set -euo pipefail
 live() { kubectl --kubeconfig=/root/.kube/management.yaml --request-timeout=20s -n kubean-system get configmap "$1" -o jsonpath="{.data.$2}"; }
 planned() { kubectl --kubeconfig=/root/.kube/management.yaml --request-timeout=20s create --dry-run=client -o jsonpath="{.data.$2}" -f "$1"; }
@@ -168,9 +151,7 @@ printf '%s\n' "$wanted" > "$notes/hosts.yml.part"
 mv "$notes/hosts.yml.part" "$notes/hosts.yml"
 echo 'the operator works with the inventory of this step'
 COMMAND
-
-run on=workstation expect='has succeeded' within=7320 \
-  note='Run the operation that adds it, and wait until it finishes' <<'COMMAND'
+run on=workstation expect='has succeeded' within=7320 note='Run the operation that adds it, and wait until it finishes' <<'COMMAND'
 set -euo pipefail
 operations=$(kubectl --kubeconfig=/root/.kube/management.yaml --request-timeout=20s get clusteroperations.kubean.io -o jsonpath='{range .items[*]}{.metadata.name} {.spec.cluster} {.status.status}{"\n"}{end}')
 others=$(awk '$2 == "billing" && $3 != "Succeeded" && $3 != "Failed" && $1 !~ /^new-racks-40-master-5(-0[2-9])?$/ { print $1 }' <<< "$operations")
@@ -245,9 +226,7 @@ done
 echo "$attempt has not ended within 7200 s; run this step again to go on waiting" >&2
 exit 1
 COMMAND
-
-run on=master-5 expect='ok$' within=120 every=5 \
-  note='Point the kubeconfigs on master-5 at its own API server, if they name another machine' <<'COMMAND'
+run on=master-5 expect='ok$' within=120 every=5 note='Point the kubeconfigs on master-5 at its own API server, if they name another machine' <<'COMMAND'
 set -euo pipefail
 ip -o addr show to '10.8.0.15' | grep -q . || { echo 'stop: this machine is not master-5 (10.8.0.15)' >&2; exit 1; }
 umask 077
@@ -284,182 +263,20 @@ ours=$(ssh -o BatchMode=yes -o ConnectTimeout=10 -o ServerAliveInterval=15 -p 22
 [ "$theirs" = "$ours" ] || { echo "the node reports $theirs, and the machine runs $ours" >&2; exit 1; }
 echo "master-5 is ready, on $ours"
 COMMAND
-
-verify on=workstation expect='pods of DaemonSets, all ready' within=900 every=15 \
-  note='The node'\''s pods of DaemonSets in kube-system are ready' <<'COMMAND'
+verify on=workstation expect='pods of DaemonSets, all ready' within=900 every=15 note='The node'\''s pods of DaemonSets in kube-system are ready' \
+  <<'COMMAND'
 set -euo pipefail
 pods=$(kubectl --server=https://10.8.0.13:6443 --request-timeout=20s -n kube-system get pods --field-selector=spec.nodeName=master-5 -o jsonpath='{range .items[*]}{.metadata.ownerReferences[0].kind} {.metadata.name} {.status.conditions[?(@.type=="Ready")].status}{"\n"}{end}')
 awk '$1 == "DaemonSet" { n++; if ($3 != "True") { bad = 1; print $2 " is not ready" } } END { print n + 0, "pods of DaemonSets" (bad ? "" : ", all ready"); exit bad }' <<< "$pods"
 COMMAND
-
-verify on=workstation expect='condition met' within=300 every=2 \
-  note='The node has registered, and is Ready' <<'COMMAND'
-set -euo pipefail
-kubectl --server=https://10.8.0.13:6443 --request-timeout=0 wait --for=condition=Ready 'node/master-5' --timeout=60s
-COMMAND
-
-verify on=workstation expect='a pod has run' within=240 every=60 \
-  note='A pod with the pod network runs on it; the pod is deleted again' <<'COMMAND'
-set -euo pipefail
-pod=replank-probe-$(cksum <<< 'master-5' | cut -d ' ' -f 1)
-images=$(kubectl --server=https://10.8.0.13:6443 --request-timeout=20s get node 'master-5' -o jsonpath='{.status.images[*].names[*]}')
-image=$(tr ' ' '\n' <<< "$images" | awk '/pause:[^@]*$/ && !found { found = $0 } END { print found ? found : "registry.k8s.io/pause:3.10" }')
-kubectl --server=https://10.8.0.13:6443 --request-timeout=20s -n kube-system delete pod "$pod" --ignore-not-found
-kubectl --server=https://10.8.0.13:6443 --request-timeout=20s -n kube-system run "$pod" --image="$image" --image-pull-policy=Never --restart=Never --overrides='{"apiVersion": "v1", "spec": {"nodeName": "master-5", "tolerations": [{"operator": "Exists"}], "automountServiceAccountToken": false, "terminationGracePeriodSeconds": 0, "activeDeadlineSeconds": 300}}'
-result=failed
-deadline=$((SECONDS + 180))
-while [ "$SECONDS" -lt "$deadline" ]; do
-  state=$(kubectl --server=https://10.8.0.13:6443 --request-timeout=20s -n kube-system get pod "$pod" --no-headers -o custom-columns='IP:.status.podIP,PHASE:.status.phase,REASON:.status.containerStatuses[0].state.waiting.reason' || true)
-  case $state in '<none>'*) ;; *Running* | *Image*) result=started; break ;; esac
-  sleep 2
-done
-if [ "$result" = failed ]; then
-  kubectl --server=https://10.8.0.13:6443 --request-timeout=20s -n kube-system get events --field-selector "involvedObject.name=$pod" --no-headers -o custom-columns=REASON:.reason,MESSAGE:.message | tail -n 3 >&2 || true
-fi
-kubectl --server=https://10.8.0.13:6443 --request-timeout=20s -n kube-system delete pod "$pod" --ignore-not-found
-[ "$result" = started ] || { echo 'no pod with the pod network starts on master-5 within three minutes' >&2; exit 1; }
-echo "a pod has run on master-5, at ${state%% *}"
-COMMAND
-
-verify on=workstation expect='^ok' within=180 every=5 \
-  note='Its own API server is available' <<'COMMAND'
+verify on=workstation within=300 every=2 note='The node has registered, and is Ready' \
+  -- node_wait_ready master-5
+verify on=workstation within=240 every=60 note='A pod with the pod network runs on it; the pod is deleted again' \
+  -- node_assert_pod_starts master-5
+verify on=workstation expect='^ok' within=180 every=5 note='Its own API server is available' <<'COMMAND'
 set -euo pipefail
 kubectl --server=https://10.8.0.15:6443 --request-timeout=20s get --raw=/readyz
 COMMAND
-
-trouble 'The operation failed' 'Read its log from the first `fatal:` on and fix the cause. Then run this step again from its preconditions: it removes the leftovers of the failed join, because of which kubespray would treat the machine as joined, and starts a new attempt whose name has the next number (such as -02).'
-trouble 'The operation succeeded, but the verification fails' 'An operation that succeeded is not repeated. Delete it (`kubectl --kubeconfig=/root/.kube/management.yaml --request-timeout=20s delete clusteroperations.kubean.io new-racks-40-master-5`, or the name of the last attempt), wait until its Job `kubean-new-racks-40-master-5-job` and its ConfigMaps are gone, and run this step again. If the preconditions then find a node or an etcd member, remove it by hand: `kubectl delete node master-5`, `etcdctl member remove` with its ID.'
-trouble 'The step was interrupted' 'The operation continues without the workstation. Run this step again: it waits for the operation that is running and does not start another one.'
-trouble '`kubeadm join` waits for an address that does not respond' '`cluster-info` in kube-public or `kubeadm-config` in kube-system names a machine that has been removed. Look at both: `kubectl --server=https://10.8.0.13:6443 --request-timeout=20s -n kube-public get configmap cluster-info -o yaml` (`server`) and `kubectl --server=https://10.8.0.13:6443 --request-timeout=20s -n kube-system get configmap kubeadm-config -o yaml` (`controlPlaneEndpoint`). If one of them contains an address that does not respond, replace it with `kubectl edit` by one that does, and run this step again.'
-trouble 'kubectl on a control plane does not reach the API' 'kubespray needs /etc/kubernetes/admin.conf on the control planes that stay. Check that the API server of that machine runs, and that `server:` in the file is its address or that of the load balancer. Then run this step again. The files from before this step are in /var/backups/replank/new-racks.'
-trouble '`no pod with the pod network starts on …`' 'The lines above it are the events of the pod. `failed to find plugin`: the container runtime on master-5 looks for CNI plugins in another directory than the one that has them (`bin_dir` of containerd). `already has an IP address`: the machine still has the bridge of an earlier cluster, so reboot it. Otherwise read the log of the network plugin'\''s pod on this node. Then run this step again.'
 }
-
-# From here on all step.sh are alike. Without arguments, this file prints its commands for people to copy. `step.sh run.2` runs the second command
-# of `run` on this machine. A batch takes the name of the machine as well: `step.sh run.2 worker-7`.
-
-machines() {
-  local row
-  while read -r -a row; do
-    if [ "${row[0]}" = "$machine" ]; then name=${row[0]} address=${row[1]} ssh=${row[2]}; fi
-  done
-  if [ -z "$name" ]; then echo "stop: this step is about one of several machines: add its name, not '$machine'" >&2; exit 64; fi
-}
-
-# Puts the words of the machine in the place of «…»; a text of a step with one machine has none.
-fill() {
-  filled=$1
-  if [ -n "$name" ]; then
-    filled=${filled//«name»/"$name"}
-    filled=${filled//«address»/"$address"}
-    filled=${filled//«ssh»/"$ssh"}
-  fi
-}
-
-say() { local label=$1; shift; case $what in list) printf '%s' "$label"; printf '\t%s' "$@"; echo ;; esac; }
-title() { fill "$1"; say title "$filled"; if [ "$what" = show ]; then printf '# %s\n' "$filled"; fi; }
-asks() { fill "$1"; say asks "$filled"; }
-trouble() { fill "$1"; local symptom=$filled; fill "$2"; say trouble "$symptom" "$filled"; }
-reach() { fill "$1"; local who=$filled; fill "$2"; login[$who]="$filled $3"; }
-precondition() { one preconditions "$@"; }
-run() { one run "$@"; }
-verify() { one verify "$@"; }
-rollback() { one rollback "$@"; }
-
-one() {
-  local part=$1 text filled on='' expect='' within='' every='' note=''
-  shift
-  local "$@"
-  count[$part]=$((${count[$part]:-0} + 1))
-  local id=$part.${count[$part]}
-  case $what in list | show | "$id") ;; *) return ;; esac
-  fill "$on"; on=$filled
-  fill "$note"; note=$filled
-  fill "$expect"; expect=$filled
-  if [ "$what" = list ]; then printf 'command\t%s\t%s\t%s\t%s\t%s\n' "$id" "$on" "${login[$on]:--}" "$within" "$note"; return; fi
-  # Only what is wanted is read: bash takes its time, byte by byte.
-  IFS= read -r -d '' text
-  fill "${text%$'\n'}"; text=$filled
-  case $what in
-    show)
-      printf '\n# %s on %s%s\n' "$id" "$on" "${note:+: $note}"
-      printf '# must succeed within %s s%s%s\n' "$within" "${every:+; until then repeat it every $every s}" "${expect:+, and print a line that matches: $expect}"
-      printf '(\n%s\n)\n' "$text"
-      ;;
-    *) here; exit ;;
-  esac
-}
-
-# Runs `text` on this machine until it succeeds or its time is over. What it prints is passed on as it comes, from files: a service that it leaves
-# behind may keep its output open.
-here() {
-  local files child='' guard='' relay status reason
-  files=$(mktemp -d) || exit 1
-  trap 'kill $guard 2> /dev/null; rm -rf "$files"' EXIT
-  trap 'trap "" TERM; kill $child 2> /dev/null; wait $child 2> /dev/null; echo "ended, because the connection or run.sh has ended" >&2; exit 143' TERM HUP INT
-  if [ "$on" != workstation ] && [ -w /run ] && type -P flock > /dev/null; then
-    exec 9> "/run/replank.$migration.lock"
-    flock -w 10 9 || { echo 'stop: a command of a plan still runs on this machine, from a try whose connection was lost: wait until it has ended' >&2; exit 75; }
-  fi
-  # The end of the input means that nobody waits for this command any more.
-  if [ -n "$attached" ]; then
-    { while read -r || [ "$?" -gt 128 ]; do :; done <&5; kill "$$"; } > /dev/null 2>&1 9>&- &
-    guard=$!
-  fi
-  # A login by ssh or sudo may lack what the shell of root has.
-  if [ "$on" != workstation ]; then export PATH="$PATH:/usr/local/sbin:/usr/local/bin:/usr/sbin:/sbin"; fi
-  SECONDS=0
-  while :; do
-    : > "$files/out"
-    : > "$files/err"
-    exec 3< "$files/out" 4< "$files/err"
-    timeout -k 10 "$((within > SECONDS ? within - SECONDS : 1))" bash -c "$text" > "$files/out" 2> "$files/err" < /dev/null 3<&- 4<&- 5<&- 9>&- &
-    child=$!
-    while sleep 0.5 > /dev/null 2>&1 && kill -0 "$child" 2> /dev/null; do
-      cat <&3
-      cat <&4 >&2
-    done 5<&- 9>&- &
-    relay=$!
-    wait "$child"
-    status=$?
-    { kill -KILL "$relay"; wait "$relay"; } 2> /dev/null
-    child=''
-    if [ -s "$files/out" ]; then cat <&3; fi
-    if [ -s "$files/err" ]; then cat <&4 >&2; fi
-    if [ "$status" -eq 0 ]; then
-      if [ -z "$expect" ] || grep -Eq -- "$expect" "$files/out"; then exit 0; fi
-      reason="no line of its output matches: $expect"
-      status=1
-    elif [ "$status" -eq 124 ] || [ "$status" -eq 137 ]; then
-      reason="it did not end within $within s"
-    else
-      reason="it exited with $status"
-    fi
-    if [ -z "$every" ] || [ "$((SECONDS + every))" -ge "$within" ]; then break; fi
-    sleep "$every" > /dev/null 2>&1 9>&- &
-    child=$!
-    wait "$child"
-  done
-  echo "failed: $reason" >&2
-  exit "$status"
-}
-
-main() {
-  set -uo pipefail
-  # bash ends every `read` after TMOUT seconds, and hardened systems export it.
-  unset TMOUT 2> /dev/null
-  local -A count=() login=()
-  local name='' address='' ssh='' filled='' attached='' what machine
-  if [ "${1:-}" = attached ]; then attached=yes; shift; exec 5<&0; fi
-  what=${1:-show} machine=${2:-}
-  # An unknown word, such as --dry-run, could be meant to prevent the command.
-  if [ "$#" -gt 2 ] || [[ $machine == -* ]]; then echo "stop: expected a command and at most the name of a machine, found: $*" >&2; exit 64; fi
-  commands
-  case $what in
-    list | show) ;;
-    *) echo "stop: this step has no command $what" >&2; exit 64 ;;
-  esac
-}
-
-# The last line: a file that arrived in part does nothing.
-main "$@"; exit
+# shellcheck source=/dev/null
+source "$(dirname "$0")/../../../lib/load.sh"

@@ -1,18 +1,11 @@
 #!/usr/bin/env bash
-# Made by replank 0.2.0 for step 45-repoint-control-plane/inventory.
-# Caused by line 46, column 30 of the spec: /spec/target/controlPlane/1. Change the spec, not this file.
-#
-# The commands of this step, in order. `bash run.sh 45-repoint-control-plane/inventory` carries them out, each on the machine that it names.
-# A command succeeds when it exits with 0 and a line of its standard output matches `expect`, an extended regular expression. It has `within`
-# seconds. With `every` it is repeated at that interval, until it succeeds or the time is over.
-# shellcheck disable=SC2016,SC2317
-
-migration=new-racks
-
+# Made by replank 0.2.0 from /spec/target/controlPlane/1. Change the spec, not this file.
+# shellcheck disable=SC2016
 commands() {
+step 45-repoint-control-plane/inventory
 title 'Configure every machine from the inventory'
-asks This step cannot be rolled back whole. 'The machines are configured from the inventory as it is; there is nothing to undo. To apply a different inventory, run another operation.'
-reach etcd-3 root@10.8.0.23 22
+asks 'This step cannot be rolled back. The machines are configured from the inventory as it is; there is nothing to undo. To apply a different inventory, '\
+'run another operation.'
 
 precondition on=workstation expect='no other operation is under way' within=60 every=5 \
   note='No other operation is running, and the inventory is unchanged since the plan wrote it' <<'COMMAND'
@@ -45,15 +38,11 @@ check 'billing-vars-conf' 'group_vars\.yml' group_vars.yml ''
 if [ "$last" -gt 0 ]; then echo "this step was begun before: attempt $last, ${status:-not taken up yet}"; fi
 echo 'no other operation is under way'
 COMMAND
-
-precondition on=workstation expect='^ok' within=60 every=5 \
-  note='The API is available' <<'COMMAND'
+precondition on=workstation expect='^ok' within=60 every=5 note='The API is available' <<'COMMAND'
 set -euo pipefail
 kubectl --server=https://10.8.0.13:6443 --request-timeout=20s get --raw=/readyz
 COMMAND
-
-precondition on=etcd-3 expect='members, all voting and started' within=60 every=5 \
-  note='All etcd members are healthy voters' <<'COMMAND'
+precondition on=etcd-3 expect='members, all voting and started' within=60 every=5 note='All etcd members are healthy voters' <<'COMMAND'
 set -euo pipefail
 etcdctl() { env -i ETCDCTL_API=3 /usr/local/bin/etcdctl --command-timeout=10s --cacert=/etc/ssl/etcd/ssl/ca.pem --cert=/etc/ssl/etcd/ssl/admin-etcd-3.pem --key=/etc/ssl/etcd/ssl/admin-etcd-3-key.pem --endpoints='https://10.8.0.21:2379,https://10.8.0.22:2379,https://10.8.0.23:2379,https://10.8.0.24:2379,https://10.8.0.25:2379' "$@"; }
 etcdctl member list | awk -F', ' -v expected=' https://10.8.0.21:2380 https://10.8.0.22:2380 https://10.8.0.23:2380 https://10.8.0.24:2380 https://10.8.0.25:2380' -v known='' -v besides='' '
@@ -67,8 +56,7 @@ etcdctl member list | awk -F', ' -v expected=' https://10.8.0.21:2380 https://10
 etcdctl endpoint health
 COMMAND
 
-run on=workstation expect='has succeeded' within=8040 \
-  note='Run the operation, and wait until it finishes' <<'COMMAND'
+run on=workstation expect='has succeeded' within=8040 note='Run the operation, and wait until it finishes' <<'COMMAND'
 set -euo pipefail
 operations=$(kubectl --kubeconfig=/root/.kube/management.yaml --request-timeout=20s get clusteroperations.kubean.io -o jsonpath='{range .items[*]}{.metadata.name} {.spec.cluster} {.status.status}{"\n"}{end}')
 others=$(awk '$2 == "billing" && $3 != "Succeeded" && $3 != "Failed" && $1 !~ /^new-racks-45-inventory(-0[2-9])?$/ { print $1 }' <<< "$operations")
@@ -144,15 +132,12 @@ echo "$attempt has not ended within 7920 s; run this step again to go on waiting
 exit 1
 COMMAND
 
-verify on=workstation expect='nodes, all ready' within=300 every=10 \
-  note='All nodes are Ready' <<'COMMAND'
+verify on=workstation expect='nodes, all ready' within=300 every=10 note='All nodes are Ready' <<'COMMAND'
 set -euo pipefail
 nodes=$(kubectl --server=https://10.8.0.13:6443 --request-timeout=20s get nodes --no-headers)
 awk '$2 !~ /^Ready(,|$)/ { bad = 1; print $1 " is " $2 } { n++ } END { print n + 0, "nodes" (bad ? "" : ", all ready"); exit bad }' <<< "$nodes"
 COMMAND
-
-verify on=workstation expect='^ok' within=180 every=5 \
-  note='Every API server is available' <<'COMMAND'
+verify on=workstation expect='^ok' within=180 every=5 note='Every API server is available' <<'COMMAND'
 set -euo pipefail
 for server in https://10.8.0.11:6443 https://10.8.0.12:6443 https://10.8.0.13:6443 https://10.8.0.14:6443 https://10.8.0.15:6443; do
   answer=$(kubectl --server="$server" --request-timeout=20s get --raw=/readyz) || answer=
@@ -160,9 +145,7 @@ for server in https://10.8.0.11:6443 https://10.8.0.12:6443 https://10.8.0.13:64
 done
 echo 'ok, every API server serves'
 COMMAND
-
-verify on=workstation expect='asks members alone' within=300 every=10 \
-  note='No API server uses an etcd endpoint that is not a member' <<'COMMAND'
+verify on=workstation expect='asks members alone' within=300 every=10 note='No API server uses an etcd endpoint that is not a member' <<'COMMAND'
 set -euo pipefail
 servers=$(kubectl --server=https://10.8.0.13:6443 --request-timeout=20s -n kube-system get pods -l component=kube-apiserver -o jsonpath='{range .items[*]}{.spec.nodeName} {.spec.containers[0].command}{"\n"}{end}')
 [ -n "$servers" ] || { echo 'no API server is found' >&2; exit 1; }
@@ -175,9 +158,7 @@ strangers=$(awk -v known=' https://10.8.0.21:2379 https://10.8.0.22:2379 https:/
 [ -z "$strangers" ] || { echo "$strangers" >&2; exit 1; }
 echo 'every API server asks members alone'
 COMMAND
-
-verify on=etcd-3 expect='members, all voting and started' within=120 every=5 \
-  note='All etcd members are healthy voters' <<'COMMAND'
+verify on=etcd-3 expect='members, all voting and started' within=120 every=5 note='All etcd members are healthy voters' <<'COMMAND'
 set -euo pipefail
 etcdctl() { env -i ETCDCTL_API=3 /usr/local/bin/etcdctl --command-timeout=10s --cacert=/etc/ssl/etcd/ssl/ca.pem --cert=/etc/ssl/etcd/ssl/admin-etcd-3.pem --key=/etc/ssl/etcd/ssl/admin-etcd-3-key.pem --endpoints='https://10.8.0.21:2379,https://10.8.0.22:2379,https://10.8.0.23:2379,https://10.8.0.24:2379,https://10.8.0.25:2379' "$@"; }
 etcdctl member list | awk -F', ' -v expected=' https://10.8.0.21:2380 https://10.8.0.22:2380 https://10.8.0.23:2380 https://10.8.0.24:2380 https://10.8.0.25:2380' -v known='' -v besides='' '
@@ -190,138 +171,6 @@ etcdctl member list | awk -F', ' -v expected=' https://10.8.0.21:2380 https://10
   END { for (url in missing) { bad = 1; print "no member: " url }; print n + 0, "members" (bad ? "" : ", all voting and started"); exit bad }'
 etcdctl endpoint health
 COMMAND
-
-trouble 'An API server still uses an etcd endpoint that is not a member (`… still names …`)' 'Some releases of kubespray do not update `--etcd-servers` on control planes that already run. Do as its docs/operations/nodes.md describes, on one control plane after the other: edit that line in /etc/kubernetes/manifests/kube-apiserver.yaml by hand so that it lists the members, and wait until its /readyz returns ok. Edit the ConfigMap kubeadm-config in kube-system in the same way. Then run the verification again.'
-trouble 'Names of other domains no longer resolve, or images cannot be pulled' 'kubespray has rewritten the configuration of DNS and containerd from its variables. The configuration from before the plan is in ~/replank-backups/new-racks/kubean (`coredns.Corefile`, `nodelocaldns.Corefile`) and on each machine in /var/backups/replank/new-racks/containerd.tar.gz. Restore what is missing, and add it to `variables` in the spec; otherwise the next operation removes it again.'
-trouble 'The operation failed' 'Read its log from the first `fatal:` on and fix the cause. Then run this step again from its preconditions: a playbook can be repeated, and the step starts a new attempt whose name has the next number (such as -02).'
-trouble 'The step was interrupted' 'The operation continues without the workstation. Run this step again: it waits for the operation that is running and does not start another one.'
 }
-
-# From here on all step.sh are alike. Without arguments, this file prints its commands for people to copy. `step.sh run.2` runs the second command
-# of `run` on this machine. A batch takes the name of the machine as well: `step.sh run.2 worker-7`.
-
-machines() {
-  local row
-  while read -r -a row; do
-    if [ "${row[0]}" = "$machine" ]; then name=${row[0]} address=${row[1]} ssh=${row[2]}; fi
-  done
-  if [ -z "$name" ]; then echo "stop: this step is about one of several machines: add its name, not '$machine'" >&2; exit 64; fi
-}
-
-# Puts the words of the machine in the place of «…»; a text of a step with one machine has none.
-fill() {
-  filled=$1
-  if [ -n "$name" ]; then
-    filled=${filled//«name»/"$name"}
-    filled=${filled//«address»/"$address"}
-    filled=${filled//«ssh»/"$ssh"}
-  fi
-}
-
-say() { local label=$1; shift; case $what in list) printf '%s' "$label"; printf '\t%s' "$@"; echo ;; esac; }
-title() { fill "$1"; say title "$filled"; if [ "$what" = show ]; then printf '# %s\n' "$filled"; fi; }
-asks() { fill "$1"; say asks "$filled"; }
-trouble() { fill "$1"; local symptom=$filled; fill "$2"; say trouble "$symptom" "$filled"; }
-reach() { fill "$1"; local who=$filled; fill "$2"; login[$who]="$filled $3"; }
-precondition() { one preconditions "$@"; }
-run() { one run "$@"; }
-verify() { one verify "$@"; }
-rollback() { one rollback "$@"; }
-
-one() {
-  local part=$1 text filled on='' expect='' within='' every='' note=''
-  shift
-  local "$@"
-  count[$part]=$((${count[$part]:-0} + 1))
-  local id=$part.${count[$part]}
-  case $what in list | show | "$id") ;; *) return ;; esac
-  fill "$on"; on=$filled
-  fill "$note"; note=$filled
-  fill "$expect"; expect=$filled
-  if [ "$what" = list ]; then printf 'command\t%s\t%s\t%s\t%s\t%s\n' "$id" "$on" "${login[$on]:--}" "$within" "$note"; return; fi
-  # Only what is wanted is read: bash takes its time, byte by byte.
-  IFS= read -r -d '' text
-  fill "${text%$'\n'}"; text=$filled
-  case $what in
-    show)
-      printf '\n# %s on %s%s\n' "$id" "$on" "${note:+: $note}"
-      printf '# must succeed within %s s%s%s\n' "$within" "${every:+; until then repeat it every $every s}" "${expect:+, and print a line that matches: $expect}"
-      printf '(\n%s\n)\n' "$text"
-      ;;
-    *) here; exit ;;
-  esac
-}
-
-# Runs `text` on this machine until it succeeds or its time is over. What it prints is passed on as it comes, from files: a service that it leaves
-# behind may keep its output open.
-here() {
-  local files child='' guard='' relay status reason
-  files=$(mktemp -d) || exit 1
-  trap 'kill $guard 2> /dev/null; rm -rf "$files"' EXIT
-  trap 'trap "" TERM; kill $child 2> /dev/null; wait $child 2> /dev/null; echo "ended, because the connection or run.sh has ended" >&2; exit 143' TERM HUP INT
-  if [ "$on" != workstation ] && [ -w /run ] && type -P flock > /dev/null; then
-    exec 9> "/run/replank.$migration.lock"
-    flock -w 10 9 || { echo 'stop: a command of a plan still runs on this machine, from a try whose connection was lost: wait until it has ended' >&2; exit 75; }
-  fi
-  # The end of the input means that nobody waits for this command any more.
-  if [ -n "$attached" ]; then
-    { while read -r || [ "$?" -gt 128 ]; do :; done <&5; kill "$$"; } > /dev/null 2>&1 9>&- &
-    guard=$!
-  fi
-  # A login by ssh or sudo may lack what the shell of root has.
-  if [ "$on" != workstation ]; then export PATH="$PATH:/usr/local/sbin:/usr/local/bin:/usr/sbin:/sbin"; fi
-  SECONDS=0
-  while :; do
-    : > "$files/out"
-    : > "$files/err"
-    exec 3< "$files/out" 4< "$files/err"
-    timeout -k 10 "$((within > SECONDS ? within - SECONDS : 1))" bash -c "$text" > "$files/out" 2> "$files/err" < /dev/null 3<&- 4<&- 5<&- 9>&- &
-    child=$!
-    while sleep 0.5 > /dev/null 2>&1 && kill -0 "$child" 2> /dev/null; do
-      cat <&3
-      cat <&4 >&2
-    done 5<&- 9>&- &
-    relay=$!
-    wait "$child"
-    status=$?
-    { kill -KILL "$relay"; wait "$relay"; } 2> /dev/null
-    child=''
-    if [ -s "$files/out" ]; then cat <&3; fi
-    if [ -s "$files/err" ]; then cat <&4 >&2; fi
-    if [ "$status" -eq 0 ]; then
-      if [ -z "$expect" ] || grep -Eq -- "$expect" "$files/out"; then exit 0; fi
-      reason="no line of its output matches: $expect"
-      status=1
-    elif [ "$status" -eq 124 ] || [ "$status" -eq 137 ]; then
-      reason="it did not end within $within s"
-    else
-      reason="it exited with $status"
-    fi
-    if [ -z "$every" ] || [ "$((SECONDS + every))" -ge "$within" ]; then break; fi
-    sleep "$every" > /dev/null 2>&1 9>&- &
-    child=$!
-    wait "$child"
-  done
-  echo "failed: $reason" >&2
-  exit "$status"
-}
-
-main() {
-  set -uo pipefail
-  # bash ends every `read` after TMOUT seconds, and hardened systems export it.
-  unset TMOUT 2> /dev/null
-  local -A count=() login=()
-  local name='' address='' ssh='' filled='' attached='' what machine
-  if [ "${1:-}" = attached ]; then attached=yes; shift; exec 5<&0; fi
-  what=${1:-show} machine=${2:-}
-  # An unknown word, such as --dry-run, could be meant to prevent the command.
-  if [ "$#" -gt 2 ] || [[ $machine == -* ]]; then echo "stop: expected a command and at most the name of a machine, found: $*" >&2; exit 64; fi
-  commands
-  case $what in
-    list | show) ;;
-    *) echo "stop: this step has no command $what" >&2; exit 64 ;;
-  esac
-}
-
-# The last line: a file that arrived in part does nothing.
-main "$@"; exit
+# shellcheck source=/dev/null
+source "$(dirname "$0")/../../../lib/load.sh"

@@ -1,19 +1,11 @@
 #!/usr/bin/env bash
-# Made by replank 0.2.0 for step 75-swap-control-plane/etcd-1.
-# Caused by line 42, column 12 of the spec: /spec/source/etcd/0. Change the spec, not this file.
-#
-# The commands of this step, in order. `bash run.sh 75-swap-control-plane/etcd-1` carries them out, each on the machine that it names.
-# A command succeeds when it exits with 0 and a line of its standard output matches `expect`, an extended regular expression. It has `within`
-# seconds. With `every` it is repeated at that interval, until it succeeds or the time is over.
-# shellcheck disable=SC2016,SC2317
-
-migration=new-racks
-
+# Made by replank 0.2.0 from /spec/source/etcd/0. Change the spec, not this file.
+# shellcheck disable=SC2016
 commands() {
+step 75-swap-control-plane/etcd-1
 title 'Remove etcd-1 from the cluster'
-asks This step takes something away, and cannot be rolled back. 'The identity and the data of a removed etcd member cannot be used again. To bring etcd-1 back, add it as a new machine: compile a plan whose target lists it.'
-reach etcd-3 root@10.8.0.23 22
-reach etcd-1 root@10.8.0.21 22
+asks 'This step cannot be rolled back. The identity and the data of a removed etcd member cannot be used again. To bring etcd-1 back, add it as a new '\
+'machine: compile a plan whose target lists it.'
 
 precondition on=workstation expect='no other operation is under way' within=60 every=5 \
   note='No other operation is running, and the inventory is unchanged since the plan wrote it' <<'COMMAND'
@@ -46,15 +38,11 @@ check 'billing-vars-conf' 'group_vars\.yml' group_vars.yml ''
 if [ "$last" -gt 0 ]; then echo "this step was begun before: attempt $last, ${status:-not taken up yet}"; fi
 echo 'no other operation is under way'
 COMMAND
-
-precondition on=workstation expect='^ok' within=60 every=5 \
-  note='The API is available without it' <<'COMMAND'
+precondition on=workstation expect='^ok' within=60 every=5 note='The API is available without it' <<'COMMAND'
 set -euo pipefail
 kubectl --server=https://10.8.0.13:6443 --request-timeout=20s get --raw=/readyz
 COMMAND
-
-precondition on=etcd-3 expect='members, all voting and started' within=60 every=5 \
-  note='All other etcd members are healthy voters' <<'COMMAND'
+precondition on=etcd-3 expect='members, all voting and started' within=60 every=5 note='All other etcd members are healthy voters' <<'COMMAND'
 set -euo pipefail
 etcdctl() { env -i ETCDCTL_API=3 /usr/local/bin/etcdctl --command-timeout=10s --cacert=/etc/ssl/etcd/ssl/ca.pem --cert=/etc/ssl/etcd/ssl/admin-etcd-3.pem --key=/etc/ssl/etcd/ssl/admin-etcd-3-key.pem --endpoints='https://10.8.0.23:2379,https://10.8.0.24:2379,https://10.8.0.25:2379' "$@"; }
 etcdctl member list | awk -F', ' -v expected=' https://10.8.0.23:2380 https://10.8.0.24:2380 https://10.8.0.25:2380' -v known='' -v besides='https://10.8.0.21:2380' '
@@ -67,9 +55,7 @@ etcdctl member list | awk -F', ' -v expected=' https://10.8.0.23:2380 https://10
   END { for (url in missing) { bad = 1; print "no member: " url }; print n + 0, "members" (bad ? "" : ", all voting and started"); exit bad }'
 etcdctl endpoint health
 COMMAND
-
-precondition on=workstation expect='there is a backup' within=120 \
-  note='There is a backup from the last 24 hours' <<'COMMAND'
+precondition on=workstation expect='there is a backup' within=120 note='There is a backup from the last 24 hours' <<'COMMAND'
 set -euo pipefail
 for file in etcd-latest.db kubean.yaml; do
   test -s "${REPLANK_RECORD:-$HOME/replank-backups}/new-racks/$file" || { echo "no ${REPLANK_RECORD:-$HOME/replank-backups}/new-racks/$file: back up first" >&2; exit 1; }
@@ -77,7 +63,6 @@ done
 [ -n "$(find "${REPLANK_RECORD:-$HOME/replank-backups}/new-racks/etcd-latest.db" -mmin -1440)" ] || { echo 'the snapshot of etcd is older than a day: on etcd-3, as root, take one of now with: env -i ETCDCTL_API=3 /usr/local/bin/etcdctl --command-timeout=300s --cacert=/etc/ssl/etcd/ssl/ca.pem --cert=/etc/ssl/etcd/ssl/admin-etcd-3.pem --key=/etc/ssl/etcd/ssl/admin-etcd-3-key.pem --endpoints=https://10.8.0.23:2379 snapshot save /root/etcd-latest.db; then move that file to ~/replank-backups/new-racks/etcd-latest.db on the workstation' >&2; exit 1; }
 echo 'there is a backup'
 COMMAND
-
 precondition on=workstation expect='all 11 listed machines answer' within=301 every=10 \
   note='Every machine of the inventory responds: one that does not would stop every playbook' <<'COMMAND'
 set -euo pipefail
@@ -87,7 +72,6 @@ list='steps/75-swap-control-plane/etcd-1/machines'
 grep -v '^#' "$list" | xargs -P 8 -L 1 bash -c 'one "$@"' one
 echo "all $(grep -vc '^#' "$list") listed machines answer"
 COMMAND
-
 precondition on=etcd-1 expect='nobody else loses anything here' within=60 \
   note='It runs no containers outside Kubernetes and no nginx service: the reset would delete them' <<'COMMAND'
 set -euo pipefail
@@ -100,8 +84,7 @@ if systemctl is-active --quiet nginx; then echo 'an nginx runs here as a service
 echo 'nobody else loses anything here'
 COMMAND
 
-run on=etcd-3 expect='the leader is' within=240 \
-  note='If it is the etcd leader, move the leader to a member that stays' <<'COMMAND'
+run on=etcd-3 expect='the leader is' within=240 note='If it is the etcd leader, move the leader to a member that stays' <<'COMMAND'
 set -euo pipefail
 etcdctl() { env -i ETCDCTL_API=3 /usr/local/bin/etcdctl --command-timeout=10s --cacert=/etc/ssl/etcd/ssl/ca.pem --cert=/etc/ssl/etcd/ssl/admin-etcd-3.pem --key=/etc/ssl/etcd/ssl/admin-etcd-3-key.pem --endpoints='https://10.8.0.23:2379,https://10.8.0.24:2379,https://10.8.0.25:2379' "$@"; }
 for _ in $(seq 6); do
@@ -115,9 +98,7 @@ done
 echo 'etcd-1 still leads' >&2
 exit 1
 COMMAND
-
-run on=workstation expect='has succeeded' within=7320 \
-  note='Run the operation that removes it, and wait until it finishes' <<'COMMAND'
+run on=workstation expect='has succeeded' within=7320 note='Run the operation that removes it, and wait until it finishes' <<'COMMAND'
 set -euo pipefail
 operations=$(kubectl --kubeconfig=/root/.kube/management.yaml --request-timeout=20s get clusteroperations.kubean.io -o jsonpath='{range .items[*]}{.metadata.name} {.spec.cluster} {.status.status}{"\n"}{end}')
 others=$(awk '$2 == "billing" && $3 != "Succeeded" && $3 != "Failed" && $1 !~ /^new-racks-75-etcd-1(-0[2-9])?$/ { print $1 }' <<< "$operations")
@@ -192,9 +173,7 @@ done
 echo "$attempt has not ended within 7200 s; run this step again to go on waiting" >&2
 exit 1
 COMMAND
-
-run on=workstation expect='the operator works with the inventory of this step' within=120 \
-  note='Remove etcd-2, etcd-1 from the inventory' <<'COMMAND'
+run on=workstation expect='the operator works with the inventory of this step' within=120 note='Remove etcd-2, etcd-1 from the inventory' <<'COMMAND'
 set -euo pipefail
 live() { kubectl --kubeconfig=/root/.kube/management.yaml --request-timeout=20s -n kubean-system get configmap "$1" -o jsonpath="{.data.$2}"; }
 planned() { kubectl --kubeconfig=/root/.kube/management.yaml --request-timeout=20s create --dry-run=client -o jsonpath="{.data.$2}" -f "$1"; }
@@ -218,8 +197,8 @@ mv "$notes/hosts.yml.part" "$notes/hosts.yml"
 echo 'the operator works with the inventory of this step'
 COMMAND
 
-verify on=etcd-3 expect='3 members, all voting and started' within=120 every=5 \
-  note='The other machines are the only etcd members, and are healthy' <<'COMMAND'
+verify on=etcd-3 expect='3 members, all voting and started' within=120 every=5 note='The other machines are the only etcd members, and are healthy' \
+  <<'COMMAND'
 set -euo pipefail
 etcdctl() { env -i ETCDCTL_API=3 /usr/local/bin/etcdctl --command-timeout=10s --cacert=/etc/ssl/etcd/ssl/ca.pem --cert=/etc/ssl/etcd/ssl/admin-etcd-3.pem --key=/etc/ssl/etcd/ssl/admin-etcd-3-key.pem --endpoints='https://10.8.0.23:2379,https://10.8.0.24:2379,https://10.8.0.25:2379' "$@"; }
 members=$(etcdctl member list)
@@ -234,9 +213,7 @@ etcdctl member list | awk -F', ' -v expected=' https://10.8.0.23:2380 https://10
   END { for (url in missing) { bad = 1; print "no member: " url }; print n + 0, "members" (bad ? "" : ", all voting and started"); exit bad }'
 etcdctl endpoint health
 COMMAND
-
-verify on=etcd-1 expect='nothing of the cluster runs here' within=60 every=5 \
-  note='No component of the cluster runs on it any more' <<'COMMAND'
+verify on=etcd-1 expect='nothing of the cluster runs here' within=60 every=5 note='No component of the cluster runs on it any more' <<'COMMAND'
 set -euo pipefail
 ip -o addr show to '10.8.0.21' | grep -q . || { echo 'stop: this machine is not etcd-1 (10.8.0.21)' >&2; exit 1; }
 if systemctl is-active --quiet kubelet; then echo 'the kubelet still runs' >&2; exit 1; fi
@@ -247,138 +224,6 @@ for port in $ports; do
 done
 echo 'nothing of the cluster runs here'
 COMMAND
-
-trouble 'The operation failed' 'Read its log from the first `fatal:` on and fix the cause. Then run this step again from its preconditions.'
-trouble 'The step was interrupted' 'The operation continues without the workstation. Run this step again: it waits for the operation that is running and does not start another one.'
-trouble 'Containers outside Kubernetes, or an nginx service, run on etcd-1' 'Nothing has been deleted. The reset deletes all Docker containers with their volumes, /var/lib/docker and /etc/nginx, no matter what they belong to. Move them to another machine, or remove them yourself if they are not needed any more, and run this step again.'
-trouble 'A process still listens on port 2379 there' 'etcd still runs there, but is no longer a member. Stop it on etcd-1 with `systemctl disable --now etcd`, then run the verification again.'
 }
-
-# From here on all step.sh are alike. Without arguments, this file prints its commands for people to copy. `step.sh run.2` runs the second command
-# of `run` on this machine. A batch takes the name of the machine as well: `step.sh run.2 worker-7`.
-
-machines() {
-  local row
-  while read -r -a row; do
-    if [ "${row[0]}" = "$machine" ]; then name=${row[0]} address=${row[1]} ssh=${row[2]}; fi
-  done
-  if [ -z "$name" ]; then echo "stop: this step is about one of several machines: add its name, not '$machine'" >&2; exit 64; fi
-}
-
-# Puts the words of the machine in the place of «…»; a text of a step with one machine has none.
-fill() {
-  filled=$1
-  if [ -n "$name" ]; then
-    filled=${filled//«name»/"$name"}
-    filled=${filled//«address»/"$address"}
-    filled=${filled//«ssh»/"$ssh"}
-  fi
-}
-
-say() { local label=$1; shift; case $what in list) printf '%s' "$label"; printf '\t%s' "$@"; echo ;; esac; }
-title() { fill "$1"; say title "$filled"; if [ "$what" = show ]; then printf '# %s\n' "$filled"; fi; }
-asks() { fill "$1"; say asks "$filled"; }
-trouble() { fill "$1"; local symptom=$filled; fill "$2"; say trouble "$symptom" "$filled"; }
-reach() { fill "$1"; local who=$filled; fill "$2"; login[$who]="$filled $3"; }
-precondition() { one preconditions "$@"; }
-run() { one run "$@"; }
-verify() { one verify "$@"; }
-rollback() { one rollback "$@"; }
-
-one() {
-  local part=$1 text filled on='' expect='' within='' every='' note=''
-  shift
-  local "$@"
-  count[$part]=$((${count[$part]:-0} + 1))
-  local id=$part.${count[$part]}
-  case $what in list | show | "$id") ;; *) return ;; esac
-  fill "$on"; on=$filled
-  fill "$note"; note=$filled
-  fill "$expect"; expect=$filled
-  if [ "$what" = list ]; then printf 'command\t%s\t%s\t%s\t%s\t%s\n' "$id" "$on" "${login[$on]:--}" "$within" "$note"; return; fi
-  # Only what is wanted is read: bash takes its time, byte by byte.
-  IFS= read -r -d '' text
-  fill "${text%$'\n'}"; text=$filled
-  case $what in
-    show)
-      printf '\n# %s on %s%s\n' "$id" "$on" "${note:+: $note}"
-      printf '# must succeed within %s s%s%s\n' "$within" "${every:+; until then repeat it every $every s}" "${expect:+, and print a line that matches: $expect}"
-      printf '(\n%s\n)\n' "$text"
-      ;;
-    *) here; exit ;;
-  esac
-}
-
-# Runs `text` on this machine until it succeeds or its time is over. What it prints is passed on as it comes, from files: a service that it leaves
-# behind may keep its output open.
-here() {
-  local files child='' guard='' relay status reason
-  files=$(mktemp -d) || exit 1
-  trap 'kill $guard 2> /dev/null; rm -rf "$files"' EXIT
-  trap 'trap "" TERM; kill $child 2> /dev/null; wait $child 2> /dev/null; echo "ended, because the connection or run.sh has ended" >&2; exit 143' TERM HUP INT
-  if [ "$on" != workstation ] && [ -w /run ] && type -P flock > /dev/null; then
-    exec 9> "/run/replank.$migration.lock"
-    flock -w 10 9 || { echo 'stop: a command of a plan still runs on this machine, from a try whose connection was lost: wait until it has ended' >&2; exit 75; }
-  fi
-  # The end of the input means that nobody waits for this command any more.
-  if [ -n "$attached" ]; then
-    { while read -r || [ "$?" -gt 128 ]; do :; done <&5; kill "$$"; } > /dev/null 2>&1 9>&- &
-    guard=$!
-  fi
-  # A login by ssh or sudo may lack what the shell of root has.
-  if [ "$on" != workstation ]; then export PATH="$PATH:/usr/local/sbin:/usr/local/bin:/usr/sbin:/sbin"; fi
-  SECONDS=0
-  while :; do
-    : > "$files/out"
-    : > "$files/err"
-    exec 3< "$files/out" 4< "$files/err"
-    timeout -k 10 "$((within > SECONDS ? within - SECONDS : 1))" bash -c "$text" > "$files/out" 2> "$files/err" < /dev/null 3<&- 4<&- 5<&- 9>&- &
-    child=$!
-    while sleep 0.5 > /dev/null 2>&1 && kill -0 "$child" 2> /dev/null; do
-      cat <&3
-      cat <&4 >&2
-    done 5<&- 9>&- &
-    relay=$!
-    wait "$child"
-    status=$?
-    { kill -KILL "$relay"; wait "$relay"; } 2> /dev/null
-    child=''
-    if [ -s "$files/out" ]; then cat <&3; fi
-    if [ -s "$files/err" ]; then cat <&4 >&2; fi
-    if [ "$status" -eq 0 ]; then
-      if [ -z "$expect" ] || grep -Eq -- "$expect" "$files/out"; then exit 0; fi
-      reason="no line of its output matches: $expect"
-      status=1
-    elif [ "$status" -eq 124 ] || [ "$status" -eq 137 ]; then
-      reason="it did not end within $within s"
-    else
-      reason="it exited with $status"
-    fi
-    if [ -z "$every" ] || [ "$((SECONDS + every))" -ge "$within" ]; then break; fi
-    sleep "$every" > /dev/null 2>&1 9>&- &
-    child=$!
-    wait "$child"
-  done
-  echo "failed: $reason" >&2
-  exit "$status"
-}
-
-main() {
-  set -uo pipefail
-  # bash ends every `read` after TMOUT seconds, and hardened systems export it.
-  unset TMOUT 2> /dev/null
-  local -A count=() login=()
-  local name='' address='' ssh='' filled='' attached='' what machine
-  if [ "${1:-}" = attached ]; then attached=yes; shift; exec 5<&0; fi
-  what=${1:-show} machine=${2:-}
-  # An unknown word, such as --dry-run, could be meant to prevent the command.
-  if [ "$#" -gt 2 ] || [[ $machine == -* ]]; then echo "stop: expected a command and at most the name of a machine, found: $*" >&2; exit 64; fi
-  commands
-  case $what in
-    list | show) ;;
-    *) echo "stop: this step has no command $what" >&2; exit 64 ;;
-  esac
-}
-
-# The last line: a file that arrived in part does nothing.
-main "$@"; exit
+# shellcheck source=/dev/null
+source "$(dirname "$0")/../../../lib/load.sh"

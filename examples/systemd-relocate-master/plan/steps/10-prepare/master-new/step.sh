@@ -1,37 +1,13 @@
 #!/usr/bin/env bash
-# Made by replank 0.2.0 for step 10-prepare/master-new.
-# Caused by line 76, column 20 of the spec: /spec/target/controlPlane/0. Change the spec, not this file.
-#
-# The commands of this step, in order. `bash run.sh 10-prepare/master-new` carries them out, each on the machine that it names.
-# A command succeeds when it exits with 0 and a line of its standard output matches `expect`, an extended regular expression. It has `within`
-# seconds. With `every` it is repeated at that interval, until it succeeds or the time is over.
-# shellcheck disable=SC2016,SC2317
-
-migration=relocate-master
-
+# Made by replank 0.2.0 from /spec/target/controlPlane/0. Change the spec, not this file.
+# shellcheck disable=SC2016
 commands() {
+step 10-prepare/master-new
 title 'Prepare master-new'
-reach master-new root@10.17.33.20 22
-reach master-old root@10.17.33.30 22
 
-precondition on=workstation expect='clock skew: [012] s' within=30 \
-  note='Its clock agrees with the workstation'\''s' <<'COMMAND'
-set -euo pipefail
-theirs=$(ssh -o BatchMode=yes -o ConnectTimeout=10 -o ServerAliveInterval=15 -p 22 root@10.17.33.20 'date +%s' </dev/null)
-skew=$(( theirs - $(date +%s) ))
-echo "clock skew: ${skew#-} s"
-[ "${skew#-}" -le 2 ]
-COMMAND
-
-precondition on=master-new expect='this is master-new' within=120 \
-  note='It is the machine that the plan names' <<'COMMAND'
-set -euo pipefail
-ip -o addr show to '10.17.33.20' | grep -q . || { echo 'stop: this machine is not master-new (10.17.33.20)' >&2; exit 1; }
-echo 'this is master-new'
-COMMAND
-
-precondition on=master-new expect='room for a control plane' within=120 \
-  note='No control plane runs here' <<'COMMAND'
+precondition on=workstation within=30 note='Its clock agrees with the workstation'\''s' \
+  -- assert_clock master-new
+precondition on=master-new expect='room for a control plane' within=120 note='No control plane runs here' <<'COMMAND'
 set -euo pipefail
 ip -o addr show to '10.17.33.20' | grep -q . || { echo 'stop: this machine is not master-new (10.17.33.20)' >&2; exit 1; }
 if systemctl is-active --quiet kube-apiserver; then echo 'kube-apiserver runs here already' >&2; exit 1; fi
@@ -45,9 +21,7 @@ for port in 8080 6443 10252 10251; do
 done
 echo 'room for a control plane'
 COMMAND
-
-precondition on=master-old expect=agree within=120 \
-  note='kube-apiserver of master-old runs with the flags from the spec' <<'COMMAND'
+precondition on=master-old expect=agree within=120 note='kube-apiserver of master-old runs with the flags from the spec' <<'COMMAND'
 set -euo pipefail
 ip -o addr show to '10.17.33.30' | grep -q . || { echo 'stop: this machine is not master-old (10.17.33.30)' >&2; exit 1; }
 pid=$(systemctl show -p MainPID kube-apiserver | cut -d = -f 2-)
@@ -92,9 +66,7 @@ stands_where_known kube-apiserver
 
 echo 'the spec and kube-apiserver agree'
 COMMAND
-
-precondition on=master-old expect=agree within=120 \
-  note='kube-controller of master-old runs with the flags from the spec' <<'COMMAND'
+precondition on=master-old expect=agree within=120 note='kube-controller of master-old runs with the flags from the spec' <<'COMMAND'
 set -euo pipefail
 ip -o addr show to '10.17.33.30' | grep -q . || { echo 'stop: this machine is not master-old (10.17.33.30)' >&2; exit 1; }
 pid=$(systemctl show -p MainPID kube-controller | cut -d = -f 2-)
@@ -135,9 +107,7 @@ stands_where_known kube-controller
 
 echo 'the spec and kube-controller agree'
 COMMAND
-
-precondition on=master-old expect=agree within=120 \
-  note='kube-scheduler of master-old runs with the flags from the spec' <<'COMMAND'
+precondition on=master-old expect=agree within=120 note='kube-scheduler of master-old runs with the flags from the spec' <<'COMMAND'
 set -euo pipefail
 ip -o addr show to '10.17.33.30' | grep -q . || { echo 'stop: this machine is not master-old (10.17.33.30)' >&2; exit 1; }
 pid=$(systemctl show -p MainPID kube-scheduler | cut -d = -f 2-)
@@ -178,9 +148,7 @@ stands_where_known kube-scheduler
 
 echo 'the spec and kube-scheduler agree'
 COMMAND
-
-precondition on=master-old expect=agree within=120 \
-  note='kube-proxy of master-old runs with the flags from the spec' <<'COMMAND'
+precondition on=master-old expect=agree within=120 note='kube-proxy of master-old runs with the flags from the spec' <<'COMMAND'
 set -euo pipefail
 ip -o addr show to '10.17.33.30' | grep -q . || { echo 'stop: this machine is not master-old (10.17.33.30)' >&2; exit 1; }
 pid=$(systemctl show -p MainPID kube-proxy | cut -d = -f 2-)
@@ -223,9 +191,7 @@ stands_where_known kube-proxy
 
 echo 'the spec and kube-proxy agree'
 COMMAND
-
-precondition on=master-old expect=agree within=120 \
-  note='flanneld of master-old runs with the flags from the spec' <<'COMMAND'
+precondition on=master-old expect=agree within=120 note='flanneld of master-old runs with the flags from the spec' <<'COMMAND'
 set -euo pipefail
 ip -o addr show to '10.17.33.30' | grep -q . || { echo 'stop: this machine is not master-old (10.17.33.30)' >&2; exit 1; }
 pid=$(systemctl show -p MainPID flanneld | cut -d = -f 2-)
@@ -267,7 +233,6 @@ stands_where_known flanneld
 
 echo 'the spec and flanneld agree'
 COMMAND
-
 precondition on=master-old expect='no other unit requires it' within=60 \
   note='No other service on master-old requires the units that will be stopped there for good' <<'COMMAND'
 set -euo pipefail
@@ -288,9 +253,7 @@ for unit in kube-controller kube-scheduler kube-apiserver; do
 done
 echo 'no other unit requires it'
 COMMAND
-
-precondition on=master-new expect='reaches etcd' within=120 every=5 \
-  note='It can reach etcd' <<'COMMAND'
+precondition on=master-new expect='reaches etcd' within=120 every=5 note='It can reach etcd' <<'COMMAND'
 set -euo pipefail
 ip -o addr show to '10.17.33.20' | grep -q . || { echo 'stop: this machine is not master-new (10.17.33.20)' >&2; exit 1; }
 curl --globoff --silent --fail --max-time 10 --output /dev/null http://10.17.33.31:4012/version || { echo 'cannot reach domeosEtcd0' >&2; exit 1; }
@@ -299,25 +262,11 @@ curl --globoff --silent --fail --max-time 10 --output /dev/null http://10.17.33.
 echo 'reaches etcd'
 COMMAND
 
-run on=workstation within=120 \
-  note='Copy hosts to master-new' <<'COMMAND'
-set -euo pipefail
-scp -q -o BatchMode=yes -o ConnectTimeout=10 -o ServerAliveInterval=15 -P 22 'steps/10-prepare/master-new/hosts' 'root@10.17.33.20:replank-incoming'
-ssh -o BatchMode=yes -o ConnectTimeout=10 -o ServerAliveInterval=15 -p 22 root@10.17.33.20 'install -D -o root -g root -m 0644 replank-incoming /etc/hosts.replank.replank-new && mv -f /etc/hosts.replank.replank-new /etc/hosts.replank && rm -f replank-incoming'
-COMMAND
-
-run on=master-new within=120 \
-  note='Write the names to /etc/hosts, as one block that can be replaced' <<'COMMAND'
-set -euo pipefail
-ip -o addr show to '10.17.33.20' | grep -q . || { echo 'stop: this machine is not master-new (10.17.33.20)' >&2; exit 1; }
-awk '/^# replank domeos: begin$/ { skip = 1 } !skip { print } /^# replank domeos: end$/ { skip = 0 }' /etc/hosts > /etc/hosts.replank-new
-cat /etc/hosts.replank >> /etc/hosts.replank-new
-cat /etc/hosts.replank-new > /etc/hosts
-rm -f /etc/hosts.replank-new /etc/hosts.replank
-COMMAND
-
-run on=workstation expect='the same programs' within=900 \
-  note='Copy the programs and keys from master-old' <<'COMMAND'
+run on=workstation within=120 note='Copy hosts to master-new' \
+  -- install_file hosts master-new /etc/hosts.replank root:root 0644
+run on=master-new within=120 note='Write the names to /etc/hosts, as one block that can be replaced' \
+  -- hosts_write_block /etc/hosts.replank
+run on=workstation expect='the same programs' within=900 note='Copy the programs and keys from master-old' <<'COMMAND'
 set -euo pipefail
 while read -r mode file; do
   theirs=$(ssh -o BatchMode=yes -o ConnectTimeout=10 -o ServerAliveInterval=15 -p 22 root@10.17.33.30 "sha256sum $file" </dev/null | cut -d ' ' -f 1)
@@ -338,151 +287,11 @@ FILES
 echo 'the same programs and keys'
 COMMAND
 
-verify on=master-new expect='master-new is ' within=120 \
-  note='Its name resolves to its address' <<'COMMAND'
-set -euo pipefail
-getent ahosts 'master-new' | awk '$1 == "10.17.33.20" { found = 1 } END { exit !found }'
-echo 'master-new is 10.17.33.20'
-COMMAND
+verify on=master-new within=120 note='Its name resolves to its address' \
+  -- assert_resolves master-new 10.17.33.20
 
-rollback on=master-new within=120 \
-  note='Remove the block from /etc/hosts' <<'COMMAND'
-set -euo pipefail
-ip -o addr show to '10.17.33.20' | grep -q . || { echo 'stop: this machine is not master-new (10.17.33.20)' >&2; exit 1; }
-awk '/^# replank domeos: begin$/ { skip = 1 } !skip { print } /^# replank domeos: end$/ { skip = 0 }' /etc/hosts > /etc/hosts.replank-new
-cat /etc/hosts.replank-new > /etc/hosts
-rm -f /etc/hosts.replank-new
-COMMAND
-
-trouble 'A precondition reports something that is missing or in conflict' 'Fix it on master-new and check again. This machine is not in the cluster yet, so there is no hurry.'
-trouble 'The step was interrupted' 'Run it again from its preconditions.'
+rollback on=master-new within=120 note='Remove the block from /etc/hosts' \
+  -- hosts_write_block
 }
-
-# From here on all step.sh are alike. Without arguments, this file prints its commands for people to copy. `step.sh run.2` runs the second command
-# of `run` on this machine. A batch takes the name of the machine as well: `step.sh run.2 worker-7`.
-
-machines() {
-  local row
-  while read -r -a row; do
-    if [ "${row[0]}" = "$machine" ]; then name=${row[0]} address=${row[1]} ssh=${row[2]}; fi
-  done
-  if [ -z "$name" ]; then echo "stop: this step is about one of several machines: add its name, not '$machine'" >&2; exit 64; fi
-}
-
-# Puts the words of the machine in the place of «…»; a text of a step with one machine has none.
-fill() {
-  filled=$1
-  if [ -n "$name" ]; then
-    filled=${filled//«name»/"$name"}
-    filled=${filled//«address»/"$address"}
-    filled=${filled//«ssh»/"$ssh"}
-  fi
-}
-
-say() { local label=$1; shift; case $what in list) printf '%s' "$label"; printf '\t%s' "$@"; echo ;; esac; }
-title() { fill "$1"; say title "$filled"; if [ "$what" = show ]; then printf '# %s\n' "$filled"; fi; }
-asks() { fill "$1"; say asks "$filled"; }
-trouble() { fill "$1"; local symptom=$filled; fill "$2"; say trouble "$symptom" "$filled"; }
-reach() { fill "$1"; local who=$filled; fill "$2"; login[$who]="$filled $3"; }
-precondition() { one preconditions "$@"; }
-run() { one run "$@"; }
-verify() { one verify "$@"; }
-rollback() { one rollback "$@"; }
-
-one() {
-  local part=$1 text filled on='' expect='' within='' every='' note=''
-  shift
-  local "$@"
-  count[$part]=$((${count[$part]:-0} + 1))
-  local id=$part.${count[$part]}
-  case $what in list | show | "$id") ;; *) return ;; esac
-  fill "$on"; on=$filled
-  fill "$note"; note=$filled
-  fill "$expect"; expect=$filled
-  if [ "$what" = list ]; then printf 'command\t%s\t%s\t%s\t%s\t%s\n' "$id" "$on" "${login[$on]:--}" "$within" "$note"; return; fi
-  # Only what is wanted is read: bash takes its time, byte by byte.
-  IFS= read -r -d '' text
-  fill "${text%$'\n'}"; text=$filled
-  case $what in
-    show)
-      printf '\n# %s on %s%s\n' "$id" "$on" "${note:+: $note}"
-      printf '# must succeed within %s s%s%s\n' "$within" "${every:+; until then repeat it every $every s}" "${expect:+, and print a line that matches: $expect}"
-      printf '(\n%s\n)\n' "$text"
-      ;;
-    *) here; exit ;;
-  esac
-}
-
-# Runs `text` on this machine until it succeeds or its time is over. What it prints is passed on as it comes, from files: a service that it leaves
-# behind may keep its output open.
-here() {
-  local files child='' guard='' relay status reason
-  files=$(mktemp -d) || exit 1
-  trap 'kill $guard 2> /dev/null; rm -rf "$files"' EXIT
-  trap 'trap "" TERM; kill $child 2> /dev/null; wait $child 2> /dev/null; echo "ended, because the connection or run.sh has ended" >&2; exit 143' TERM HUP INT
-  if [ "$on" != workstation ] && [ -w /run ] && type -P flock > /dev/null; then
-    exec 9> "/run/replank.$migration.lock"
-    flock -w 10 9 || { echo 'stop: a command of a plan still runs on this machine, from a try whose connection was lost: wait until it has ended' >&2; exit 75; }
-  fi
-  # The end of the input means that nobody waits for this command any more.
-  if [ -n "$attached" ]; then
-    { while read -r || [ "$?" -gt 128 ]; do :; done <&5; kill "$$"; } > /dev/null 2>&1 9>&- &
-    guard=$!
-  fi
-  # A login by ssh or sudo may lack what the shell of root has.
-  if [ "$on" != workstation ]; then export PATH="$PATH:/usr/local/sbin:/usr/local/bin:/usr/sbin:/sbin"; fi
-  SECONDS=0
-  while :; do
-    : > "$files/out"
-    : > "$files/err"
-    exec 3< "$files/out" 4< "$files/err"
-    timeout -k 10 "$((within > SECONDS ? within - SECONDS : 1))" bash -c "$text" > "$files/out" 2> "$files/err" < /dev/null 3<&- 4<&- 5<&- 9>&- &
-    child=$!
-    while sleep 0.5 > /dev/null 2>&1 && kill -0 "$child" 2> /dev/null; do
-      cat <&3
-      cat <&4 >&2
-    done 5<&- 9>&- &
-    relay=$!
-    wait "$child"
-    status=$?
-    { kill -KILL "$relay"; wait "$relay"; } 2> /dev/null
-    child=''
-    if [ -s "$files/out" ]; then cat <&3; fi
-    if [ -s "$files/err" ]; then cat <&4 >&2; fi
-    if [ "$status" -eq 0 ]; then
-      if [ -z "$expect" ] || grep -Eq -- "$expect" "$files/out"; then exit 0; fi
-      reason="no line of its output matches: $expect"
-      status=1
-    elif [ "$status" -eq 124 ] || [ "$status" -eq 137 ]; then
-      reason="it did not end within $within s"
-    else
-      reason="it exited with $status"
-    fi
-    if [ -z "$every" ] || [ "$((SECONDS + every))" -ge "$within" ]; then break; fi
-    sleep "$every" > /dev/null 2>&1 9>&- &
-    child=$!
-    wait "$child"
-  done
-  echo "failed: $reason" >&2
-  exit "$status"
-}
-
-main() {
-  set -uo pipefail
-  # bash ends every `read` after TMOUT seconds, and hardened systems export it.
-  unset TMOUT 2> /dev/null
-  local -A count=() login=()
-  local name='' address='' ssh='' filled='' attached='' what machine
-  if [ "${1:-}" = attached ]; then attached=yes; shift; exec 5<&0; fi
-  what=${1:-show} machine=${2:-}
-  # An unknown word, such as --dry-run, could be meant to prevent the command.
-  if [ "$#" -gt 2 ] || [[ $machine == -* ]]; then echo "stop: expected a command and at most the name of a machine, found: $*" >&2; exit 64; fi
-  commands
-  case $what in
-    list | show) ;;
-    *) echo "stop: this step has no command $what" >&2; exit 64 ;;
-  esac
-}
-
-# The last line: a file that arrived in part does nothing.
-main "$@"; exit
+# shellcheck source=/dev/null
+source "$(dirname "$0")/../../../lib/load.sh"

@@ -1,22 +1,11 @@
 #!/usr/bin/env bash
-# Made by replank 0.2.0 for step 20-back-up/etcd.
-# Caused by line 70, column 3 of the spec: /spec/source. Change the spec, not this file.
-#
-# The commands of this step, in order. `bash run.sh 20-back-up/etcd` carries them out, each on the machine that it names.
-# A command succeeds when it exits with 0 and a line of its standard output matches `expect`, an extended regular expression. It has `within`
-# seconds. With `every` it is repeated at that interval, until it succeeds or the time is over.
-# shellcheck disable=SC2016,SC2317
-
-migration=relocate-master
-
+# Made by replank 0.2.0 from /spec/source. Change the spec, not this file.
+# shellcheck disable=SC2016
 commands() {
+step 20-back-up/etcd
 title 'Back up etcd'
-reach etcd-old-2 root@10.17.33.32 22
-reach etcd-old-1 root@10.17.33.31 22
-reach etcd-old-3 root@10.17.33.33 22
 
-precondition on=etcd-old-2 expect='3 members, all voting and started' within=120 every=5 \
-  note='All members are voters and healthy' <<'COMMAND'
+precondition on=etcd-old-2 expect='3 members, all voting and started' within=120 every=5 note='All members are voters and healthy' <<'COMMAND'
 set -euo pipefail
 etcdctl() { timeout 30 env -i ETCDCTL_API=2 /usr/sbin/domeos/etcd/current/etcdctl --peers='http://10.17.33.31:4012,http://10.17.33.32:4012,http://10.17.33.33:4012' "$@"; }
 etcdctl member list | awk '
@@ -27,9 +16,8 @@ health=$(etcdctl cluster-health || true)
 grep -qx 'cluster is healthy' <<< "$health" || { echo "$health" >&2; exit 1; }
 echo 'the cluster is healthy'
 COMMAND
-
-precondition on=etcd-old-2 expect='as the spec says' within=120 every=5 \
-  note='The members are registered with the names and addresses from the spec' <<'COMMAND'
+precondition on=etcd-old-2 expect='as the spec says' within=120 every=5 note='The members are registered with the names and addresses from the spec' \
+  <<'COMMAND'
 set -euo pipefail
 etcdctl() { timeout 30 env -i ETCDCTL_API=2 /usr/sbin/domeos/etcd/current/etcdctl --peers='http://10.17.33.31:4012,http://10.17.33.32:4012,http://10.17.33.33:4012' "$@"; }
 registered=$(etcdctl member list | sed -n 's/.* name=\([^ ]*\) peerURLs=\([^ ]*\).*/\1=\2/p')
@@ -38,9 +26,7 @@ grep -qxF -e 'domeosEtcd1=http://10.17.33.32:4010' <<< "$registered" || { printf
 grep -qxF -e 'domeosEtcd2=http://10.17.33.33:4010' <<< "$registered" || { printf 'expected a member "domeosEtcd2" at http://10.17.33.33:4010; correct `cluster.etcd.memberNames`, `cluster.etcd.peerPort` or the address of etcd-old-3 in the spec. The members are:\n%s\n' "$registered" >&2; exit 1; }
 echo 'the members are as the spec says'
 COMMAND
-
-precondition on=etcd-old-1 expect='runs as the spec says' within=120 \
-  note='etcd-old-1 runs with the flags that new members will get' <<'COMMAND'
+precondition on=etcd-old-1 expect='runs as the spec says' within=120 note='etcd-old-1 runs with the flags that new members will get' <<'COMMAND'
 set -euo pipefail
 ip -o addr show to '10.17.33.31' | grep -q . || { echo 'stop: this machine is not etcd-old-1 (10.17.33.31)' >&2; exit 1; }
 pid=$(systemctl show -p MainPID etcd | cut -d = -f 2-)
@@ -84,9 +70,7 @@ if [ -n "$missing" ]; then printf 'the spec says this under `%s`, and %s does no
 [ -z "$unknown$missing" ] || exit 1
 echo 'etcd on etcd-old-1 runs as the spec says'
 COMMAND
-
-precondition on=etcd-old-2 expect='runs as the spec says' within=120 \
-  note='etcd-old-2 runs with the flags that new members will get' <<'COMMAND'
+precondition on=etcd-old-2 expect='runs as the spec says' within=120 note='etcd-old-2 runs with the flags that new members will get' <<'COMMAND'
 set -euo pipefail
 ip -o addr show to '10.17.33.32' | grep -q . || { echo 'stop: this machine is not etcd-old-2 (10.17.33.32)' >&2; exit 1; }
 pid=$(systemctl show -p MainPID etcd | cut -d = -f 2-)
@@ -130,9 +114,7 @@ if [ -n "$missing" ]; then printf 'the spec says this under `%s`, and %s does no
 [ -z "$unknown$missing" ] || exit 1
 echo 'etcd on etcd-old-2 runs as the spec says'
 COMMAND
-
-precondition on=etcd-old-3 expect='runs as the spec says' within=120 \
-  note='etcd-old-3 runs with the flags that new members will get' <<'COMMAND'
+precondition on=etcd-old-3 expect='runs as the spec says' within=120 note='etcd-old-3 runs with the flags that new members will get' <<'COMMAND'
 set -euo pipefail
 ip -o addr show to '10.17.33.33' | grep -q . || { echo 'stop: this machine is not etcd-old-3 (10.17.33.33)' >&2; exit 1; }
 pid=$(systemctl show -p MainPID etcd | cut -d = -f 2-)
@@ -176,7 +158,6 @@ if [ -n "$missing" ]; then printf 'the spec says this under `%s`, and %s does no
 [ -z "$unknown$missing" ] || exit 1
 echo 'etcd on etcd-old-3 runs as the spec says'
 COMMAND
-
 precondition on=etcd-old-1 expect='its data lies in' within=120 \
   note='The data of etcd-old-1 is in the directory from the spec, where it is backed up and later deleted' <<'COMMAND'
 set -euo pipefail
@@ -191,7 +172,6 @@ done
 [ -n "$known" ] || { echo 'etcd does not keep its data in /var/lib/etcd here: set `cluster.etcd.dataDir`' >&2; exit 1; }
 echo 'its data lies in /var/lib/etcd'
 COMMAND
-
 precondition on=etcd-old-2 expect='its data lies in' within=120 \
   note='The data of etcd-old-2 is in the directory from the spec, where it is backed up and later deleted' <<'COMMAND'
 set -euo pipefail
@@ -206,7 +186,6 @@ done
 [ -n "$known" ] || { echo 'etcd does not keep its data in /var/lib/etcd here: set `cluster.etcd.dataDir`' >&2; exit 1; }
 echo 'its data lies in /var/lib/etcd'
 COMMAND
-
 precondition on=etcd-old-3 expect='its data lies in' within=120 \
   note='The data of etcd-old-3 is in the directory from the spec, where it is backed up and later deleted' <<'COMMAND'
 set -euo pipefail
@@ -222,8 +201,7 @@ done
 echo 'its data lies in /var/lib/etcd'
 COMMAND
 
-run on=etcd-old-1 expect='the copy holds' within=900 \
-  note='Copy the data' <<'COMMAND'
+run on=etcd-old-1 expect='the copy holds' within=900 note='Copy the data' <<'COMMAND'
 set -euo pipefail
 ip -o addr show to '10.17.33.31' | grep -q . || { echo 'stop: this machine is not etcd-old-1 (10.17.33.31)' >&2; exit 1; }
 install -d -m 0700 /var/backups/replank/relocate-master
@@ -240,9 +218,7 @@ names=$(tar -tzf "$copy.tar.gz")
 grep -q 'member/wal/.*[.]wal$' <<< "$names"
 echo 'the copy holds a log and the keys'
 COMMAND
-
-run on=workstation within=600 \
-  note='Copy it to the workstation' <<'COMMAND'
+run on=workstation within=600 note='Copy it to the workstation' <<'COMMAND'
 set -euo pipefail
 umask 077
 mkdir -p "${REPLANK_RECORD:-$HOME/replank-backups}/relocate-master"
@@ -250,8 +226,7 @@ ssh -o BatchMode=yes -o ConnectTimeout=10 -o ServerAliveInterval=15 -p 22 root@1
 mv "${REPLANK_RECORD:-$HOME/replank-backups}/relocate-master/etcd-v2.tar.gz.part" "${REPLANK_RECORD:-$HOME/replank-backups}/relocate-master/etcd-v2.tar.gz"
 COMMAND
 
-verify on=workstation expect='both copies: [0-9a-f]{64}' within=300 \
-  note='Both copies are identical' <<'COMMAND'
+verify on=workstation expect='both copies: [0-9a-f]{64}' within=300 note='Both copies are identical' <<'COMMAND'
 set -euo pipefail
 theirs=$(ssh -o BatchMode=yes -o ConnectTimeout=10 -o ServerAliveInterval=15 -p 22 root@10.17.33.31 'sha256sum /var/backups/replank/relocate-master/etcd-v2.tar.gz' </dev/null | cut -d ' ' -f 1)
 ours=$(sha256sum < "${REPLANK_RECORD:-$HOME/replank-backups}/relocate-master/etcd-v2.tar.gz" | cut -d ' ' -f 1)
@@ -259,141 +234,10 @@ ours=$(sha256sum < "${REPLANK_RECORD:-$HOME/replank-backups}/relocate-master/etc
 echo "both copies: $ours"
 COMMAND
 
-rollback on=workstation within=120 \
-  note='Nothing in the cluster was changed; the copies may stay' <<'COMMAND'
+rollback on=workstation within=120 note='Nothing in the cluster was changed; the copies may stay' <<'COMMAND'
 set -euo pipefail
 echo 'nothing to undo'
 COMMAND
-
-trouble 'A member runs with another flag or value than the spec has (`runs with this, and the spec does not say so`)' 'New members would run with other settings. Without `enable-v2`, for example, etcd 3.4 and later do not serve the v2 API. Nothing has been changed yet: correct `cluster.etcd.flags` in the spec, compile the plan again, and start with the new plan.'
-trouble 'The disk is full' 'Free some disk space and run this step again. Do not continue without a backup.'
 }
-
-# From here on all step.sh are alike. Without arguments, this file prints its commands for people to copy. `step.sh run.2` runs the second command
-# of `run` on this machine. A batch takes the name of the machine as well: `step.sh run.2 worker-7`.
-
-machines() {
-  local row
-  while read -r -a row; do
-    if [ "${row[0]}" = "$machine" ]; then name=${row[0]} address=${row[1]} ssh=${row[2]}; fi
-  done
-  if [ -z "$name" ]; then echo "stop: this step is about one of several machines: add its name, not '$machine'" >&2; exit 64; fi
-}
-
-# Puts the words of the machine in the place of «…»; a text of a step with one machine has none.
-fill() {
-  filled=$1
-  if [ -n "$name" ]; then
-    filled=${filled//«name»/"$name"}
-    filled=${filled//«address»/"$address"}
-    filled=${filled//«ssh»/"$ssh"}
-  fi
-}
-
-say() { local label=$1; shift; case $what in list) printf '%s' "$label"; printf '\t%s' "$@"; echo ;; esac; }
-title() { fill "$1"; say title "$filled"; if [ "$what" = show ]; then printf '# %s\n' "$filled"; fi; }
-asks() { fill "$1"; say asks "$filled"; }
-trouble() { fill "$1"; local symptom=$filled; fill "$2"; say trouble "$symptom" "$filled"; }
-reach() { fill "$1"; local who=$filled; fill "$2"; login[$who]="$filled $3"; }
-precondition() { one preconditions "$@"; }
-run() { one run "$@"; }
-verify() { one verify "$@"; }
-rollback() { one rollback "$@"; }
-
-one() {
-  local part=$1 text filled on='' expect='' within='' every='' note=''
-  shift
-  local "$@"
-  count[$part]=$((${count[$part]:-0} + 1))
-  local id=$part.${count[$part]}
-  case $what in list | show | "$id") ;; *) return ;; esac
-  fill "$on"; on=$filled
-  fill "$note"; note=$filled
-  fill "$expect"; expect=$filled
-  if [ "$what" = list ]; then printf 'command\t%s\t%s\t%s\t%s\t%s\n' "$id" "$on" "${login[$on]:--}" "$within" "$note"; return; fi
-  # Only what is wanted is read: bash takes its time, byte by byte.
-  IFS= read -r -d '' text
-  fill "${text%$'\n'}"; text=$filled
-  case $what in
-    show)
-      printf '\n# %s on %s%s\n' "$id" "$on" "${note:+: $note}"
-      printf '# must succeed within %s s%s%s\n' "$within" "${every:+; until then repeat it every $every s}" "${expect:+, and print a line that matches: $expect}"
-      printf '(\n%s\n)\n' "$text"
-      ;;
-    *) here; exit ;;
-  esac
-}
-
-# Runs `text` on this machine until it succeeds or its time is over. What it prints is passed on as it comes, from files: a service that it leaves
-# behind may keep its output open.
-here() {
-  local files child='' guard='' relay status reason
-  files=$(mktemp -d) || exit 1
-  trap 'kill $guard 2> /dev/null; rm -rf "$files"' EXIT
-  trap 'trap "" TERM; kill $child 2> /dev/null; wait $child 2> /dev/null; echo "ended, because the connection or run.sh has ended" >&2; exit 143' TERM HUP INT
-  if [ "$on" != workstation ] && [ -w /run ] && type -P flock > /dev/null; then
-    exec 9> "/run/replank.$migration.lock"
-    flock -w 10 9 || { echo 'stop: a command of a plan still runs on this machine, from a try whose connection was lost: wait until it has ended' >&2; exit 75; }
-  fi
-  # The end of the input means that nobody waits for this command any more.
-  if [ -n "$attached" ]; then
-    { while read -r || [ "$?" -gt 128 ]; do :; done <&5; kill "$$"; } > /dev/null 2>&1 9>&- &
-    guard=$!
-  fi
-  # A login by ssh or sudo may lack what the shell of root has.
-  if [ "$on" != workstation ]; then export PATH="$PATH:/usr/local/sbin:/usr/local/bin:/usr/sbin:/sbin"; fi
-  SECONDS=0
-  while :; do
-    : > "$files/out"
-    : > "$files/err"
-    exec 3< "$files/out" 4< "$files/err"
-    timeout -k 10 "$((within > SECONDS ? within - SECONDS : 1))" bash -c "$text" > "$files/out" 2> "$files/err" < /dev/null 3<&- 4<&- 5<&- 9>&- &
-    child=$!
-    while sleep 0.5 > /dev/null 2>&1 && kill -0 "$child" 2> /dev/null; do
-      cat <&3
-      cat <&4 >&2
-    done 5<&- 9>&- &
-    relay=$!
-    wait "$child"
-    status=$?
-    { kill -KILL "$relay"; wait "$relay"; } 2> /dev/null
-    child=''
-    if [ -s "$files/out" ]; then cat <&3; fi
-    if [ -s "$files/err" ]; then cat <&4 >&2; fi
-    if [ "$status" -eq 0 ]; then
-      if [ -z "$expect" ] || grep -Eq -- "$expect" "$files/out"; then exit 0; fi
-      reason="no line of its output matches: $expect"
-      status=1
-    elif [ "$status" -eq 124 ] || [ "$status" -eq 137 ]; then
-      reason="it did not end within $within s"
-    else
-      reason="it exited with $status"
-    fi
-    if [ -z "$every" ] || [ "$((SECONDS + every))" -ge "$within" ]; then break; fi
-    sleep "$every" > /dev/null 2>&1 9>&- &
-    child=$!
-    wait "$child"
-  done
-  echo "failed: $reason" >&2
-  exit "$status"
-}
-
-main() {
-  set -uo pipefail
-  # bash ends every `read` after TMOUT seconds, and hardened systems export it.
-  unset TMOUT 2> /dev/null
-  local -A count=() login=()
-  local name='' address='' ssh='' filled='' attached='' what machine
-  if [ "${1:-}" = attached ]; then attached=yes; shift; exec 5<&0; fi
-  what=${1:-show} machine=${2:-}
-  # An unknown word, such as --dry-run, could be meant to prevent the command.
-  if [ "$#" -gt 2 ] || [[ $machine == -* ]]; then echo "stop: expected a command and at most the name of a machine, found: $*" >&2; exit 64; fi
-  commands
-  case $what in
-    list | show) ;;
-    *) echo "stop: this step has no command $what" >&2; exit 64 ;;
-  esac
-}
-
-# The last line: a file that arrived in part does nothing.
-main "$@"; exit
+# shellcheck source=/dev/null
+source "$(dirname "$0")/../../../lib/load.sh"

@@ -1,20 +1,12 @@
 #!/usr/bin/env bash
-# Made by replank 0.2.0 for step 68-rebuild-control-plane/centos-master1/remove.
-# Caused by line 44, column 20 of the spec: /spec/source/controlPlane/0. Change the spec, not this file.
-#
-# The commands of this step, in order. `bash run.sh 68-rebuild-control-plane/centos-master1/remove` carries them out, each on the machine that it names.
-# A command succeeds when it exits with 0 and a line of its standard output matches `expect`, an extended regular expression. It has `within`
-# seconds. With `every` it is repeated at that interval, until it succeeds or the time is over.
-# shellcheck disable=SC2016,SC2317
-
-migration=centos-to-ubuntu
-
+# Made by replank 0.2.0 from /spec/source/controlPlane/0. Change the spec, not this file.
+# shellcheck disable=SC2016
 commands() {
+step 68-rebuild-control-plane/centos-master1/remove
 title 'Remove centos-master1 from the cluster'
-asks This step takes something away, and cannot be rolled back. 'The identity and the data of a removed etcd member cannot be used again. centos-master1 joins again in the next steps, as a new machine.'
-reach centos-master2 root@10.6.1.12 22
-reach centos-master1 root@10.6.1.11 22
-reach centos-master3 root@10.6.1.13 22
+asks 'This step cannot be rolled back. The identity and the data of a removed etcd member cannot be used again. centos-master1 joins again in the next '\
+'steps, as a new machine.'
+setting PLAN_API_SERVER https://10.6.1.12:6443
 
 precondition on=workstation expect='no other operation is under way' within=60 every=5 \
   note='No other operation is running, and the inventory is unchanged since the plan wrote it' <<'COMMAND'
@@ -47,15 +39,11 @@ check 'centos-vars-conf' 'group_vars\.yml' group_vars.yml ''
 if [ "$last" -gt 0 ]; then echo "this step was begun before: attempt $last, ${status:-not taken up yet}"; fi
 echo 'no other operation is under way'
 COMMAND
-
-precondition on=workstation expect='^ok' within=60 every=5 \
-  note='The API is available without it' <<'COMMAND'
+precondition on=workstation expect='^ok' within=60 every=5 note='The API is available without it' <<'COMMAND'
 set -euo pipefail
 kubectl --server=https://10.6.1.12:6443 --request-timeout=20s get --raw=/readyz
 COMMAND
-
-precondition on=centos-master2 expect='members, all voting and started' within=60 every=5 \
-  note='All other etcd members are healthy voters' <<'COMMAND'
+precondition on=centos-master2 expect='members, all voting and started' within=60 every=5 note='All other etcd members are healthy voters' <<'COMMAND'
 set -euo pipefail
 etcdctl() { env -i ETCDCTL_API=3 /usr/local/bin/etcdctl --command-timeout=10s --cacert=/etc/kubernetes/ssl/etcd/ca.crt --cert=/etc/kubernetes/ssl/etcd/server.crt --key=/etc/kubernetes/ssl/etcd/server.key --endpoints='https://10.6.1.12:2379,https://10.6.1.13:2379' "$@"; }
 etcdctl member list | awk -F', ' -v expected=' https://10.6.1.12:2380 https://10.6.1.13:2380' -v known='' -v besides='https://10.6.1.11:2380' '
@@ -68,9 +56,7 @@ etcdctl member list | awk -F', ' -v expected=' https://10.6.1.12:2380 https://10
   END { for (url in missing) { bad = 1; print "no member: " url }; print n + 0, "members" (bad ? "" : ", all voting and started"); exit bad }'
 etcdctl endpoint health
 COMMAND
-
-precondition on=workstation expect='there is a backup' within=120 \
-  note='There is a backup from the last 24 hours' <<'COMMAND'
+precondition on=workstation expect='there is a backup' within=120 note='There is a backup from the last 24 hours' <<'COMMAND'
 set -euo pipefail
 for file in etcd-latest.db kubean.yaml; do
   test -s "${REPLANK_RECORD:-$HOME/replank-backups}/centos-to-ubuntu/$file" || { echo "no ${REPLANK_RECORD:-$HOME/replank-backups}/centos-to-ubuntu/$file: back up first" >&2; exit 1; }
@@ -78,9 +64,7 @@ done
 [ -n "$(find "${REPLANK_RECORD:-$HOME/replank-backups}/centos-to-ubuntu/etcd-latest.db" -mmin -1440)" ] || { echo 'the snapshot of etcd is older than a day: on centos-master2, as root, take one of now with: env -i ETCDCTL_API=3 /usr/local/bin/etcdctl --command-timeout=300s --cacert=/etc/kubernetes/ssl/etcd/ca.crt --cert=/etc/kubernetes/ssl/etcd/server.crt --key=/etc/kubernetes/ssl/etcd/server.key --endpoints=https://10.6.1.12:2379 snapshot save /root/etcd-latest.db; then move that file to ~/replank-backups/centos-to-ubuntu/etcd-latest.db on the workstation' >&2; exit 1; }
 echo 'there is a backup'
 COMMAND
-
-precondition on=centos-master1 expect='it runs' within=60 \
-  note='It still runs the operating system that is to be replaced' <<'COMMAND'
+precondition on=centos-master1 expect='it runs' within=60 note='It still runs the operating system that is to be replaced' <<'COMMAND'
 set -euo pipefail
 ip -o addr show to '10.6.1.11' | grep -q . || { echo 'stop: this machine is not centos-master1 (10.6.1.11)' >&2; exit 1; }
 is_system() {
@@ -94,7 +78,6 @@ is_system() {
 if is_system "${ID:-}" "${VERSION_ID:-}"; then echo 'it runs ubuntu-22.04 already: it has been rebuilt already' >&2; exit 1; fi
 echo "it runs ${PRETTY_NAME:-another system}"
 COMMAND
-
 precondition on=workstation expect='all 5 listed machines answer' within=300 every=10 \
   note='Every machine of the inventory responds: one that does not would stop every playbook' <<'COMMAND'
 set -euo pipefail
@@ -104,9 +87,7 @@ list='steps/68-rebuild-control-plane/centos-master1/remove/machines'
 grep -v '^#' "$list" | xargs -P 8 -L 1 bash -c 'one "$@"' one
 echo "all $(grep -vc '^#' "$list") listed machines answer"
 COMMAND
-
-precondition on=workstation expect='no more than before' within=900 every=15 \
-  note='No more pods are Pending than before the first removal' <<'COMMAND'
+precondition on=workstation expect='no more than before' within=900 every=15 note='No more pods are Pending than before the first removal' <<'COMMAND'
 set -euo pipefail
 notes="${REPLANK_RECORD:-$HOME/replank-backups}/centos-to-ubuntu/kubean"
 pending=$(kubectl --server=https://10.6.1.12:6443 --request-timeout=20s get pods -A --field-selector=status.phase=Pending --no-headers -o custom-columns=NAMESPACE:.metadata.namespace,NAME:.metadata.name)
@@ -116,9 +97,7 @@ if [ -e "$notes/pending" ]; then before=$(cat "$notes/pending"); fi
 [ "$count" -le "$before" ] || { printf '%s pods wait for a place, and %s did before the first removal:\n%s\n' "$count" "$before" "$pending" >&2; exit 1; }
 echo "$count pods wait for a place, no more than before"
 COMMAND
-
-precondition on=workstation expect='pods move, and find room' within=60 every=5 \
-  note='The other nodes have room for its pods' <<'COMMAND'
+precondition on=workstation expect='pods move, and find room' within=60 every=5 note='The other nodes have room for its pods' <<'COMMAND'
 set -euo pipefail
 moving=$(kubectl --server=https://10.6.1.12:6443 --request-timeout=20s get pods -A --field-selector=spec.nodeName=centos-master1,status.phase=Running --no-headers -o custom-columns=KIND:.metadata.ownerReferences[0].kind | awk 'NF && $1 != "DaemonSet" && $1 != "Node" { n++ } END { print n + 0 }')
 nodes=$(kubectl --server=https://10.6.1.12:6443 --request-timeout=20s get nodes -o jsonpath='{range .items[*]}{.metadata.name} {.status.allocatable.pods} {.spec.unschedulable}{range .spec.taints[*]} {.key}:{.effect}{end}{"\n"}{end}')
@@ -133,7 +112,6 @@ room=$({ awk -v own="$own " '$1 != "centos-master1" && $3 != "true" {
 [ "$moving" -le "$room" ] || { echo "$moving pods would move, and there is room for $room" >&2; exit 1; }
 echo "$moving pods move, and find room: $room"
 COMMAND
-
 precondition on=workstation expect='every pod has somebody who makes it anew' within=60 every=5 \
   note='It runs no bare pods (pods without a controller): kubespray would delete them for good' <<'COMMAND'
 set -euo pipefail
@@ -142,16 +120,13 @@ bare=$(awk '$1 == "<none>" && $2 != "Succeeded" && $2 != "Failed" { print $3 "/"
 if [ -n "$bare" ]; then printf 'kubespray drains with --force, which deletes these pods for ever:\n%s\n' "$bare" >&2; exit 1; fi
 echo 'every pod has somebody who makes it anew'
 COMMAND
-
-precondition on=workstation expect='no volume is bound to it' within=60 every=5 \
-  note='No volume is bound to it' <<'COMMAND'
+precondition on=workstation expect='no volume is bound to it' within=60 every=5 note='No volume is bound to it' <<'COMMAND'
 set -euo pipefail
 bound=$(kubectl --server=https://10.6.1.12:6443 --request-timeout=20s get pv -o jsonpath='{range .items[*]}{.metadata.name}{" "}{.spec.nodeAffinity.required.nodeSelectorTerms[*].matchExpressions[*].values[*]}{"\n"}{end}' |
   awk '{ for (i = 2; i <= NF; i++) if ($i == "centos-master1") print $1 }')
 if [ -n "$bound" ]; then printf 'these volumes lie on centos-master1 and would be lost:\n%s\n' "$bound" >&2; exit 1; fi
 echo 'no volume is bound to it'
 COMMAND
-
 precondition on=centos-master1 expect='nobody else loses anything here' within=60 \
   note='It runs no containers outside Kubernetes and no nginx service: the reset would delete them' <<'COMMAND'
 set -euo pipefail
@@ -164,8 +139,8 @@ if systemctl is-active --quiet nginx; then echo 'an nginx runs here as a service
 echo 'nobody else loses anything here'
 COMMAND
 
-run on=centos-master2 expect='ok$' within=120 every=5 \
-  note='Point the kubeconfigs on centos-master2 at its own API server, if they name another machine' <<'COMMAND'
+run on=centos-master2 expect='ok$' within=120 every=5 note='Point the kubeconfigs on centos-master2 at its own API server, if they name another machine' \
+  <<'COMMAND'
 set -euo pipefail
 ip -o addr show to '10.6.1.12' | grep -q . || { echo 'stop: this machine is not centos-master2 (10.6.1.12)' >&2; exit 1; }
 umask 077
@@ -185,9 +160,8 @@ for file in /etc/kubernetes/admin.conf /etc/kubernetes/super-admin.conf /root/.k
 done
 kubectl --kubeconfig=/etc/kubernetes/admin.conf --request-timeout=20s get --raw=/readyz
 COMMAND
-
-run on=centos-master3 expect='ok$' within=120 every=5 \
-  note='Point the kubeconfigs on centos-master3 at its own API server, if they name another machine' <<'COMMAND'
+run on=centos-master3 expect='ok$' within=120 every=5 note='Point the kubeconfigs on centos-master3 at its own API server, if they name another machine' \
+  <<'COMMAND'
 set -euo pipefail
 ip -o addr show to '10.6.1.13' | grep -q . || { echo 'stop: this machine is not centos-master3 (10.6.1.13)' >&2; exit 1; }
 umask 077
@@ -207,9 +181,7 @@ for file in /etc/kubernetes/admin.conf /etc/kubernetes/super-admin.conf /root/.k
 done
 kubectl --kubeconfig=/etc/kubernetes/admin.conf --request-timeout=20s get --raw=/readyz
 COMMAND
-
-run on=workstation expect='before the first removal' within=60 \
-  note='Record how many pods are Pending before the first removal' <<'COMMAND'
+run on=workstation expect='before the first removal' within=60 note='Record how many pods are Pending before the first removal' <<'COMMAND'
 set -euo pipefail
 notes="${REPLANK_RECORD:-$HOME/replank-backups}/centos-to-ubuntu/kubean"
 umask 077
@@ -221,7 +193,6 @@ if [ ! -e "$notes/pending" ]; then
 fi
 echo "before the first removal: $(cat "$notes/pending")"
 COMMAND
-
 run on=workstation expect='its labels and taints are' within=60 \
   note='Save its labels and taints (annotations are not saved: write down those that you need)' <<'COMMAND'
 set -euo pipefail
@@ -241,61 +212,13 @@ mv "$notes/centos-master1.labels.part" "$notes/centos-master1.labels"
 mv "$notes/centos-master1.taints.part" "$notes/centos-master1.taints"
 echo 'its labels and taints are kept'
 COMMAND
-
-run on=workstation within=120 every=5 \
-  note='Save how many Ready pods its workloads have' <<'COMMAND'
-set -euo pipefail
-workloads="${REPLANK_RECORD:-$HOME/replank-backups}/centos-to-ubuntu/68-rebuild-control-plane.centos-master1.remove.workloads"
-ready_pods() {
-  kubectl --server=https://10.6.1.12:6443 --request-timeout=20s get pods -A --no-headers -o custom-columns='NAMESPACE:.metadata.namespace,KIND:.metadata.ownerReferences[0].kind,OWNER:.metadata.ownerReferences[0].name,NODE:.spec.nodeName,DELETED:.metadata.deletionTimestamp,READY:.status.conditions[?(@.type=="Ready")].status' |
-    awk '$2 ~ /^(ReplicaSet|StatefulSet|ReplicationController)$/ { key = $1 " " $2 " " $3; ready[key] += $5 == "<none>" && $6 == "True"; on_node[key] += $4 == "centos-master1" }
-      END { for (key in ready) print key, ready[key], on_node[key] }'
-}
-if [ ! -e "$workloads" ]; then
-  mkdir -p "${workloads%/*}"
-  ready_pods | awk '$5 > 0 { print $1, $2, $3, $4 }' | sort > "$workloads.part"
-  mv -f "$workloads.part" "$workloads"
-fi
-COMMAND
-
-run on=workstation expect=drained within=960 \
-  note='Drain the node' <<'COMMAND'
-set -euo pipefail
-node=$(kubectl --server=https://10.6.1.12:6443 --request-timeout=20s get node 'centos-master1' --ignore-not-found -o name)
-if [ -z "$node" ]; then echo 'drained: the node is gone already'; exit 0; fi
-kubectl --server=https://10.6.1.12:6443 --request-timeout=0 drain 'centos-master1' --ignore-daemonsets --delete-emptydir-data --timeout=900s
-echo 'centos-master1 is drained'
-COMMAND
-
-run on=workstation expect='as ready as before' within=700 \
-  note='Wait until the evicted workloads are as ready as before' <<'COMMAND'
-set -euo pipefail
-workloads="${REPLANK_RECORD:-$HOME/replank-backups}/centos-to-ubuntu/68-rebuild-control-plane.centos-master1.remove.workloads"
-ready_pods() {
-  kubectl --server=https://10.6.1.12:6443 --request-timeout=20s get pods -A --no-headers -o custom-columns='NAMESPACE:.metadata.namespace,KIND:.metadata.ownerReferences[0].kind,OWNER:.metadata.ownerReferences[0].name,NODE:.spec.nodeName,DELETED:.metadata.deletionTimestamp,READY:.status.conditions[?(@.type=="Ready")].status' |
-    awk '$2 ~ /^(ReplicaSet|StatefulSet|ReplicationController)$/ { key = $1 " " $2 " " $3; ready[key] += $5 == "<none>" && $6 == "True"; on_node[key] += $4 == "centos-master1" }
-      END { for (key in ready) print key, ready[key], on_node[key] }'
-}
-deadline=$((SECONDS + 600))
-shown=
-while [ -s "$workloads" ]; do
-  if ready=$(ready_pods) && wanted=$(kubectl --server=https://10.6.1.12:6443 --request-timeout=20s get replicasets,statefulsets,replicationcontrollers -A -o jsonpath='{range .items[*]}{.metadata.namespace} {.kind} {.metadata.name} {.spec.replicas}{"\n"}{end}'); then
-    missing=$(awk '{ key = $1 " " $2 " " $3 } list == "ready" { ready[key] = $4 } list == "wanted" { wanted[key] = $4 }
-      list == "before" { least = wanted[key] + 0 < $4 ? wanted[key] + 0 : $4; if (ready[key] + 0 < least) print $2, $1 "/" $3 ":", ready[key] + 0, "of", least, "pods are Ready" }' \
-      list=ready <(echo "$ready") list=wanted <(echo "$wanted") list=before "$workloads")
-    [ -n "$missing" ] || break
-    [ "$missing" = "$shown" ] || echo "$missing"
-    shown=$missing
-  fi
-  [ "$SECONDS" -lt "$deadline" ] || { printf 'evicted workloads are not as ready as before the drain; the numbers from before are in %s\n%s\n' "$workloads" "$shown" >&2; exit 1; }
-  sleep 2
-done
-rm -f "$workloads"
-echo 'the evicted workloads are as ready as before'
-COMMAND
-
-run on=centos-master2 expect='the leader is' within=240 \
-  note='If it is the etcd leader, move the leader to a member that stays' <<'COMMAND'
+run on=workstation within=120 every=5 note='Save how many Ready pods its workloads have' \
+  -- node_save_workloads centos-master1
+run on=workstation within=960 note='Drain the node' \
+  -- node_drain centos-master1
+run on=workstation within=700 note='Wait until the evicted workloads are as ready as before' \
+  -- node_wait_for_workloads centos-master1
+run on=centos-master2 expect='the leader is' within=240 note='If it is the etcd leader, move the leader to a member that stays' <<'COMMAND'
 set -euo pipefail
 etcdctl() { env -i ETCDCTL_API=3 /usr/local/bin/etcdctl --command-timeout=10s --cacert=/etc/kubernetes/ssl/etcd/ca.crt --cert=/etc/kubernetes/ssl/etcd/server.crt --key=/etc/kubernetes/ssl/etcd/server.key --endpoints='https://10.6.1.12:2379,https://10.6.1.13:2379' "$@"; }
 for _ in $(seq 6); do
@@ -309,9 +232,7 @@ done
 echo 'centos-master1 still leads' >&2
 exit 1
 COMMAND
-
-run on=workstation expect='has succeeded' within=7320 \
-  note='Run the operation that removes it, and wait until it finishes' <<'COMMAND'
+run on=workstation expect='has succeeded' within=7320 note='Run the operation that removes it, and wait until it finishes' <<'COMMAND'
 set -euo pipefail
 operations=$(kubectl --kubeconfig=/root/.kube/management.yaml --request-timeout=20s get clusteroperations.kubean.io -o jsonpath='{range .items[*]}{.metadata.name} {.spec.cluster} {.status.status}{"\n"}{end}')
 others=$(awk '$2 == "centos" && $3 != "Succeeded" && $3 != "Failed" && $1 !~ /^centos-to-ubuntu-68-centos-master1-remove(-0[2-9])?$/ { print $1 }' <<< "$operations")
@@ -389,8 +310,7 @@ echo "$attempt has not ended within 7200 s; run this step again to go on waiting
 exit 1
 COMMAND
 
-verify on=workstation expect='nodes called centos-master1: 0' within=60 every=5 \
-  note='The Node object is gone and does not come back' <<'COMMAND'
+verify on=workstation expect='nodes called centos-master1: 0' within=60 every=5 note='The Node object is gone and does not come back' <<'COMMAND'
 set -euo pipefail
 sleep 10
 nodes=$(kubectl --server=https://10.6.1.12:6443 --request-timeout=20s get nodes --no-headers -o custom-columns=NAME:.metadata.name)
@@ -398,9 +318,8 @@ found=$(grep -cxF 'centos-master1' <<< "$nodes" || true)
 echo "nodes called centos-master1: $found"
 [ "$found" = 0 ]
 COMMAND
-
-verify on=centos-master2 expect='2 members, all voting and started' within=120 every=5 \
-  note='The other machines are the only etcd members, and are healthy' <<'COMMAND'
+verify on=centos-master2 expect='2 members, all voting and started' within=120 every=5 note='The other machines are the only etcd members, and are healthy' \
+  <<'COMMAND'
 set -euo pipefail
 etcdctl() { env -i ETCDCTL_API=3 /usr/local/bin/etcdctl --command-timeout=10s --cacert=/etc/kubernetes/ssl/etcd/ca.crt --cert=/etc/kubernetes/ssl/etcd/server.crt --key=/etc/kubernetes/ssl/etcd/server.key --endpoints='https://10.6.1.12:2379,https://10.6.1.13:2379' "$@"; }
 members=$(etcdctl member list)
@@ -415,9 +334,7 @@ etcdctl member list | awk -F', ' -v expected=' https://10.6.1.12:2380 https://10
   END { for (url in missing) { bad = 1; print "no member: " url }; print n + 0, "members" (bad ? "" : ", all voting and started"); exit bad }'
 etcdctl endpoint health
 COMMAND
-
-verify on=centos-master1 expect='nothing of the cluster runs here' within=60 every=5 \
-  note='No component of the cluster runs on it any more' <<'COMMAND'
+verify on=centos-master1 expect='nothing of the cluster runs here' within=60 every=5 note='No component of the cluster runs on it any more' <<'COMMAND'
 set -euo pipefail
 ip -o addr show to '10.6.1.11' | grep -q . || { echo 'stop: this machine is not centos-master1 (10.6.1.11)' >&2; exit 1; }
 if systemctl is-active --quiet kubelet; then echo 'the kubelet still runs' >&2; exit 1; fi
@@ -428,7 +345,6 @@ for port in $ports; do
 done
 echo 'nothing of the cluster runs here'
 COMMAND
-
 verify on=workstation expect='the endpoints' within=180 every=5 \
   note='The API is available, and the endpoints of the `kubernetes` Service do not include this machine' <<'COMMAND'
 set -euo pipefail
@@ -440,142 +356,6 @@ case " $published " in
 esac
 echo "the endpoints are $published"
 COMMAND
-
-trouble 'The operation failed' 'Read its log from the first `fatal:` on and fix the cause. If a PodDisruptionBudget blocks the drain, the drain fails after three attempts of six minutes each: solve this for the pod that the log names. Then run this step again from its preconditions.'
-trouble 'The step was interrupted' 'The operation continues without the workstation. Run this step again: it waits for the operation that is running and does not start another one.'
-trouble 'The operation succeeded, but the node still exists' 'The operation is left over from an earlier run, or its inventory did not list the machine. Compare the operation'\''s inventory with that of the plan, delete the operation by its name, and run this step again.'
-trouble 'Volumes are bound to the node (`these volumes lie on …`), or a bare pod runs on it (`kubespray drains with --force …`)' 'A drain does not move them. Move the data with the application'\''s own tools, or delete the pod yourself if it is not needed any more, and run this step again.'
-trouble 'Containers outside Kubernetes, or an nginx service, run on centos-master1' 'Nothing has been deleted. The reset deletes all Docker containers with their volumes, /var/lib/docker and /etc/nginx, no matter what they belong to. Move them to another machine, or remove them yourself if they are not needed any more, and run this step again.'
-trouble 'A process still listens on port 2379 or 6443 there' 'Some releases of kubespray from v2.21 to v2.26 leave static pods running and remove the container runtime. These pods must not be used any more: end their processes on that machine (`pkill -x kube-apiserver`; likewise the others that `ss -ltnp` shows), then run the verification again.'
-trouble 'kubectl on a control plane does not reach the API' 'kubespray needs /etc/kubernetes/admin.conf on the control planes that stay. Check that the API server of that machine runs, and that `server:` in the file is its address or that of the load balancer. Then run this step again. The files from before this step are in /var/backups/replank/centos-to-ubuntu.'
-trouble 'The drain repeats `Cannot evict pod`, or `evicted workloads are not as ready as before`' 'The replacements of evicted pods do not become Ready. centos-master1 still runs, and `kubectl uncordon centos-master1` lets pods return to it. `kubectl get pods -A -o wide` shows the replacements and their nodes, and `kubectl describe pod` the cause. If a workload may have fewer pods from now on, scale it down, or delete its line from the file that the message names. Then run this step again.'
 }
-
-# From here on all step.sh are alike. Without arguments, this file prints its commands for people to copy. `step.sh run.2` runs the second command
-# of `run` on this machine. A batch takes the name of the machine as well: `step.sh run.2 worker-7`.
-
-machines() {
-  local row
-  while read -r -a row; do
-    if [ "${row[0]}" = "$machine" ]; then name=${row[0]} address=${row[1]} ssh=${row[2]}; fi
-  done
-  if [ -z "$name" ]; then echo "stop: this step is about one of several machines: add its name, not '$machine'" >&2; exit 64; fi
-}
-
-# Puts the words of the machine in the place of «…»; a text of a step with one machine has none.
-fill() {
-  filled=$1
-  if [ -n "$name" ]; then
-    filled=${filled//«name»/"$name"}
-    filled=${filled//«address»/"$address"}
-    filled=${filled//«ssh»/"$ssh"}
-  fi
-}
-
-say() { local label=$1; shift; case $what in list) printf '%s' "$label"; printf '\t%s' "$@"; echo ;; esac; }
-title() { fill "$1"; say title "$filled"; if [ "$what" = show ]; then printf '# %s\n' "$filled"; fi; }
-asks() { fill "$1"; say asks "$filled"; }
-trouble() { fill "$1"; local symptom=$filled; fill "$2"; say trouble "$symptom" "$filled"; }
-reach() { fill "$1"; local who=$filled; fill "$2"; login[$who]="$filled $3"; }
-precondition() { one preconditions "$@"; }
-run() { one run "$@"; }
-verify() { one verify "$@"; }
-rollback() { one rollback "$@"; }
-
-one() {
-  local part=$1 text filled on='' expect='' within='' every='' note=''
-  shift
-  local "$@"
-  count[$part]=$((${count[$part]:-0} + 1))
-  local id=$part.${count[$part]}
-  case $what in list | show | "$id") ;; *) return ;; esac
-  fill "$on"; on=$filled
-  fill "$note"; note=$filled
-  fill "$expect"; expect=$filled
-  if [ "$what" = list ]; then printf 'command\t%s\t%s\t%s\t%s\t%s\n' "$id" "$on" "${login[$on]:--}" "$within" "$note"; return; fi
-  # Only what is wanted is read: bash takes its time, byte by byte.
-  IFS= read -r -d '' text
-  fill "${text%$'\n'}"; text=$filled
-  case $what in
-    show)
-      printf '\n# %s on %s%s\n' "$id" "$on" "${note:+: $note}"
-      printf '# must succeed within %s s%s%s\n' "$within" "${every:+; until then repeat it every $every s}" "${expect:+, and print a line that matches: $expect}"
-      printf '(\n%s\n)\n' "$text"
-      ;;
-    *) here; exit ;;
-  esac
-}
-
-# Runs `text` on this machine until it succeeds or its time is over. What it prints is passed on as it comes, from files: a service that it leaves
-# behind may keep its output open.
-here() {
-  local files child='' guard='' relay status reason
-  files=$(mktemp -d) || exit 1
-  trap 'kill $guard 2> /dev/null; rm -rf "$files"' EXIT
-  trap 'trap "" TERM; kill $child 2> /dev/null; wait $child 2> /dev/null; echo "ended, because the connection or run.sh has ended" >&2; exit 143' TERM HUP INT
-  if [ "$on" != workstation ] && [ -w /run ] && type -P flock > /dev/null; then
-    exec 9> "/run/replank.$migration.lock"
-    flock -w 10 9 || { echo 'stop: a command of a plan still runs on this machine, from a try whose connection was lost: wait until it has ended' >&2; exit 75; }
-  fi
-  # The end of the input means that nobody waits for this command any more.
-  if [ -n "$attached" ]; then
-    { while read -r || [ "$?" -gt 128 ]; do :; done <&5; kill "$$"; } > /dev/null 2>&1 9>&- &
-    guard=$!
-  fi
-  # A login by ssh or sudo may lack what the shell of root has.
-  if [ "$on" != workstation ]; then export PATH="$PATH:/usr/local/sbin:/usr/local/bin:/usr/sbin:/sbin"; fi
-  SECONDS=0
-  while :; do
-    : > "$files/out"
-    : > "$files/err"
-    exec 3< "$files/out" 4< "$files/err"
-    timeout -k 10 "$((within > SECONDS ? within - SECONDS : 1))" bash -c "$text" > "$files/out" 2> "$files/err" < /dev/null 3<&- 4<&- 5<&- 9>&- &
-    child=$!
-    while sleep 0.5 > /dev/null 2>&1 && kill -0 "$child" 2> /dev/null; do
-      cat <&3
-      cat <&4 >&2
-    done 5<&- 9>&- &
-    relay=$!
-    wait "$child"
-    status=$?
-    { kill -KILL "$relay"; wait "$relay"; } 2> /dev/null
-    child=''
-    if [ -s "$files/out" ]; then cat <&3; fi
-    if [ -s "$files/err" ]; then cat <&4 >&2; fi
-    if [ "$status" -eq 0 ]; then
-      if [ -z "$expect" ] || grep -Eq -- "$expect" "$files/out"; then exit 0; fi
-      reason="no line of its output matches: $expect"
-      status=1
-    elif [ "$status" -eq 124 ] || [ "$status" -eq 137 ]; then
-      reason="it did not end within $within s"
-    else
-      reason="it exited with $status"
-    fi
-    if [ -z "$every" ] || [ "$((SECONDS + every))" -ge "$within" ]; then break; fi
-    sleep "$every" > /dev/null 2>&1 9>&- &
-    child=$!
-    wait "$child"
-  done
-  echo "failed: $reason" >&2
-  exit "$status"
-}
-
-main() {
-  set -uo pipefail
-  # bash ends every `read` after TMOUT seconds, and hardened systems export it.
-  unset TMOUT 2> /dev/null
-  local -A count=() login=()
-  local name='' address='' ssh='' filled='' attached='' what machine
-  if [ "${1:-}" = attached ]; then attached=yes; shift; exec 5<&0; fi
-  what=${1:-show} machine=${2:-}
-  # An unknown word, such as --dry-run, could be meant to prevent the command.
-  if [ "$#" -gt 2 ] || [[ $machine == -* ]]; then echo "stop: expected a command and at most the name of a machine, found: $*" >&2; exit 64; fi
-  commands
-  case $what in
-    list | show) ;;
-    *) echo "stop: this step has no command $what" >&2; exit 64 ;;
-  esac
-}
-
-# The last line: a file that arrived in part does nothing.
-main "$@"; exit
+# shellcheck source=/dev/null
+source "$(dirname "$0")/../../../../lib/load.sh"

@@ -1,0 +1,111 @@
+//! The values that the functions of `templates/lib` read in every step of a plan.
+
+use indexmap::IndexMap;
+
+use super::moment::Moment;
+use super::{k3s, kubeadm, shared};
+use crate::model::{Distribution, EtcdApi, EtcdProcess, SecretReference, StaticPod};
+
+/// Names of bash variables, and their values. The empty string stands for false, and for a part that the cluster does not have.
+pub type Settings = Vec<(&'static str, String)>;
+
+pub fn flag(holds: bool) -> String {
+    if holds { "yes" } else { "" }.to_owned()
+}
+
+pub fn optional(value: Option<impl ToString>) -> String {
+    value.map(|value| value.to_string()).unwrap_or_default()
+}
+
+/// `moment` is that of any step.
+pub fn of(moment: &Moment<'_>) -> IndexMap<String, String> {
+    let (migration, facts) = (moment.migration, moment.migration.facts());
+    let general = vec![
+        ("PLAN_MIGRATION", migration.name.to_string()),
+        ("PLAN_CLUSTER", migration.cluster.name.to_string()),
+        ("PLAN_API_PORT", facts.api_port.to_string()),
+        ("PLAN_API_REFUSES_ANONYMOUS", flag(facts.health_check_certificate.is_some())),
+        ("PLAN_API_UNIT", String::new()),
+        ("PLAN_KUBECTL_IS_OLD", flag(!facts.takes_a_kubectl_of_today)),
+    ];
+    // These may replace a value of the others.
+    let own = match &migration.cluster.distribution {
+        Distribution::K3s(distribution) => k3s::settings(distribution),
+        Distribution::Kubeadm(distribution) => kubeadm::settings(moment, distribution),
+        Distribution::Kubean(_) | Distribution::Systemd(_) => Vec::new(),
+    };
+    let all = [general, etcd(moment), keepalived(moment), balancer(moment), own];
+    all.into_iter().flatten().map(|(name, value)| (name.to_owned(), value)).collect()
+}
+
+fn etcd(moment: &Moment<'_>) -> Settings {
+    let etcd = &moment.migration.cluster.etcd;
+    // `etcd_file` replaces the placeholder on each machine.
+    let files = etcd.tls.files_of("{machine}");
+    let files = files.as_ref();
+    let (runner, pod) = match &etcd.process {
+        EtcdProcess::Service => ("etcd_service", None),
+        EtcdProcess::StaticPod(pod) => ("etcd_pod", Some(pod)),
+    };
+    let client = match etcd.api {
+        EtcdApi::V3 => "etcd",
+        EtcdApi::V2 => "etcd2",
+    };
+    vec![
+        ("PLAN_ETCD_BIN", etcd.binary_directory.to_string()),
+        ("PLAN_ETCD_DATA_DIR", etcd.data_dir.to_string()),
+        ("PLAN_ETCD_USER", etcd.user.to_string()),
+        ("PLAN_ETCD_SCHEME", etcd.scheme().to_owned()),
+        ("PLAN_ETCD_CLIENT_PORT", etcd.client_port.to_string()),
+        ("PLAN_ETCD_PEER_PORT", etcd.peer_port.to_string()),
+        ("PLAN_ETCD_CA", optional(files.map(|files| &files.ca))),
+        ("PLAN_ETCD_CERT", optional(files.map(|files| &files.certificate))),
+        ("PLAN_ETCD_KEY", optional(files.map(|files| &files.key))),
+        ("PLAN_ETCD_CLIENT_CERT", optional(files.map(|files| &files.client_certificate))),
+        ("PLAN_ETCD_CLIENT_KEY", optional(files.map(|files| &files.client_key))),
+        ("PLAN_ETCD_CLIENT", client.to_owned()),
+        ("PLAN_ETCD_RUNNER", runner.to_owned()),
+        ("PLAN_ETCD_MANIFEST", optional(pod.map(|pod| &pod.manifest))),
+        ("PLAN_ETCD_STAGED", optional(pod.map(StaticPod::staged))),
+        ("PLAN_ETCD_OWN_FLAGS", shared::etcd_flags::own(etcd).join(" ")),
+    ]
+}
+
+fn keepalived(moment: &Moment<'_>) -> Settings {
+    let vip = moment.migration.cluster.virtual_ip.as_ref();
+    let (password, manifest) = (vip.and_then(|vip| vip.password.as_ref()), vip.and_then(|vip| vip.manifest.as_ref()));
+    let variable = password.and_then(|password| match password {
+        SecretReference::Environment(name) => Some(name),
+        SecretReference::File(_) => None,
+    });
+    vec![
+        ("PLAN_VIP", optional(vip.map(|vip| vip.address.value.address))),
+        ("PLAN_VIP_LOCAL_URL", shared::load_balancer::own_url(moment)),
+        ("PLAN_KEEPALIVED_RUNNER", runner(manifest.is_some())),
+        ("PLAN_KEEPALIVED_MANIFEST", optional(manifest)),
+        ("PLAN_KEEPALIVED_OLDEST", shared::virtual_ip::OLDEST.to_owned()),
+        ("PLAN_KEEPALIVED_INTERFACE", optional(vip.map(|vip| &vip.interface))),
+        ("PLAN_KEEPALIVED_INSTANCE", optional(vip.map(|vip| &vip.instance))),
+        ("PLAN_KEEPALIVED_ROUTER_ID", optional(vip.map(|vip| vip.router_id.get()))),
+        ("PLAN_KEEPALIVED_PASSWORD_FILE", optional(password.map(shared::virtual_ip::password_file))),
+        ("PLAN_KEEPALIVED_PASSWORD_VARIABLE", optional(variable)),
+    ]
+}
+
+fn balancer(moment: &Moment<'_>) -> Settings {
+    let balancer = moment.migration.cluster.balancer.as_ref();
+    let manifest = balancer.and_then(|balancer| balancer.manifest.as_ref());
+    vec![
+        ("PLAN_BALANCER", optional(balancer.map(|balancer| balancer.program.service))),
+        ("PLAN_BALANCER_RUNNER", runner(manifest.is_some())),
+        ("PLAN_BALANCER_MANIFEST", optional(manifest)),
+        ("PLAN_BALANCER_PORT", optional(balancer.map(|balancer| balancer.port))),
+        ("PLAN_BALANCER_FILE", optional(balancer.map(|balancer| &balancer.file))),
+        ("PLAN_BALANCER_IS_WHOLE", flag(balancer.is_some_and(shared::load_balancer::is_whole))),
+    ]
+}
+
+/// The prefix of the functions in `lib/static-pod.sh` or `lib/service.sh`.
+fn runner(is_pod: bool) -> String {
+    if is_pod { "pod" } else { "service" }.to_owned()
+}

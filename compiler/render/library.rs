@@ -1,0 +1,173 @@
+//! The bash library in `templates/lib`, and the linker that gives a call the definitions that it needs.
+//!
+//! `link_definitions` in `lib/ssh.sh` follows the same rules at run time: a word that is the name of a function or a setting refers to it, and a
+//! word with a leading underscore continues the value of the setting before it.
+
+use std::collections::BTreeMap;
+use std::sync::LazyLock;
+
+use indexmap::{IndexMap, IndexSet};
+
+use super::document::MachineDocument;
+use super::filters::quoted;
+use super::{RenderError, catalog};
+
+/// The directory of the library, in `templates/` and in a plan.
+const DIRECTORY: &str = "lib/";
+
+/// Runs the commands of a `step.sh`. No library function calls it.
+pub const RUNNER: &str = "step.sh";
+
+/// Loads the library for the short form of a `step.sh`.
+pub const LOADER: &str = "load.sh";
+
+/// The table of machines. A script gets only the rows that its call names.
+const MACHINES: &str = "PLAN_MACHINES";
+
+/// The setting with the id of the step.
+pub const STEP: &str = "PLAN_STEP";
+
+/// The setting with the API server that a step uses.
+pub const API_SERVER: &str = "PLAN_API_SERVER";
+
+/// The value of `on` for a command that does not run on a machine.
+const WORKSTATION: &str = "workstation";
+
+pub struct Function {
+    /// The name of its file in `lib/`.
+    pub file: &'static str,
+    /// The comment lines above it.
+    pub documentation: &'static str,
+    pub definition: &'static str,
+    words: Vec<&'static str>,
+}
+
+static FUNCTIONS: LazyLock<BTreeMap<&'static str, Function>> = LazyLock::new(|| {
+    let files = catalog::texts().into_iter().filter_map(|(path, text)| Some((path.strip_prefix(DIRECTORY)?, text)));
+    files.filter(|(file, _)| ![RUNNER, LOADER].contains(file)).flat_map(|(file, text)| functions_in(file, text)).collect()
+});
+
+/// All functions that a step can call, by name.
+pub fn functions() -> &'static BTreeMap<&'static str, Function> {
+    &FUNCTIONS
+}
+
+/// The path in a plan and the text of a library file.
+///
+/// # Errors
+/// Only for a bug of ours.
+pub fn file(name: &str) -> Result<(String, &'static str), RenderError> {
+    let path = format!("{DIRECTORY}{name}");
+    catalog::text(&path).map(|text| (path, text))
+}
+
+/// Blank lines separate the functions of a file, and do not occur inside of them.
+fn functions_in(file: &'static str, text: &'static str) -> impl Iterator<Item = (&'static str, Function)> {
+    text.split("\n\n").filter_map(move |block| {
+        let comments: usize = block.split_inclusive('\n').take_while(|line| line.starts_with('#')).map(str::len).sum();
+        let (documentation, definition) = block.trim_end().split_at_checked(comments)?;
+        let name = defined_name(definition)?;
+        Some((name, Function { file, documentation, definition, words: words(definition).collect() }))
+    })
+}
+
+/// The name of the function whose definition begins with this line.
+pub fn defined_name(line: &str) -> Option<&str> {
+    line.split_once("() ").map(|(name, _)| name).filter(|name| !name.is_empty() && name.chars().all(is_in_a_word))
+}
+
+fn is_in_a_word(character: char) -> bool {
+    character.is_ascii_alphanumeric() || character == '_'
+}
+
+/// `kube-proxy` and `.kube` do not name the function `kube`. The name of a setting ends before such a character.
+fn words(text: &str) -> impl Iterator<Item = &str> {
+    let words = text.split(|character| !is_in_a_word(character) && !".-".contains(character)).filter(|word| !word.is_empty());
+    words.map(|word| word.split_once(['.', '-']).map(|(name, _)| name).filter(|name| name.starts_with("PLAN_")).unwrap_or(word))
+}
+
+/// The words of a call that may be names of machines. Lists have commas between the names.
+pub fn names_in<'a>(on: &'a str, call: &'a [String]) -> impl Iterator<Item = &'a str> {
+    std::iter::once(on).chain(call.iter().flat_map(|argument| argument.split(',')))
+}
+
+/// The row of a machine in the table: address, ssh login and ssh port.
+pub fn machine_row(machine: &MachineDocument) -> String {
+    let MachineDocument { address, ssh, .. } = machine;
+    format!("{address} {}@{} {}", ssh.user, ssh.address.as_ref().unwrap_or(address), ssh.port)
+}
+
+/// The functions and settings that some calls need, in the order in which they were found.
+#[derive(Default)]
+pub struct Linked {
+    pub functions: IndexMap<&'static str, &'static Function>,
+    pub settings: IndexSet<&'static str>,
+}
+
+impl Linked {
+    /// Adds everything that a call needs. `settings` are those of the plan.
+    pub fn add(&mut self, on: &str, call: &[String], settings: &IndexMap<String, String>) {
+        let mut next = self.functions.len();
+        let start = start(on);
+        for word in words(&start).chain(call.iter().flat_map(|argument| words(argument))) {
+            self.add_function(word);
+        }
+        while let Some((_, function)) = self.functions.get_index(next) {
+            let (function, mut prefix) = (*function, "");
+            for word in &function.words {
+                if word.starts_with('_') {
+                    self.add_function(&format!("{prefix}{word}"));
+                } else if word.starts_with("PLAN_") && *word != "PLAN_" {
+                    self.settings.insert(word);
+                } else {
+                    self.add_function(word);
+                }
+                prefix = settings.get(*word).map_or("", String::as_str);
+            }
+            next += 1;
+        }
+    }
+
+    fn add_function(&mut self, word: &str) {
+        if let Some((name, function)) = functions().get_key_value(word) {
+            self.functions.insert(name, function);
+        }
+    }
+
+    /// A script that runs the call without any other file. `value` returns a setting, and `rows` are those of the machines that the call names.
+    ///
+    /// # Errors
+    /// A function reads a setting that the plan does not have, which is a bug of ours.
+    pub fn script<'v>(
+        &self,
+        on: &str,
+        call: &[String],
+        value: impl Fn(&str) -> Option<&'v str>,
+        rows: &IndexMap<&str, String>,
+    ) -> Result<String, RenderError> {
+        let mut lines = Vec::new();
+        for name in &self.settings {
+            lines.push(if *name == MACHINES {
+                let rows: Vec<String> = rows.iter().map(|(name, row)| format!("[{name}]={}", quoted(row))).collect();
+                format!("declare -A {MACHINES}=({})", rows.join(" "))
+            } else {
+                let value = value(name).ok_or_else(|| RenderError(format!("the call {call:?} needs the setting {name}")))?;
+                format!("{name}={}", quoted(value))
+            });
+        }
+        lines.extend(self.functions.values().map(|function| function.definition.to_owned()));
+        lines.push(start(on));
+        lines.push(call_line(call));
+        Ok(lines.join("\n"))
+    }
+}
+
+/// A call as a line of bash.
+pub fn call_line(call: &[String]) -> String {
+    call.iter().map(|word| quoted(word)).collect::<Vec<_>>().join(" ")
+}
+
+/// The lines before every call.
+fn start(on: &str) -> String {
+    if on == WORKSTATION { "strict_mode".to_owned() } else { format!("strict_mode\nassert_host {}", quoted(on)) }
+}

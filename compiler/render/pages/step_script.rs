@@ -1,0 +1,93 @@
+//! The `step.sh` of a step or a batch: its calls, and for a spec of `replank/v1alpha1` the definitions that they need.
+
+use std::collections::BTreeSet;
+
+use indexmap::IndexMap;
+use serde_json::{Value, json};
+
+use super::alike::Said;
+use crate::render::RenderError;
+use crate::render::document::{Command, PlanDocument, StepDocument};
+use crate::render::engine::{Context, Engine};
+use crate::render::library::{self, Linked};
+
+/// The runner names its lock after this setting. Plans before format 1.12 have no settings.
+const MIGRATION: &str = "PLAN_MIGRATION";
+
+pub struct Script {
+    /// The id of its first step, whose directory contains it.
+    pub first: String,
+    pub text: String,
+    /// The library files that it uses.
+    pub files: BTreeSet<&'static str>,
+    /// The settings that it reads.
+    pub settings: Vec<&'static str>,
+    /// Its lines of `steps/help`.
+    pub help: Vec<String>,
+}
+
+/// Whether the scripts of the plan load `lib/`. Otherwise each of them is complete.
+pub fn loads_library(plan: &PlanDocument) -> bool {
+    plan.spec_version.as_deref() == Some("replank/v1")
+}
+
+/// The settings of the plan that are read.
+pub fn settings(plan: &PlanDocument, is_read: impl Fn(&str) -> bool) -> IndexMap<&str, &str> {
+    let read = plan.settings.iter().map(|(name, value)| (name.as_str(), value.as_str())).filter(|(name, _)| is_read(name));
+    [(MIGRATION, plan.migration.as_str())].into_iter().chain(read).collect()
+}
+
+/// A batch is written as its first step, with placeholders for the values of its machine.
+pub fn render(engine: &Engine, plan: &PlanDocument, steps: &[Said<'_>], head: &Context) -> Result<Script, RenderError> {
+    let bug = || RenderError("a section of the plan has no step".into());
+    let first = steps.first().ok_or_else(bug)?;
+    let batch = if steps.len() > 1 { steps } else { &[] };
+    let step = if batch.is_empty() { first.whole() } else { first.alike().and_then(|alike| alike.example()) }.ok_or_else(bug)?;
+    let linked = link(plan, &step);
+    let id = &first.outline.id;
+    let rows: Vec<Value> = batch.iter().filter_map(row).collect();
+    let mut values = json!({ "step": step, "first": id, "rows": rows, "root": "../".repeat(id.split('/').count() + 1), "library": "" });
+    if let Some(values) = values.as_object_mut().filter(|_| !loads_library(plan)) {
+        let named = commands(&step).flat_map(|command| library::names_in(&command.on, command.call.as_deref().unwrap_or_default()));
+        let names = named.chain(batch.iter().filter_map(Said::machine).map(|(name, _)| name));
+        let machines: IndexMap<&str, String> =
+            names.filter_map(|name| Some((name, library::machine_row(plan.machines.get(name)?)))).collect();
+        values.insert("machines".into(), json!(machines));
+        values.insert("settings".into(), json!(settings(plan, |name| linked.settings.contains(name))));
+        values.insert("library".into(), json!(definitions(&linked)?));
+    }
+    let one_line = |text: &str| text.replace(['\n', '\r', '\t'], " ");
+    let help =
+        step.words.trouble.iter().map(|entry| format!("{}\t{}\t{}", step.id, one_line(&entry.symptom.en), one_line(&entry.action.en)));
+    Ok(Script {
+        first: id.clone(),
+        text: engine.render("run/step.sh.j2", &Context::new(&values).over(head))?,
+        files: linked.functions.values().map(|function| function.file).collect(),
+        settings: linked.settings.iter().copied().collect(),
+        help: help.collect(),
+    })
+}
+
+fn commands(step: &StepDocument) -> impl Iterator<Item = &Command> {
+    [&step.preconditions, &step.run, &step.verify, &step.rollback].into_iter().flatten()
+}
+
+/// The runner links each call again with `link_call`, to run it or to print it.
+fn link(plan: &PlanDocument, step: &StepDocument) -> Linked {
+    let mut linked = Linked::default();
+    for (on, call) in commands(step).filter_map(|command| Some((&command.on, command.call.as_ref()?))) {
+        linked.add(on, call, &plan.settings);
+        linked.add(on, &["link_call".to_owned()], &plan.settings);
+    }
+    linked
+}
+
+fn definitions(linked: &Linked) -> Result<String, RenderError> {
+    let functions = linked.functions.values().flat_map(|function| [function.documentation, function.definition, "\n\n"]);
+    Ok(functions.chain([library::file(library::RUNNER)?.1]).collect())
+}
+
+fn row(step: &Said<'_>) -> Option<Value> {
+    let (name, machine) = step.machine()?;
+    Some(json!({ "name": name, "address": machine.address, "ssh": machine.ssh.address }))
+}

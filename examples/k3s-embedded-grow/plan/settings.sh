@@ -1,0 +1,38 @@
+# Made by replank 0.2.0. Change the spec, not this file.
+# The values that the functions in lib/ read. `yes` and the empty string are true and false.
+# shellcheck shell=bash disable=SC2034
+
+LIBRARY='backup.sh core.sh etcd.sh host.sh k3s-embedded.sh k3s-settings.sh k3s.sh keepalived.sh kubeconfig.sh kubectl.sh node-deletion.sh node.sh '\
+'service.sh ssh.sh step.sh virtual-ip.sh workstation.sh'
+
+PLAN_MIGRATION=one-becomes-three
+PLAN_CLUSTER=edge
+PLAN_API_REFUSES_ANONYMOUS=yes
+PLAN_KUBECTL_IS_OLD=''
+PLAN_ETCD_BIN=/usr/local/bin
+PLAN_ETCD_SCHEME=https
+PLAN_ETCD_CLIENT_PORT=2379
+PLAN_ETCD_PEER_PORT=2380
+PLAN_ETCD_CA=/var/lib/rancher/k3s/server/tls/etcd/server-ca.crt
+PLAN_ETCD_CLIENT_CERT=/var/lib/rancher/k3s/server/tls/etcd/client.crt
+PLAN_ETCD_CLIENT_KEY=/var/lib/rancher/k3s/server/tls/etcd/client.key
+PLAN_ETCD_CLIENT=etcd
+PLAN_VIP=10.30.0.100
+PLAN_VIP_LOCAL_URL=https://127.0.0.1:6443
+PLAN_KEEPALIVED_RUNNER=service
+PLAN_KEEPALIVED_OLDEST=2.0.10
+PLAN_KEEPALIVED_INTERFACE=eth0
+PLAN_KEEPALIVED_PASSWORD_FILE=/etc/keepalived/vrrp-password
+PLAN_K3S_VERSION=v1.31.4+k3s1
+PLAN_K3S_INSTALL_SCRIPT=/opt/k3s/vendor/install-k3s.sh
+PLAN_K3S_TOKEN_FILE=/etc/rancher/k3s/join-token
+PLAN_K3S_DOCKER=''
+
+# Address, ssh login and ssh port of each machine.
+declare -A PLAN_MACHINES=(
+  [agent-1]='10.30.0.21 root@10.30.0.21 22'
+  [agent-2]='10.30.0.22 root@10.30.0.22 22'
+  [server-1]='10.30.0.11 root@10.30.0.11 22'
+  [server-2]='10.30.0.12 root@10.30.0.12 22'
+  [server-3]='10.30.0.13 root@10.30.0.13 22'
+)

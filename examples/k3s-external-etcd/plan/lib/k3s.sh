@@ -1,0 +1,334 @@
+# shellcheck shell=bash
+# Installs, restarts and removes k3s. UNIT is `k3s` on a server, and `k3s-agent` on an agent.
+
+# k3s_assert_unknown_node NAME: on the workstation. No node has its name or its address.
+k3s_assert_unknown_node() {
+  local found
+  node_assert_absent "$1"
+  found=$(kube get nodes --no-headers -o 'custom-columns=NAME:.metadata.name,IP:.status.addresses[*].address' |
+    awk -v own=",$(machine_address "$1")," 'index("," $2 ",", own) { print $1 }')
+  [ -z "$found" ] || fail "no node with the address of $1" "$found"
+}
+
+# k3s_assert_cluster_version: on the workstation.
+k3s_assert_cluster_version() {
+  local found
+  found=$(kube get nodes --no-headers -o custom-columns=VERSION:.status.nodeInfo.kubeletVersion | sort -u)
+  grep -qxF "$PLAN_K3S_VERSION" <<< "$found" || fail "nodes with $PLAN_K3S_VERSION" "$found"
+}
+
+# k3s_assert_version
+k3s_assert_version() {
+  local found
+  found=$(/usr/local/bin/k3s --version)
+  [[ $found == *"$PLAN_K3S_VERSION"* ]] || fail "k3s $PLAN_K3S_VERSION" "$found"
+}
+
+# k3s_assert_reconfigurable
+k3s_assert_reconfigurable() { assert_files "$PLAN_K3S_INSTALL_SCRIPT"; k3s_assert_version; }
+
+# k3s_assert_media BINARY [IMAGE]...
+k3s_assert_media() {
+  assert_files "$PLAN_K3S_INSTALL_SCRIPT" "$@"
+  bash -n "$PLAN_K3S_INSTALL_SCRIPT" || fail "a shell script in $PLAN_K3S_INSTALL_SCRIPT" 'the errors above'
+  [ -n "$(ip -6 route show default || true; ip -4 route show default)" ] || fail 'a default route, which k3s needs' 'none'
+  if [ -n "$PLAN_K3S_DOCKER" ]; then docker info > /dev/null || fail 'a response of docker' 'the error above'; fi
+}
+
+# k3s_assert_absent
+k3s_assert_absent() {
+  local found
+  found=$(existing_paths /etc/systemd/system/k3s*.service /usr/local/bin/k3s*-uninstall.sh /var/lib/rancher/k3s/server /etc/rancher/k3s/config.yaml.d/* \
+    /etc/kubernetes/manifests/*)
+  [ -z "$found" ] || fail 'no older Kubernetes installation' "$found"
+  [ ! -e /etc/rancher/k3s/config.yaml ] || made_by_plan /etc/rancher/k3s/config.yaml ||
+    fail 'no /etc/rancher/k3s/config.yaml, which the plan writes' 'one' 'copy its settings into the spec, and remove the file'
+}
+
+# k3s_assert_disks_remount: k3s-killall.sh from before August 2024 unmounts disks with the data of k3s (k3s, install.sh).
+k3s_assert_disks_remount() {
+  local device disk
+  grep -qsE '^ *do_unmount.*(/var/lib/rancher/k3s|K3S_DATA_DIR)' /usr/local/bin/k3s-killall.sh || return 0
+  while read -r device disk _; do
+    if [[ $device != /dev/* || $disk/ != /var/lib/rancher/k3s/* ]]; then continue; fi
+    [ -e "/etc/systemd/system/$(systemd-escape -p --suffix=mount "$disk")" ] || awk -v disk="$disk" '$2 == disk { found = 1 } END { exit !found }' /etc/fstab ||
+      fail "a line in /etc/fstab for $disk, which k3s-killall.sh unmounts" 'none'
+  done < /proc/self/mounts
+}
+
+# k3s_assert_killall_is_safe: k3s-killall.sh stops every unit called k3s*, and removes the network of every container that uses CNI.
+k3s_assert_killall_is_safe() {
+  local unit others
+  for unit in /etc/systemd/system/k3s*.service; do
+    case ${unit##*/} in k3s.service | k3s-agent.service | 'k3s*.service') continue ;; esac
+    if systemctl is-active --quiet "${unit##*/}"; then fail 'no other unit that k3s-killall.sh would stop' "${unit##*/}" 'stop or rename it'; fi
+  done
+  others=$(ps -eo args= | awk '/^[^ ]*containerd-shim/ && !/\/run\/k3s\// && !/-namespace moby/')
+  [ -z "$others" ] || fail 'no other containers whose network k3s-killall.sh would remove' "$others" 'stop or move them first'
+  k3s_assert_disks_remount
+  if [[ $PLAN_ETCD_DATA_DIR != */var/lib/rancher/k3s/* && $(readlink -f "$PLAN_ETCD_DATA_DIR" || true) == /var/lib/rancher/k3s/* ]]; then
+    fail 'the data of etcd outside of /var/lib/rancher/k3s, which is deleted' "$PLAN_ETCD_DATA_DIR linked into it" 'move it first'
+  fi
+}
+
+# k3s_remount: otherwise k3s would start without its data, and data that is deleted now would be back after a reboot.
+k3s_remount() {
+  local disk disks
+  disks=$(awk '$2 ~ /^\/var\/lib\/rancher\/k3s(\/|$)/ && $1 !~ /^#/ && $4 !~ /noauto/ { print $2 }' /etc/fstab 2> /dev/null || true)
+  for disk in $disks; do if ! mountpoint -q "$disk"; then mkdir -p "$disk"; mount "$disk"; fi; done
+  for disk in /etc/systemd/system/var-lib-rancher-k3s*.mount; do if [ -e "$disk" ]; then systemctl start "${disk##*/}"; fi; done
+}
+
+# k3s_remove_docker_containers
+k3s_remove_docker_containers() { docker ps -aq --filter 'name=^k8s_' | xargs -r docker rm -f > /dev/null; }
+
+# k3s_stop UNIT: also stops its containers, which outlive it. The exit status of k3s-killall.sh is that of its last command, which fails without IPv6.
+k3s_stop() {
+  if unit_exists "$1"; then systemctl disable --now "$1"; fi
+  if systemctl is-active --quiet "$1"; then fail "$1 to be stopped" 'it active'; fi
+  if [ -x /usr/local/bin/k3s-killall.sh ]; then /usr/local/bin/k3s-killall.sh > /dev/null || echo 'k3s-killall.sh ended with an error' >&2; fi
+  k3s_remount
+  if [ -n "$PLAN_K3S_DOCKER" ]; then k3s_remove_docker_containers; fi
+}
+
+# k3s_undo_stop UNIT
+k3s_undo_stop() { k3s_remount; systemctl enable "$1"; systemctl start --no-block "$1"; }
+
+# k3s_node_is_registered NAME: on the workstation.
+k3s_node_is_registered() { node_names | grep -xF "$1" > /dev/null; }
+
+# k3s_restore_cordons NAME: on the workstation. A deleted node registers again as schedulable, even if it was cordoned before the step.
+k3s_restore_cordons() {
+  wait_until 180 5 k3s_node_is_registered "$1" || fail "$1 to register its node within 3 minutes" 'no Node object'
+  if [ -e "$(record_file cordoned)" ] && ! grep -qxF "$1" "$(record_file cordoned)"; then kube cordon "$1"; fi
+  node_uncordon
+}
+
+# k3s_uninstall: removes k3s with its data. A disk of its own stays mounted and is emptied, whatever the script of that release does.
+k3s_uninstall() {
+  local script
+  for script in /usr/local/bin/k3s-uninstall.sh /usr/local/bin/k3s-agent-uninstall.sh; do if [ -x "$script" ]; then "$script"; fi; done
+  k3s_remount
+  if [ -d /var/lib/rancher/k3s ]; then find /var/lib/rancher/k3s/ -xdev -depth -mindepth 1 \( ! -type d -o -empty \) -delete; fi
+}
+
+# k3s_clean_up
+k3s_clean_up() {
+  k3s_uninstall
+  rm -f -- "$PLAN_K3S_TOKEN_FILE"
+  if [ -n "$PLAN_K3S_DOCKER" ]; then k3s_remove_docker_containers; fi
+}
+
+# k3s_remove_leftovers: the older k3s may have used docker, whatever the new one does.
+k3s_remove_leftovers() {
+  if [ -d /etc/rancher ]; then backup_paths etc-rancher.tar.gz /etc/rancher; fi
+  k3s_uninstall
+  if docker info > /dev/null 2>&1; then k3s_remove_docker_containers; fi
+  rm -rf -- /etc/rancher/k3s
+}
+
+# k3s_install_binary PATH
+k3s_install_binary() {
+  [ "$1" -ef /usr/local/bin/k3s ] || install -D -m 0755 "$1" /usr/local/bin/k3s
+  install -d -m 0755 /etc/rancher/k3s
+  k3s_assert_version
+}
+
+# k3s_selinux_state: prints `installed`, `off` or `missing`.
+k3s_selinux_state() {
+  if [ -e /usr/share/selinux/packages/k3s.pp ]; then echo installed; return; fi
+  if [ "$(getenforce 2> /dev/null || echo Disabled)" = Disabled ]; then echo off; else echo missing; fi
+}
+
+# k3s_assert_selinux_like MODEL NAME: on the workstation. Uninstalling an older k3s removes the package too.
+k3s_assert_selinux_like() {
+  local theirs ours
+  theirs=$(on_machine "$1" k3s_selinux_state)
+  ours=$(on_machine "$2" k3s_selinux_state)
+  [ "$theirs $ours" != 'installed missing' ] || fail "the package k3s-selinux on $2, as on $1" 'none' 'install it, and run this step again'
+}
+
+# k3s_load_images ARCHIVE...: with docker, k3s does not read agent/images.
+k3s_load_images() {
+  local archive
+  for archive in "$@"; do
+    if [ -n "$PLAN_K3S_DOCKER" ]; then docker load -i "$archive"; else install -D -m 0644 "$archive" "/var/lib/rancher/k3s/agent/images/${archive##*/}"; fi
+  done
+}
+
+# k3s_assert_registry_files PATH: the certificates and keys that the registry configuration names exist.
+k3s_assert_registry_files() {
+  local file files
+  [ -s "$1" ] || return 0
+  files=$(awk '$1 ~ /^"?(ca|cert|key)_file"?:$/ { gsub(/["\047]/, "", $2); print $2 }' "$1")
+  for file in $files; do [ -s "$file" ] || fail "the file $file, which $1 names" 'none' 'copy it from another node'; done
+}
+
+# k3s_copy_registries MODEL NAME PATH: on the workstation. A configuration that the machine has already stays.
+k3s_copy_registries() {
+  local theirs ours
+  theirs=$(on_machine "$1" nonempty_path "$3")
+  ours=$(on_machine "$2" nonempty_path "$3")
+  if [ -n "$theirs" ] && [ -z "$ours" ]; then copy_file "$1" "$2" "$3" 0600; fi
+  on_machine "$2" k3s_assert_registry_files "$3"
+}
+
+# k3s_file_state PATH: prints `has` or `lacks`, and the architecture.
+k3s_file_state() { if [ -e "$1" ]; then echo "has $(uname -m)"; else echo "lacks $(uname -m)"; fi; }
+
+# k3s_provide_file check|copy PATH script|program|optional SERVERS SUPPLIERS: on the workstation. Servers that lack the file get it from any machine
+# that has it. `curl | sh` leaves no install script, and k3s contains no etcdctl.
+k3s_provide_file() {
+  local name state lacking='' source='' architectures=''
+  for name in ${4//,/ } ${5//,/ }; do
+    state=$(on_machine "$name" k3s_file_state "$2")
+    if [[ $state == lacks* && ,$4, == *",$name,"* ]]; then lacking+=" $name"; elif [[ $state == has* && -z $source ]]; then source=$name; else continue; fi
+    architectures+="${state#* }"$'\n'
+  done
+  if [ -z "$source" ] && [ "$3" = optional ]; then echo "no machine has $2, which only etcd 3.6 and later needs"; return; fi
+  [ -n "$source" ] || fail "$2 on one of $4${5:+,$5}" 'it on none'
+  [ "$3" = script ] || [ "$(sort -u <<< "$architectures" | wc -w)" = 1 ] || fail 'one architecture' "${architectures%?}" "put $2 on each server"
+  for name in $lacking; do
+    echo "$name gets $2 from $source"
+    if [ "$1" = copy ]; then copy_file "$source" "$name" "$2" 0755; fi
+  done
+}
+
+# k3s_free_node_name NAME: on the workstation. k3s keeps the password of a deleted node for a while, and refuses another machine with that name.
+k3s_free_node_name() {
+  local names
+  names=$(node_names)
+  grep -qxF "$1" <<< "$names" || kube -n kube-system delete secret "$1.node-password.k3s" --ignore-not-found
+}
+
+# k3s_create_skip_files PATH...
+k3s_create_skip_files() {
+  local file
+  install -d -m 0700 /var/lib/rancher/k3s/server
+  for file in "$@"; do install -D -m 0600 /dev/null "$file"; done
+}
+
+# k3s_copy_skip_files SERVER NAME: on the workstation. Without them, the new server would deploy the disabled components.
+k3s_copy_skip_files() {
+  local found files
+  found=$(on_machine "$1" find /var/lib/rancher/k3s/server -maxdepth 3 -path '*/manifests/*.skip')
+  [ -n "$found" ] || return 0
+  mapfile -t files <<< "$found"
+  on_machine "$2" k3s_create_skip_files "${files[@]}"
+}
+
+# k3s_accept_token UNIT: a token may have the hash of the CA before its password. A server with another password does not start.
+k3s_accept_token() {
+  local file new=$PLAN_K3S_TOKEN_FILE.new
+  for file in "$PLAN_K3S_TOKEN_FILE" /var/lib/rancher/k3s/server/token; do
+    if [ "$1" = k3s ] && [ -s "$file" ] && [ "$(sed 's/.*://' "$file")" != "$(sed 's/.*://' "$new")" ]; then
+      rm -f "$new"
+      fail "the token of the cluster in $file" 'another one' 'this server would not start'
+    fi
+  done
+  if [ -s "$PLAN_K3S_TOKEN_FILE" ]; then rm -f "$new"; else mv -f "$new" "$PLAN_K3S_TOKEN_FILE"; fi
+}
+
+# k3s_copy_token SERVER NAME UNIT: on the workstation.
+k3s_copy_token() {
+  copy_file "$1" "$2" /var/lib/rancher/k3s/server/token 0600 "$PLAN_K3S_TOKEN_FILE.new"
+  on_machine "$2" k3s_accept_token "$3"
+}
+
+# k3s_send_token VARIABLE NAME UNIT: on the workstation, from its environment.
+k3s_send_token() {
+  assert_variable "$1" 'the join token'
+  install_text "$2" "$PLAN_K3S_TOKEN_FILE.new" "${!1}"
+  on_machine "$2" k3s_accept_token "$3"
+}
+
+# k3s_assert_no_etcd_data: with it, k3s neither joins nor uses its datastore endpoint.
+k3s_assert_no_etcd_data() { [ ! -e /var/lib/rancher/k3s/server/db/etcd ] || fail 'no /var/lib/rancher/k3s/server/db/etcd' 'data of an older cluster'; }
+
+# k3s_assert_datastore MEMBERS
+k3s_assert_datastore() {
+  local file
+  assert_reaches_machines "$1" "$PLAN_ETCD_CLIENT_PORT"
+  for file in $PLAN_ETCD_CA $PLAN_ETCD_CLIENT_CERT $PLAN_ETCD_CLIENT_KEY; do assert_files "$(etcd_file "$file")"; done
+  k3s_assert_no_etcd_data
+}
+
+# k3s_write_unit: runs the install script, which starts nothing. It would write every K3S_* variable of its environment into the unit.
+k3s_write_unit() {
+  assert_files "$PLAN_K3S_TOKEN_FILE"
+  env -i PATH="$PATH" HOME=/root sh -c "set -a; . /etc/rancher/k3s/install.env; set +a; exec sh $PLAN_K3S_INSTALL_SCRIPT"
+  systemctl daemon-reload
+}
+
+# k3s_server_is_ready
+k3s_server_is_ready() { [ "$(/usr/local/bin/k3s kubectl --request-timeout=5s get --raw=/readyz 2> /dev/null || true)" = ok ]; }
+
+# k3s_wait UNIT SECONDS
+k3s_wait() {
+  if [ "$1" != k3s ]; then unit_wait_active "$1" "$2"; return; fi
+  wait_until "$2" 2 k3s_server_is_ready || unit_fail k3s "a ready API server within $2 s" "the unit $(systemctl is-active k3s || true)"
+}
+
+# k3s_start UNIT SECONDS
+k3s_start() {
+  k3s_write_unit
+  systemctl restart --no-block "$1"
+  k3s_wait "$1" "$2"
+}
+
+# k3s_undo_start UNIT: removes what this step has installed. install.env marks that, and is deleted last, so that an interrupted rollback can continue.
+# The data of a server contains the CA keys.
+k3s_undo_start() {
+  if ! made_in_this_run /etc/rancher/k3s/install.env; then
+    echo 'this step has installed no k3s here: no unit is stopped or deleted'
+    if made_in_this_run /etc/rancher/k3s/config.yaml; then rm -f /etc/rancher/k3s/config.yaml; fi
+    return
+  fi
+  k3s_stop "$1"
+  rm -f "/etc/systemd/system/$1.service" "/etc/systemd/system/$1.service.env"
+  systemctl daemon-reload
+  rm -f "/usr/local/bin/$1-uninstall.sh" /usr/local/bin/k3s-killall.sh /etc/rancher/k3s/k3s.yaml
+  if [ "$1" = k3s ]; then rm -rf -- /var/lib/rancher/k3s/server; fi
+  rm -f /etc/rancher/k3s/config.yaml /etc/rancher/k3s/install.env
+}
+
+# k3s_backup_configuration UNIT
+k3s_backup_configuration() { backup_paths tar.gz "/etc/systemd/system/$1.service" "/etc/systemd/system/$1.service.env" /etc/rancher; }
+
+# k3s_reconfigure: files in config.yaml.d would override config.yaml. Their settings were compared with the spec, and are backed up.
+k3s_reconfigure() {
+  if [ -d /etc/rancher/k3s/config.yaml.d ]; then find /etc/rancher/k3s/config.yaml.d -maxdepth 1 ! -type d -iregex '.*\.ya?ml' -delete; fi
+  k3s_write_unit
+}
+
+# k3s_restart UNIT [COMMAND...]: the command releases the virtual IP first.
+k3s_restart() {
+  "${@:2}"
+  unit_restart "$1"
+  k3s_wait "$1" 300
+}
+
+# k3s_restore_configuration [COMMAND...]: the command restarts k3s.
+k3s_restore_configuration() {
+  has_backup tar.gz || return 0
+  rm -f /etc/rancher/k3s/config.yaml /etc/rancher/k3s/install.env
+  restore_paths tar.gz
+  systemctl daemon-reload
+  "$@"
+  mark_restored "$(backup_file tar.gz)"
+}
+
+# k3s_back_up NAME: on the workstation.
+k3s_back_up() {
+  save_output "$(record_directory)/$1.tar.gz" \
+    on_machine "$1" archive_paths /var/lib/rancher/k3s/server/{token,tls,cred} /etc/systemd/system/k3s.service{,.env} /etc/rancher
+}
+
+# k3s_assert_backup NAME: on the workstation.
+k3s_assert_backup() {
+  local name paths
+  paths=$(tar -tzf "$(record_directory)/$1.tar.gz")
+  for name in server/token server/tls/ server/cred/ k3s.service k3s.service.env; do
+    grep -q "/$name\$" <<< "$paths" || fail "$name in the backup of $1" 'no such path'
+  done
+}

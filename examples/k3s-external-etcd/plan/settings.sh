@@ -1,0 +1,57 @@
+# Made by replank 0.2.0. Change the spec, not this file.
+# The values that the functions in lib/ read. `yes` and the empty string are true and false.
+# shellcheck shell=bash disable=SC2034
+
+LIBRARY='backup.sh core.sh etcd-external.sh etcd-process.sh etcd-service.sh etcd.sh host.sh k3s-settings.sh k3s.sh keepalived-hand-over.sh '\
+'keepalived-settings.sh keepalived.sh kubeconfig.sh kubectl.sh node.sh service.sh ssh.sh step.sh virtual-ip.sh workstation.sh'
+
+PLAN_MIGRATION=uecm-tier-1
+PLAN_CLUSTER=uecm
+PLAN_API_REFUSES_ANONYMOUS=yes
+PLAN_API_UNIT=k3s
+PLAN_KUBECTL_IS_OLD=''
+PLAN_ETCD_BIN=/usr/local/bin
+PLAN_ETCD_DATA_DIR=/mnt/disks/etcd
+PLAN_ETCD_USER=root
+PLAN_ETCD_SCHEME=http
+PLAN_ETCD_CLIENT_PORT=2379
+PLAN_ETCD_PEER_PORT=2380
+PLAN_ETCD_CA=''
+PLAN_ETCD_CLIENT_CERT=''
+PLAN_ETCD_CLIENT_KEY=''
+PLAN_ETCD_CLIENT=etcd
+PLAN_ETCD_RUNNER=etcd_service
+PLAN_ETCD_MANIFEST=''
+PLAN_ETCD_OWN_FLAGS='name data-dir listen-peer-urls listen-client-urls initial-advertise-peer-urls advertise-client-urls initial-cluster '\
+'initial-cluster-state initial-cluster-token config-file debug discovery discovery-fallback discovery-proxy discovery-srv discovery-srv-name '\
+'enable-log-rotation experimental-initial-corrupt-check log-level log-output log-outputs log-package-levels log-rotation-config-json logger '\
+'strict-reconfig-check wal-dir'
+PLAN_VIP=10.20.0.100
+PLAN_VIP_LOCAL_URL=https://127.0.0.1:10443
+PLAN_KEEPALIVED_RUNNER=service
+PLAN_KEEPALIVED_OLDEST=2.0.10
+PLAN_KEEPALIVED_INTERFACE=LAN1
+PLAN_KEEPALIVED_INSTANCE=VI_1
+PLAN_KEEPALIVED_ROUTER_ID=224
+PLAN_KEEPALIVED_PASSWORD_FILE=/etc/keepalived/vrrp-password
+PLAN_KEEPALIVED_PASSWORD_VARIABLE=''
+PLAN_BALANCER=''
+PLAN_BALANCER_RUNNER=service
+PLAN_BALANCER_PORT=''
+PLAN_K3S_VERSION=v1.24.17+k3s1
+PLAN_K3S_INSTALL_SCRIPT=/opt/k3s/vendor/install-k3s.sh
+PLAN_K3S_TOKEN_FILE=/etc/rancher/k3s/join-token
+PLAN_K3S_DOCKER=yes
+
+# Address, ssh login and ssh port of each machine.
+declare -A PLAN_MACHINES=(
+  [phy-1]='10.20.0.21 root@10.20.0.21 2222'
+  [phy-2]='10.20.0.22 root@10.20.0.22 2222'
+  [phy-3]='10.20.0.23 root@10.20.0.23 2222'
+  [phy-4]='10.20.0.24 root@10.20.0.24 2222'
+  [phy-5]='10.20.0.25 root@10.20.0.25 2222'
+  [phy-6]='10.20.0.26 root@10.20.0.26 2222'
+  [vm-1]='10.20.0.11 root@10.20.0.11 22'
+  [vm-2]='10.20.0.12 root@10.20.0.12 22'
+  [vm-3]='10.20.0.13 root@10.20.0.13 22'
+)

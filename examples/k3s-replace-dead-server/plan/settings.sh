@@ -1,0 +1,25 @@
+# Made by replank 0.2.0. Change the spec, not this file.
+# The values that the functions in lib/ read. `yes` and the empty string are true and false.
+# shellcheck shell=bash disable=SC2034
+
+LIBRARY='backup.sh core.sh etcd.sh fence.sh host.sh k3s-embedded.sh k3s.sh kubectl.sh node-deletion.sh node.sh ssh.sh step.sh workstation.sh'
+
+PLAN_MIGRATION=replace-dead-server
+PLAN_CLUSTER=cloudpods
+PLAN_KUBECTL_IS_OLD=''
+PLAN_ETCD_BIN=/usr/local/bin
+PLAN_ETCD_SCHEME=https
+PLAN_ETCD_CLIENT_PORT=2379
+PLAN_ETCD_PEER_PORT=2380
+PLAN_ETCD_CA=/var/lib/rancher/k3s/server/tls/etcd/server-ca.crt
+PLAN_ETCD_CLIENT_CERT=/var/lib/rancher/k3s/server/tls/etcd/client.crt
+PLAN_ETCD_CLIENT_KEY=/var/lib/rancher/k3s/server/tls/etcd/client.key
+PLAN_ETCD_CLIENT=etcd
+
+# Address, ssh login and ssh port of each machine.
+declare -A PLAN_MACHINES=(
+  [lzx-ha-env]='192.168.0.254 root@192.168.0.254 22'
+  [lzx-ha-env-2]='192.168.0.244 root@192.168.0.244 22'
+  [lzx-ha-env-3]='192.168.0.243 root@192.168.0.243 22'
+  [lzx-test-add-node]='192.168.0.239 root@192.168.0.239 22'
+)

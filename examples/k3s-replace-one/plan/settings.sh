@@ -1,0 +1,56 @@
+# Made by replank 0.2.0. Change the spec, not this file.
+# The values that the functions in lib/ read. `yes` and the empty string are true and false.
+# shellcheck shell=bash disable=SC2034
+
+LIBRARY='backup.sh core.sh etcd-external.sh etcd-member-list.sh etcd-process.sh etcd-service.sh etcd.sh host.sh k3s-settings.sh k3s.sh '\
+'keepalived-hand-over.sh keepalived-settings.sh keepalived.sh kubectl.sh node.sh service.sh ssh.sh step.sh virtual-ip.sh workstation.sh'
+
+PLAN_MIGRATION=replace-node-3
+PLAN_CLUSTER=edge
+PLAN_API_REFUSES_ANONYMOUS=yes
+PLAN_API_UNIT=k3s
+PLAN_KUBECTL_IS_OLD=''
+PLAN_ETCD_BIN=/usr/local/bin
+PLAN_ETCD_DATA_DIR=/var/lib/etcd
+PLAN_ETCD_USER=etcd
+PLAN_ETCD_SCHEME=https
+PLAN_ETCD_CLIENT_PORT=2379
+PLAN_ETCD_PEER_PORT=2380
+PLAN_ETCD_CA=/etc/etcd/pki/ca.crt
+PLAN_ETCD_CERT=/etc/etcd/pki/member.crt
+PLAN_ETCD_KEY=/etc/etcd/pki/member.key
+PLAN_ETCD_CLIENT_CERT=/etc/etcd/pki/client.crt
+PLAN_ETCD_CLIENT_KEY=/etc/etcd/pki/client.key
+PLAN_ETCD_CLIENT=etcd
+PLAN_ETCD_RUNNER=etcd_service
+PLAN_ETCD_MANIFEST=''
+PLAN_ETCD_OWN_FLAGS='name data-dir listen-peer-urls listen-client-urls initial-advertise-peer-urls advertise-client-urls initial-cluster '\
+'initial-cluster-state initial-cluster-token cert-file key-file trusted-ca-file client-cert-auth peer-cert-file peer-key-file peer-trusted-ca-file '\
+'peer-client-cert-auth config-file debug discovery discovery-fallback discovery-proxy discovery-srv discovery-srv-name enable-log-rotation '\
+'experimental-initial-corrupt-check log-level log-output log-outputs log-package-levels log-rotation-config-json logger strict-reconfig-check wal-dir'
+PLAN_VIP=192.168.40.10
+PLAN_VIP_LOCAL_URL=https://127.0.0.1:6443
+PLAN_KEEPALIVED_RUNNER=service
+PLAN_KEEPALIVED_OLDEST=2.0.10
+PLAN_KEEPALIVED_INTERFACE=eth0
+PLAN_KEEPALIVED_INSTANCE=VI_1
+PLAN_KEEPALIVED_ROUTER_ID=40
+PLAN_KEEPALIVED_PASSWORD_FILE=/etc/keepalived/vrrp-password
+PLAN_KEEPALIVED_PASSWORD_VARIABLE=''
+PLAN_BALANCER=''
+PLAN_BALANCER_RUNNER=service
+PLAN_BALANCER_PORT=''
+PLAN_K3S_VERSION=v1.30.6+k3s1
+PLAN_K3S_INSTALL_SCRIPT=/opt/k3s/vendor/install-k3s.sh
+PLAN_K3S_TOKEN_FILE=/etc/rancher/k3s/join-token
+PLAN_K3S_DOCKER=''
+
+# Address, ssh login and ssh port of each machine.
+declare -A PLAN_MACHINES=(
+  [node-1]='192.168.40.11 root@192.168.40.11 22'
+  [node-2]='192.168.40.12 root@192.168.40.12 22'
+  [node-3]='192.168.40.13 root@192.168.40.13 22'
+  [node-4]='192.168.40.14 root@192.168.40.14 22'
+  [worker-1]='192.168.40.21 root@192.168.40.21 22'
+  [worker-2]='192.168.40.22 root@192.168.40.22 22'
+)

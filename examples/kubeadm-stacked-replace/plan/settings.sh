@@ -1,0 +1,57 @@
+# Made by replank 0.2.0. Change the spec, not this file.
+# The values that the functions in lib/ read. `yes` and the empty string are true and false.
+# shellcheck shell=bash disable=SC2034
+
+LIBRARY='backup.sh core.sh cri.sh etcd-process.sh etcd.sh haproxy.sh host.sh keepalived-hand-over.sh keepalived-settings.sh keepalived.sh '\
+'kubeadm-control-plane.sh kubeadm-stacked.sh kubeadm.sh kubectl.sh load-balancer.sh node.sh service.sh ssh.sh step.sh virtual-ip.sh workstation.sh'
+
+PLAN_MIGRATION=replace-control-1
+PLAN_CLUSTER=shop
+PLAN_API_PORT=6443
+PLAN_API_REFUSES_ANONYMOUS=''
+PLAN_API_UNIT=''
+PLAN_KUBECTL_IS_OLD=''
+PLAN_ETCD_BIN=/opt/replank/bin
+PLAN_ETCD_DATA_DIR=/var/lib/etcd
+PLAN_ETCD_SCHEME=https
+PLAN_ETCD_CLIENT_PORT=2379
+PLAN_ETCD_PEER_PORT=2380
+PLAN_ETCD_CA=/etc/kubernetes/pki/etcd/ca.crt
+PLAN_ETCD_CLIENT_CERT=/etc/kubernetes/pki/etcd/healthcheck-client.crt
+PLAN_ETCD_CLIENT_KEY=/etc/kubernetes/pki/etcd/healthcheck-client.key
+PLAN_ETCD_CLIENT=etcd
+PLAN_ETCD_OWN_FLAGS='name data-dir listen-peer-urls listen-client-urls initial-advertise-peer-urls advertise-client-urls initial-cluster '\
+'initial-cluster-state initial-cluster-token cert-file key-file trusted-ca-file client-cert-auth peer-cert-file peer-key-file peer-trusted-ca-file '\
+'peer-client-cert-auth config-file debug discovery discovery-fallback discovery-proxy discovery-srv discovery-srv-name enable-log-rotation '\
+'experimental-initial-corrupt-check log-level log-output log-outputs log-package-levels log-rotation-config-json logger strict-reconfig-check wal-dir'
+PLAN_VIP=10.40.0.100
+PLAN_VIP_LOCAL_URL=https://127.0.0.1:8443
+PLAN_KEEPALIVED_RUNNER=service
+PLAN_KEEPALIVED_OLDEST=2.0.10
+PLAN_KEEPALIVED_INTERFACE=eth0
+PLAN_KEEPALIVED_INSTANCE=VI_1
+PLAN_KEEPALIVED_ROUTER_ID=51
+PLAN_KEEPALIVED_PASSWORD_FILE=/etc/keepalived/vrrp-password
+PLAN_KEEPALIVED_PASSWORD_VARIABLE=''
+PLAN_BALANCER=haproxy
+PLAN_BALANCER_RUNNER=service
+PLAN_BALANCER_PORT=8443
+PLAN_BALANCER_FILE=/etc/haproxy/haproxy.cfg
+PLAN_BALANCER_IS_WHOLE=yes
+PLAN_KUBEADM_VERSION=v1.34.4
+PLAN_KUBEADM_CLUSTER_NAME=kubernetes
+PLAN_KUBEADM_ENDPOINT=https://api.shop.example:8443
+PLAN_KUBEADM_CRI_SOCKET=''
+PLAN_KUBEADM_KNOWS_DOCKER=''
+PLAN_KUBEADM_PKI=/etc/kubernetes/pki
+PLAN_KUBEADM_NODE_FILES='ca.crt ca.key sa.key sa.pub front-proxy-ca.crt front-proxy-ca.key apiserver.crt apiserver.key apiserver-kubelet-client.crt '\
+'apiserver-kubelet-client.key front-proxy-client.crt front-proxy-client.key'
+
+# Address, ssh login and ssh port of each machine.
+declare -A PLAN_MACHINES=(
+  [control-1]='10.40.0.11 root@10.40.0.11 22'
+  [control-2]='10.40.0.12 root@10.40.0.12 22'
+  [control-3]='10.40.0.13 root@10.40.0.13 22'
+  [control-4]='10.40.0.14 root@10.40.0.14 22'
+  [worker-1]='10.40.0.21 root@10.40.0.21 22'
+)

@@ -1,0 +1,31 @@
+# Made by replank 0.2.0. Change the spec, not this file.
+# The values that the functions in lib/ read. `yes` and the empty string are true and false.
+# shellcheck shell=bash disable=SC2034
+
+LIBRARY='backup.sh core.sh etcd-external.sh etcd-process.sh etcd-service.sh etcd.sh etcd2.sh host.sh kubeconfig.sh kubectl.sh ssh.sh step.sh workstation.sh'
+
+PLAN_MIGRATION=relocate-master
+PLAN_CLUSTER=domeos
+PLAN_KUBECTL_IS_OLD=yes
+PLAN_ETCD_BIN=/usr/sbin/domeos/etcd/current
+PLAN_ETCD_DATA_DIR=/var/lib/etcd
+PLAN_ETCD_SCHEME=http
+PLAN_ETCD_CLIENT_PORT=4012
+PLAN_ETCD_PEER_PORT=4010
+PLAN_ETCD_CLIENT=etcd2
+PLAN_ETCD_RUNNER=etcd_service
+
+# Address, ssh login and ssh port of each machine.
+declare -A PLAN_MACHINES=(
+  [etcd-new-1]='10.17.33.21 root@10.17.33.21 22'
+  [etcd-new-2]='10.17.33.22 root@10.17.33.22 22'
+  [etcd-new-3]='10.17.33.23 root@10.17.33.23 22'
+  [etcd-old-1]='10.17.33.31 root@10.17.33.31 22'
+  [etcd-old-2]='10.17.33.32 root@10.17.33.32 22'
+  [etcd-old-3]='10.17.33.33 root@10.17.33.33 22'
+  [l-33-39]='10.17.33.39 root@10.17.33.39 22'
+  [l-33-40]='10.17.33.40 root@10.17.33.40 22'
+  [l-33-41]='10.17.33.41 root@10.17.33.41 22'
+  [master-new]='10.17.33.20 root@10.17.33.20 22'
+  [master-old]='10.17.33.30 root@10.17.33.30 22'
+)

@@ -1,0 +1,34 @@
+# shellcheck shell=bash
+# A load balancer or DNS name that the plan does not manage. The workstation calls these.
+
+# external_balancer_sample HOST PORT ADDRESS...: prints the API server that answered each of several new connections, spread over all addresses of
+# the name. An API server returns its own address at /api (serverAddressByClientCIDRs).
+external_balancer_sample() {
+  local host=$1 database=ahostsv4 targets request
+  case $3 in *:*) database=ahostsv6 ;; esac
+  mapfile -t targets < <({ getent "$database" "$1" || true; } | awk '{ print $1 ~ /:/ ? "[" $1 "]" : $1 }' | sort -u)
+  case $host in *:*) host="[$host]" ;; esac
+  if [ -z "${targets[1]:-}" ]; then targets=("$host"); fi
+  for request in $(seq "$((8 * ($# - 1)))"); do
+    kube_at "https://${targets[request % ${#targets[@]}]}:$2" --tls-server-name="$1" get --raw=/api |
+      sed -n 's/.*"serverAddress": *"\([^"]*\):[0-9]*".*/\1/p' | grep . || fail "an API server behind $1" 'no address in its response'
+  done
+}
+
+# external_balancer_assert_routes SUFFIX HOST PORT ADDRESS...: no other API server answers. One that never answers may be a standby, or hidden by
+# session affinity, which the operator can confirm.
+external_balancer_assert_routes() {
+  local seen others server
+  seen=$(external_balancer_sample "${@:2}" | sort -u)
+  others=$(grep -vxF -e "$(printf '%s\n' "${@:4}")" <<< "$seen" || true)
+  [ -z "$others" ] || fail "routes only to ${*:4}" "a route to $others"
+  for server in "${@:4}"; do
+    if grep -qxF "$server" <<< "$seen"; then continue; fi
+    [ -e "$(record_file "$1")" ] ||
+      fail "a route to $server" 'no response from it' "if the list is ${*:4} and one is preferred, confirm that: touch $(printf %q "$(record_file "$1")")"
+    echo "$server did not respond; the operator has confirmed the list"
+  done
+}
+
+# external_balancer_withdraw
+external_balancer_withdraw() { rm -f "$(record_file confirmed)" "$(record_file rollback.confirmed)"; }
