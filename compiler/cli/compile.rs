@@ -32,7 +32,7 @@ fn one(spec: &Path, arguments: &CompileArguments, output: &Output) -> Exit {
     };
     report::findings(&compiled.warnings, &file, output);
     let force = if arguments.force { Force::Yes } else { Force::No };
-    write::add_git_attributes(&arguments.output, &mut compiled.tree);
+    write::add_git_files(&arguments.output, &mut compiled.tree);
     match write::replace(&arguments.output, &compiled.tree, force) {
         Ok(mut outcome) => {
             let directory = arguments.output.display().to_string();

@@ -88,7 +88,7 @@ impl Round<'_> {
         }
         let directory = self.arguments.output.join(&name);
         self.written.insert(name, file.name().to_owned());
-        write::add_git_attributes(&directory, &mut compiled.tree);
+        write::add_git_files(&directory, &mut compiled.tree);
         Some((directory, compiled))
     }
 

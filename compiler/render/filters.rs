@@ -198,7 +198,7 @@ mod tests {
         let words = ["title".to_owned(), "it's a long text, ".repeat(30), "a".repeat(100), "b".repeat(100)];
         let text = wrapped(&words.iter().map(|word| quoted(word)).collect::<Vec<_>>());
         assert!(text.lines().count() > 5 && text.lines().all(|line| line.len() <= 158), "{text}");
-        assert_eq!(shlex::split(&text.replace("\\\n", "")).unwrap(), words);
+        assert_eq!(crate::render::library::call_words(&text.replace("\\\n", "")).unwrap(), words);
     }
 
     #[test]

@@ -4,7 +4,7 @@
 //! word with a leading underscore continues the value of the setting before it.
 
 use std::collections::BTreeMap;
-use std::sync::LazyLock;
+use std::sync::{LazyLock, OnceLock};
 
 use indexmap::{IndexMap, IndexSet};
 
@@ -39,7 +39,36 @@ pub struct Function {
     /// The comment lines above it.
     pub documentation: &'static str,
     pub definition: &'static str,
-    words: Vec<&'static str>,
+    references: OnceLock<Vec<Reference>>,
+}
+
+/// What a word of a definition refers to.
+enum Reference {
+    Function(&'static str, &'static Function),
+    Setting(&'static str),
+    /// The function whose name is the value of the setting, followed by the suffix.
+    Selected {
+        setting: &'static str,
+        suffix: &'static str,
+    },
+}
+
+impl Function {
+    fn references(&self) -> &[Reference] {
+        self.references.get_or_init(|| {
+            let before = std::iter::once("").chain(words(self.definition));
+            let reference = |(before, word): (&'static str, &'static str)| match functions().get_key_value(word) {
+                Some((name, function)) => Some(Reference::Function(name, function)),
+                None if word.starts_with('_') && is_setting(before) => Some(Reference::Selected { setting: before, suffix: word }),
+                None => is_setting(word).then_some(Reference::Setting(word)),
+            };
+            before.zip(words(self.definition)).filter_map(reference).collect()
+        })
+    }
+}
+
+fn is_setting(word: &str) -> bool {
+    word.strip_prefix("PLAN_").is_some_and(|rest| !rest.is_empty())
 }
 
 static FUNCTIONS: LazyLock<BTreeMap<&'static str, Function>> = LazyLock::new(|| {
@@ -67,7 +96,7 @@ fn functions_in(file: &'static str, text: &'static str) -> impl Iterator<Item = 
         let comments: usize = block.split_inclusive('\n').take_while(|line| line.starts_with('#')).map(str::len).sum();
         let (documentation, definition) = block.trim_end().split_at_checked(comments)?;
         let name = defined_name(definition)?;
-        Some((name, Function { file, documentation, definition, words: words(definition).collect() }))
+        Some((name, Function { file, documentation, definition, references: OnceLock::new() }))
     })
 }
 
@@ -83,7 +112,7 @@ fn is_in_a_word(character: char) -> bool {
 /// `kube-proxy` and `.kube` do not name the function `kube`. The name of a setting ends before such a character.
 fn words(text: &str) -> impl Iterator<Item = &str> {
     let words = text.split(|character| !is_in_a_word(character) && !".-".contains(character)).filter(|word| !word.is_empty());
-    words.map(|word| word.split_once(['.', '-']).map(|(name, _)| name).filter(|name| name.starts_with("PLAN_")).unwrap_or(word))
+    words.map(|word| word.split_once(['.', '-']).map(|(name, _)| name).filter(|name| is_setting(name)).unwrap_or(word))
 }
 
 /// The words of a call that may be names of machines. Lists have commas between the names.
@@ -112,17 +141,15 @@ impl Linked {
         for word in words(&start).chain(call.iter().flat_map(|argument| words(argument))) {
             self.add_function(word);
         }
-        while let Some((_, function)) = self.functions.get_index(next) {
-            let (function, mut prefix) = (*function, "");
-            for word in &function.words {
-                if word.starts_with('_') {
-                    self.add_function(&format!("{prefix}{word}"));
-                } else if word.starts_with("PLAN_") && *word != "PLAN_" {
-                    self.settings.insert(word);
-                } else {
-                    self.add_function(word);
+        while let Some((_, &function)) = self.functions.get_index(next) {
+            for reference in function.references() {
+                match reference {
+                    Reference::Function(name, function) => _ = self.functions.insert(name, function),
+                    Reference::Setting(name) => _ = self.settings.insert(name),
+                    Reference::Selected { setting, suffix } => {
+                        self.add_function(&format!("{}{suffix}", settings.get(*setting).map_or("", String::as_str)));
+                    }
                 }
-                prefix = settings.get(*word).map_or("", String::as_str);
             }
             next += 1;
         }
@@ -160,6 +187,11 @@ impl Linked {
         lines.push(call_line(call));
         Ok(lines.join("\n"))
     }
+}
+
+/// The words of a line of bash, with nothing expanded. None if its quotes are unbalanced.
+pub fn call_words(line: &str) -> Option<Vec<String>> {
+    shlex::split(line)
 }
 
 /// A call as a line of bash.

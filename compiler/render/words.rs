@@ -150,7 +150,8 @@ impl<'a> Evaluation<'a> {
             Some(text) => Some(Text { en: render(&text.en)?, zh: render(&text.zh)? }),
         };
         let on = render(&prepared.on)?;
-        let split = |text: String| shlex::split(&text).ok_or_else(|| self.problem(&format!("unbalanced quotes in the call `{text}`")));
+        let split =
+            |text: String| library::call_words(&text).ok_or_else(|| self.problem(&format!("unbalanced quotes in the call `{text}`")));
         let call = optional(&prepared.call)?.map(split).transpose()?;
         let shell = match &call {
             Some(call) => self.link(&on, call)?,

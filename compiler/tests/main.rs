@@ -32,6 +32,7 @@ mod judge;
 mod k3s;
 mod kubeadm;
 mod kubean;
+mod library;
 mod login;
 mod needed;
 mod nodes;

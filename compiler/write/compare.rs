@@ -7,8 +7,8 @@ use std::fmt;
 
 use crate::render::{Tree, is_artifact};
 
-use super::attributes;
 use super::existing::{Condition, Existing};
+use super::git_files;
 
 /// How many files a new plan adds, removes and changes.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
@@ -67,7 +67,7 @@ pub fn differences(found: &Existing, expected: &Tree) -> Vec<Difference> {
     let extra = found
         .ours
         .keys()
-        .filter(|path| *path != attributes::PATH && !expected.files.contains_key(*path) && present(path).is_some())
+        .filter(|path| !git_files::contains(path) && !expected.files.contains_key(*path) && present(path).is_some())
         .map(|path| Difference::Extra { path: path.clone() });
     let differs = expected.files.iter().filter_map(|(path, content)| match present(path) {
         None => Some(Difference::Missing { path: path.clone() }),

@@ -9,15 +9,15 @@ use std::path::{Path, PathBuf};
 use crate::render::digest;
 
 use super::WriteError;
-use super::attributes;
 use super::folder::{Entries, Folder};
+use super::git_files;
 use super::halves::each;
 
 /// A directory as it was found. A directory that is absent looks like an empty one, with `present` false.
 #[derive(Debug, Default)]
 pub struct Existing {
     pub present: bool,
-    /// Files that a plan in this directory lists, `SHA256SUMS` itself, and an unedited `.gitattributes`. Empty when the directory holds no plan.
+    /// Files that a plan in this directory lists, `SHA256SUMS` itself, and unedited `git_files`. Empty when the directory holds no plan.
     pub ours: BTreeMap<String, Ours>,
     /// Everything else, relative to the directory; directories only when no file of ours is listed below them.
     pub foreign: BTreeMap<PathBuf, Kind>,
@@ -54,7 +54,7 @@ impl Existing {
 
     /// The number of files that `SHA256SUMS` lists, and itself.
     pub fn count_listed(&self) -> usize {
-        self.ours.keys().filter(|path| *path != attributes::PATH).count()
+        self.ours.keys().filter(|path| !git_files::contains(path)).count()
     }
 
     /// What the entries of a directory are.
@@ -120,8 +120,8 @@ fn read_ours(folder: &Folder, found: &Entries) -> Result<BTreeMap<String, Ours>,
     // A merge that left its conflict in the list edited it.
     let condition = if listed.is_conflicted { Condition::Edited } else { Condition::Unchanged };
     ours.insert(digest::SUMS.to_owned(), Ours { condition, content: sums });
-    if let Some(content) = attributes::read_unedited(folder) {
-        ours.entry(attributes::PATH.to_owned()).or_insert(Ours { condition: Condition::Unchanged, content });
+    for (path, text) in git_files::unedited(folder) {
+        ours.entry(path.to_owned()).or_insert(Ours { condition: Condition::Unchanged, content: text.into() });
     }
     Ok(ours)
 }

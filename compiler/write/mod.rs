@@ -3,10 +3,10 @@
 //! Responsible for: a plan directory that is always whole, the old plan or the new one, and for leaving alone what replank
 //! did not write. Does not know: what a plan means. It sees paths and bytes.
 
-mod attributes;
 mod compare;
 mod existing;
 mod folder;
+mod git_files;
 mod halves;
 mod lay;
 mod listed;
@@ -17,9 +17,9 @@ mod replace;
 mod single;
 mod workshop;
 
-pub use attributes::add_git_attributes;
 pub use compare::{Difference, FileChanges, compare, differences};
 pub use existing::{Condition, Existing, Kind, Ours, read_existing};
+pub use git_files::add_git_files;
 pub use listed::{Listed, is_directory, read_listed};
 pub use problem::WriteError;
 pub use protect::needed_force;

@@ -35,7 +35,8 @@ pub use systemd::{ComponentDocument, DnsDocument, FlannelDocument, SettingDocume
 /// and `storage`; 1.5 which steps are `destructive`, and the `policy`; 1.6 settings of single machines, and accepted
 /// risks in Chinese; 1.7 the `scripts` of the steps; 1.8 the command that says whether an application's
 /// volumes are `healed`; 1.9 `schedule`, `phases`, `nodes`, kubeadm's `workersOnly`, and the `impact` of each step; 1.10 stacked etcd,
-/// and who answers at the endpoint; 1.11 the `manifest` of keepalived and of the load balancer; 1.12 `changes`.
+/// and who answers at the endpoint; 1.11 the `manifest` of keepalived and of the load balancer; 1.12 `changes`, `specVersion`,
+/// the `settings` of the plan and of a step, and the `call` of a command.
 pub const FORMAT_VERSION: &str = "1.12";
 
 /// A compiled migration plan.

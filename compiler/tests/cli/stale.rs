@@ -162,8 +162,7 @@ fn a_pull_request_shows_every_file_at_its_place() {
 #[test]
 fn a_person_sees_ten_files_and_how_many_more_there_are() {
     let story = Story::new();
-    story.edit("migration.yaml", "  name: uecm-tier-1", "  name: uecm-tier-2");
-    story.edit("migration.yaml", "kind: Migration", "\nkind: Migration");
+    story.edit("migration.yaml", "apiVersion: replank/v1\n", "apiVersion: replank/v1alpha1\n");
     let refused = story.verify(&[]);
     assert_eq!(refused.err.matches("error[W").count(), 10, "{}", refused.err);
     assert!(refused.err.contains(" more files; `--format short` names them all\n"), "{}", refused.err);

@@ -22,7 +22,7 @@ pub struct Called {
     pub expect: Option<String>,
 }
 
-const PROGRAMS: [&str; 3] = ["kubectl", "etcdctl", "openssl"];
+pub const PROGRAMS: [&str; 3] = ["kubectl", "etcdctl", "openssl"];
 
 /// Names of a plan, and what stands for them.
 struct Names(Vec<(String, String)>);
@@ -113,7 +113,7 @@ pub fn steps(name: &str, tree: &Tree, seen: &mut BTreeSet<String>) -> Vec<Step> 
             }
         }
         if is_new {
-            let is_named = |path: &&String| text.contains(path.as_str());
+            let is_named = |path: &&String| path.starts_with(&format!("steps/{}/", step.id)) || text.contains(path.as_str());
             let files = tree.files.keys().filter(is_named).map(|path| (names.replaced(path), names.replaced(&tree.files[path]))).collect();
             found.push(Step { place: format!("{name}, {}", step.id), commands, files });
         }

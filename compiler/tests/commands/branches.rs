@@ -2,8 +2,13 @@
 //!
 //! The text of each statement stays as it is written, for bash to read. What goes is what chooses between statements: conditions are asked and
 //! not heeded, loops go round once, and nothing ends the script. Before each statement `at` is set to its number; after it, `ended` is told how
-//! it ended.
+//! it ended. Library functions that lead to no call of a tried program stay as they are, and so do the wrappers of those programs.
 
+use std::collections::BTreeSet;
+
+use replank::render::library::functions;
+
+use super::alike::PROGRAMS;
 use crate::removals::shell::{Command, Joined, List, Redirect, Statement, parse};
 
 /// A statement, or several in a pipeline.
@@ -22,6 +27,26 @@ pub struct Script {
     /// In the order of their numbers.
     pub parts: Vec<Part>,
 }
+
+/// Functions that only add options to a program. A failure is judged where they are called.
+pub const WRAPPERS: [&str; 4] = ["kube", "kube_at", "etcd_ctl", "etcd2_ctl"];
+
+/// Functions that `before.sh` defines in its own way.
+const REPLACED: [&str; 5] = ["strict_mode", "fail", "wait_until", "assert_host", "into_machine"];
+
+/// The library functions that call one of the programs, directly or through others.
+static CALLERS: std::sync::LazyLock<BTreeSet<&str>> = std::sync::LazyLock::new(|| {
+    let mut found = BTreeSet::from(PROGRAMS);
+    loop {
+        let calls = |text: &str| text.split(|next: char| !next.is_ascii_alphanumeric() && next != '_').any(|word| found.contains(word));
+        let more: Vec<&str> = functions().iter().filter(|(_, function)| calls(function.definition)).map(|(name, _)| *name).collect();
+        let before = found.len();
+        found.extend(more);
+        if found.len() == before {
+            return found;
+        }
+    }
+});
 
 /// What is printed for certain is kept; what only one branch prints is not, unless the command is done in one.
 pub fn script(shell: &str) -> Script {
@@ -95,6 +120,8 @@ impl Writer {
     fn compound(&mut self, statement: &Statement, is_tested: bool) -> String {
         let (text, redirects) = match &statement.command {
             Command::Simple(_) => (String::new(), String::new()),
+            Command::Function { name, .. } if REPLACED.contains(&name.as_str()) => return String::new(),
+            Command::Function { name, .. } if is_kept(name) => return format!("{}\n", statement.text),
             Command::Function { name, body } => return format!("{name}() {{\n{}\n}}\n", self.body(body, is_tested)),
             Command::Group(body) if statement.text.starts_with('(') => {
                 (format!("(\n{}\n)", self.body(body, is_tested)), after(statement, ")"))
@@ -134,6 +161,10 @@ impl Writer {
     fn body(&mut self, list: &List, is_tested: bool) -> String {
         format!("{}:", self.list(list, is_tested))
     }
+}
+
+fn is_kept(function: &str) -> bool {
+    WRAPPERS.contains(&function) || (functions().contains_key(function) && !CALLERS.contains(function))
 }
 
 /// Whether the statement only ends something, or would make a failure end the script.

@@ -148,5 +148,5 @@ pub fn calls_kubectl(shell: &str) -> bool {
 fn starts_kubectl(text: &str) -> bool {
     // A team's own commands are given a kubectl that knows whom to ask.
     let names = ["echo ", "printf ", "#", "command kubectl"].iter().any(|word| text.trim_start().starts_with(word));
-    !names && ["kubectl --", "kubectl config", "kubectl get", "kubectl version"].iter().any(|word| text.contains(word))
+    !names && super::templates::starts_kubectl(text)
 }

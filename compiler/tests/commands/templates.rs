@@ -18,7 +18,7 @@ impl Call {
 
 pub fn calls() -> Vec<Call> {
     let mut calls = Vec::new();
-    for (path, text) in crate::house::files("templates/steps") {
+    for (path, text) in ["templates/steps", "templates/lib"].into_iter().flat_map(crate::house::files) {
         for (number, line) in text.lines().enumerate().filter(|(_, line)| is_call(line)) {
             calls.push(Call { place: format!("{path}:{}: {}", number + 1, line.trim()), pieces: pieces(line) });
         }
@@ -28,9 +28,14 @@ pub fn calls() -> Vec<Call> {
 
 /// Not what is said to people, nor what a team's own commands are wrapped in.
 fn is_call(line: &str) -> bool {
-    let names = ["kubectl }} ", "kubectl --", "kubectl config ", "kubectl version ", "management }} ", "20s', '--request-timeout=0') }} "];
+    let names = ["kubectl }} ", "management }} ", "20s', '--request-timeout=0') }} "];
     let is_told = ["en: ", "zh: ", "#", "- {each:"].iter().any(|start| line.trim_start().starts_with(start)) || line.contains("{en: ");
-    !is_told && names.iter().any(|name| line.contains(name))
+    !is_told && (starts_kubectl(line) || names.iter().any(|name| line.contains(name)))
+}
+
+pub fn starts_kubectl(text: &str) -> bool {
+    let starts = |word: &str| text.match_indices(word).any(|(at, _)| !text[..at].ends_with(|before: char| before.is_alphanumeric()));
+    ["kubectl --", "kubectl config", "kubectl get", "kubectl version", "kubectl annotate", "kube ", "kube_at "].into_iter().any(starts)
 }
 
 /// What a line has for certain, whatever the values in it.

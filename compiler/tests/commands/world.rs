@@ -50,11 +50,14 @@ fn prepare(folder: &Path, steps: &[Step], kubectl: &Path, with_others: bool) {
     }
 }
 
+/// What the URL of an API server follows.
+const API_URLS: [&str; 4] = ["--server=", "PLAN_API_SERVER=", "api_assert_ready ", "kubeconfig_assert_works "];
+
 /// Where the one server listens, so that it is found at every address that a command names; the first is for the test's own kubectl.
 fn addresses(steps: &[Step]) -> String {
     let mut found = BTreeSet::from(["http://0.0.0.0:8001".to_owned(), "https://0.0.0.0:6443".to_owned()]);
     for command in steps.iter().flat_map(|step| &step.commands) {
-        for url in command.shell.split("--server=").skip(1) {
+        for url in API_URLS.iter().flat_map(|before| command.shell.split(before).skip(1)) {
             let url = url.split(|next: char| next.is_whitespace() || "'\")`;".contains(next)).next().unwrap_or_default();
             let Some((scheme, host)) = url.split_once("://") else { continue };
             let port = host.rsplit_once(':').map_or(if scheme == "https" { "443" } else { "80" }, |(_, port)| port.trim_end_matches('/'));

@@ -82,7 +82,7 @@ fn forms() -> Vec<Case> {
         edit("S207", &[("at: {before: grow-etcd}", "at: {before: grow-etcd, after: back-up}")]),
         edit("S208", &[("password: {env: VRRP_PASSWORD}", "password: hunter2"), ("{file: /etc/rancher/k3s/join-token}", "12345678")]),
         edit("S209", &[("controlPlane: [new-1, new-2]", "controlPlane: []")]),
-        edit("S210", &[("replank/v1alpha1", "replank/v1")]),
+        edit("S210", &[("replank/v1alpha1", "replank/v9")]),
     ]
 }
 

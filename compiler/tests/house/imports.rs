@@ -65,6 +65,7 @@ const PACKAGES: &[(&str, &[&str])] = &[
     ("serde_json", ANYWHERE),
     ("serde_yaml", &["render/"]),
     ("sha2", &["render/digest.rs"]),
+    ("shlex", &["render/library.rs"]),
     ("similar", &["diff/unified.rs"]),
     ("strsim", &["diag/suggest.rs"]),
 ];

@@ -160,21 +160,37 @@ fn files(before: &Compiled, after: &Compiled, edit: Edit<'_>) -> Vec<String> {
 
 /// What bash reads in the files that carry steps out: the same but for what was written, and nothing of it runs.
 fn scripts(before: &Compiled, after: &Compiled, edit: Edit<'_>) -> Vec<String> {
-    let shown = |text: &str| {
-        let folder = tempfile::tempdir().unwrap();
-        std::fs::write(folder.path().join("step.sh"), text).unwrap();
-        let output = Command::new("bash").args(["step.sh", "show"]).current_dir(folder.path()).output().unwrap();
-        let is_alone = std::fs::read_dir(folder.path()).unwrap().count() == 1;
-        if is_alone { Ok(String::from_utf8_lossy(&output.stdout).into_owned()) } else { Err("something of it runs".to_owned()) }
+    let differs = |path: &str| before.tree.files.get(path) != after.tree.files.get(path);
+    let mut paths: Vec<&String> =
+        before.tree.files.keys().filter(|path| path.starts_with("steps/") && path.ends_with("/step.sh")).collect();
+    // Every script reads the settings.
+    let first = paths.first().copied().filter(|_| differs("settings.sh"));
+    paths.retain(|path| differs(path) || Some(*path) == first);
+    let is_alike = |(old, new): (&str, &str)| edit.allows(old, new) || command(old, new, edit, &mut Words::new()).is_ok();
+    let complaint = |path: &String| {
+        let alike = shown(before, path).and_then(|old| Ok((old, shown(after, path)?)));
+        let alike = alike.map(|(old, new)| old.lines().count() == new.lines().count() && old.lines().zip(new.lines()).all(is_alike));
+        (alike != Ok(true)).then(|| format!("{path}: {alike:?}\n{}", after.tree.files[path]))
     };
-    let differs = |(path, old): (&String, &String)| {
-        let new = after.tree.files.get(path).filter(|new| path.ends_with("/step.sh") && *new != old)?;
-        let alike = shown(old).and_then(|old| Ok((old, shown(new)?))).map(|(old, new)| {
-            old.lines().count() == new.lines().count() && old.lines().zip(new.lines()).all(|(old, new)| edit.allows(old, new))
-        });
-        (alike != Ok(true)).then(|| format!("{path}: {alike:?}\n{new}"))
-    };
-    before.tree.files.iter().filter_map(differs).collect()
+    paths.into_iter().filter_map(complaint).collect()
+}
+
+/// The output of `step.sh show`, which starts in an empty directory and must leave it empty.
+fn shown(compiled: &Compiled, script: &str) -> Result<String, String> {
+    let (plan, room) = (tempfile::tempdir().unwrap(), tempfile::tempdir().unwrap());
+    for (path, text) in
+        compiled.tree.files.iter().filter(|(path, _)| [script, "settings.sh"].contains(&path.as_str()) || path.starts_with("lib/"))
+    {
+        std::fs::create_dir_all(plan.path().join(path).parent().unwrap()).unwrap();
+        std::fs::write(plan.path().join(path), text).unwrap();
+    }
+    let machine = script.rsplit('/').nth(1).unwrap();
+    let output = Command::new("bash").arg(plan.path().join(script)).args(["show", machine]).current_dir(room.path()).output().unwrap();
+    if !output.status.success() || !output.stderr.is_empty() {
+        return Err(String::from_utf8_lossy(&output.stderr).into_owned());
+    }
+    let is_empty = std::fs::read_dir(room.path()).unwrap().count() == 0;
+    if is_empty { Ok(String::from_utf8_lossy(&output.stdout).into_owned()) } else { Err("something of it runs".to_owned()) }
 }
 
 /// Path and text of every file that a step installs, in the order of the steps.

@@ -52,6 +52,8 @@ pub struct Artifact {
 #[serde(rename_all = "camelCase")]
 pub struct Command {
     pub on: String,
+    #[serde(default)]
+    pub call: Option<Vec<String>>,
     pub shell: String,
     pub timeout_seconds: u64,
     #[serde(default)]

@@ -5,12 +5,15 @@
 //! when that is taken back. The cluster's DNS and containerd of kubean have theirs in `kubean::rewritten`.
 
 use super::rehearsing::{Plan, QUICK, require_rehearsal};
+use crate::run::site::told;
 
 /// What somebody has changed by hand where a command runs, how it is taken back, and what the comparison must say.
 struct Change<'a> {
     step: &'a str,
     /// A part of the comparison's note.
     compared: &'a str,
+    /// The machine on which the change is made.
+    on: &'a str,
     made: &'a str,
     undone: &'a str,
     named: &'a str,
@@ -22,13 +25,12 @@ impl Change<'_> {
         let note = |at: usize| preconditions[at].note.as_ref().map_or("", |note| note.en.as_str());
         let at = (0..preconditions.len()).find(|at| note(*at).contains(self.compared)).unwrap_or_else(|| panic!("no {}", self.compared));
         let mut question = preconditions[at].clone();
-        question.expect = None;
         question.shell = format!(
-            "{{\n{}\n}} >&2\nsaid=$(\n(\n{}\n) 2>&1\n) && {{ echo \"nobody noticed: $said\" >&2; exit 1; }}\n{{\n{}\n}} >&2\n\
+            "said=$(\n(\n{}\n) 2>&1\n) && {{ echo \"not noticed: $said\" >&2; exit 1; }}\n\
              grep -qF -- '{}' <<< \"$said\" || {{ echo \"not named: $said\" >&2; exit 1; }}",
-            self.made, question.shell, self.undone, self.named
+            question.shell, self.named
         );
-        preconditions.insert(at, question);
+        preconditions.splice(at..at, [told(self.on, self.made), question, told(self.on, self.undone)]);
     }
 }
 
@@ -47,6 +49,7 @@ fn every_difference_is_named(example: &str, changes: &[Change<'_>]) {
 const ETCD: Change<'static> = Change {
     step: "20-back-up/etcd",
     compared: "runs with the flags",
+    on: "node-1",
     made: "cp -p /etc/systemd/system/etcd.service /run/etcd.kept\n\
            sed -i 's/--data-dir/--quota-backend-bytes=4294967296 --data-dir/' /etc/systemd/system/etcd.service\n\
            systemctl daemon-reload; systemctl restart etcd",
@@ -57,6 +60,7 @@ const ETCD: Change<'static> = Change {
 const KEEPALIVED: Change<'static> = Change {
     step: "10-prepare/virtual-ip",
     compared: "is configured as expected, and serves nothing else",
+    on: "node-1",
     made: "cp -p /etc/keepalived/keepalived.conf /run/keepalived.kept\n\
            sed -i 's|virtual_ipaddress {|&\\n        192.0.2.200/24|' /etc/keepalived/keepalived.conf",
     undone: "cp -p /run/keepalived.kept /etc/keepalived/keepalived.conf",
@@ -68,8 +72,9 @@ fn as_root_k3s_its_etcd_and_its_keepalived_are_compared_before_anything_changes(
     let k3s = Change {
         step: "20-back-up/control-plane",
         compared: "node-1 runs with exactly the settings",
-        made: "ssh root@192.168.40.11 \"mkdir -p /etc/rancher/k3s/config.yaml.d; echo 'secrets-encryption: true' > /etc/rancher/k3s/config.yaml.d/10-site.yml\"",
-        undone: "ssh root@192.168.40.11 rm -r /etc/rancher/k3s/config.yaml.d",
+        on: "node-1",
+        made: "mkdir -p /etc/rancher/k3s/config.yaml.d; echo 'secrets-encryption: true' > /etc/rancher/k3s/config.yaml.d/10-site.yml",
+        undone: "rm -r /etc/rancher/k3s/config.yaml.d",
         named: "secrets-encryption=true in /etc/rancher/k3s/config.yaml.d/10-site.yml line 1",
     };
     every_difference_is_named("k3s-replace-one", &[KEEPALIVED, ETCD, k3s]);
@@ -81,6 +86,7 @@ fn as_root_static_pods_and_nginx_of_kubeadm_are_compared_before_anything_changes
     let control_plane = Change {
         step: "10-prepare/workstation",
         compared: "The control plane of oldmaster-1 runs with the flags",
+        on: "oldmaster-1",
         made: "manifest=/etc/kubernetes/manifests/kube-controller-manager.yaml\ncp -p $manifest /run/manifest.kept\n\
                sed -i 's/^\\( *- \\)--kubeconfig=/\\1--terminated-pod-gc-threshold=50\\n&/' $manifest\n\
                for _ in $(seq 120); do if pgrep -f '^([^ ]*/)?kube-controller-manager .*gc-threshold=50' > /dev/null; then break; fi; sleep 0.5; done",
@@ -93,6 +99,7 @@ fn as_root_static_pods_and_nginx_of_kubeadm_are_compared_before_anything_changes
     let nginx = Change {
         step: "10-prepare/virtual-ip",
         compared: "nginx on oldmaster-1",
+        on: "oldmaster-1",
         made: "cp -p /etc/nginx/nginx.conf /run/nginx.kept\n\
                printf 'http { server { listen 8404; location / { proxy_pass http://192.0.2.9; } } }\\n' >> /etc/nginx/nginx.conf",
         undone: "cp -p /run/nginx.kept /etc/nginx/nginx.conf",

@@ -1,9 +1,11 @@
 //! Control planes with stacked etcd, played with real etcd, HAProxy and keepalived.
 
 use replank::rehearse::{Extent, Options};
+use replank::render::document::Command;
 
 use super::readers::read_plans;
 use super::rehearsing::{Plan, QUICK, SAMPLED, plays_as_promised, require_rehearsal, whole};
+use crate::calls::is_call_of;
 use crate::kubeadm::clusters::{Cluster, Front, cluster};
 
 fn plan(cluster: &Cluster) -> Plan {
@@ -16,19 +18,18 @@ fn as_root_a_join_that_fails_leaves_no_learner_and_the_control_plane_moves_at_th
     let mut plan = plan(&cluster(Front::Haproxy, "a", "b").in_pods());
 
     let step = plan.step("40-add-control-plane/m-b");
-    let join = step.run.iter().position(|command| command.shell.contains("kubeadm join --config")).unwrap();
+    let join = step.run.iter().position(|command| is_call_of(command, "stacked_join")).unwrap();
+    // The script of the health check has `etcd_ctl`.
     let on_the_first = |shell: &str, expect: &str| {
-        let mut command = step.preconditions.iter().find(|command| command.shell.contains("etcdctl() {")).unwrap().clone();
-        command.shell = format!("{}\n{shell}", command.shell.lines().find(|line| line.starts_with("etcdctl() {")).unwrap());
-        command.expect = Some(expect.into());
-        command
+        let check = step.preconditions.iter().find(|command| is_call_of(command, "etcd_assert_healthy")).unwrap().clone();
+        Command { shell: format!("{}\n{shell}", check.shell.rsplit_once('\n').unwrap().0), expect: Some(expect.into()), ..check }
     };
     let mut fails = step.run[join].clone();
     fails.shell =
         format!("(\n{}\n)\necho \"status $?\"", fails.shell.replace("kubeadm join --config", "mkdir -p /var/lib/etcd/member; false"));
-    fails.expect = Some("status 1".into());
-    let learner = on_the_first("etcdctl member add m-b --learner --peer-urls=https://10.40.0.12:2380", "added");
-    let is_gone = on_the_first("echo \"$(etcdctl member list | wc -l) listed\"", "1 listed");
+    fails.expect = Some("status 97".into());
+    let learner = on_the_first("etcd_ctl m-a member add m-b --learner --peer-urls=https://10.40.0.12:2380", "added");
+    let is_gone = on_the_first("echo \"$(etcd_ctl m-a member list | wc -l) listed\"", "1 listed");
     step.run = [&step.run[..join], &[learner, fails, is_gone], &step.run].concat();
     plan.seal();
     whole(&plan, &QUICK);

@@ -77,9 +77,11 @@ fn nothing_but_the_manifest_is_laid_where_the_kubelet_looks() {
     let plan = compiled(&spec());
     let shells = document(&plan).steps.iter().flat_map(|step| [&step.preconditions, &step.run, &step.verify, &step.rollback]).flatten();
     let words: Vec<String> = shells.flat_map(|command| command.shell.split_whitespace().map(str::to_owned).collect::<Vec<_>>()).collect();
-    let inside = words.iter().filter_map(|word| word.trim_matches(['\'', ';', '"']).strip_prefix("/etc/kubernetes/manifests/etcd"));
+    let inside =
+        words.iter().filter_map(|word| Some(word.trim_end_matches(['\'', ';', '"']).split_once("/etc/kubernetes/manifests/etcd")?.1));
     let strange: Vec<_> = inside.filter(|rest| *rest != ".yaml").collect();
     assert!(strange.is_empty(), "{strange:?}");
+    assert_eq!(words.iter().find(|word| word.contains("PLAN_ETCD_MANIFEST.") || word.contains("PLAN_ETCD_MANIFEST}.")), None);
 }
 
 #[test]

@@ -41,7 +41,7 @@ fn as_root_a_plan_that_is_older_than_run_sh_is_given_one_and_stays_as_it_is() {
         assert!(output.status.success(), "{output:?}");
         output.stdout
     };
-    shell("rm -r run.sh ansible steps/index; find steps -name step.sh -delete");
+    shell("rm -r run.sh ansible lib settings.sh steps/index steps/help; find steps -name step.sh -delete");
     plan.seal_without_run_files();
     let before = shell("find . | sort; cat SHA256SUMS");
     carried_out(&plan, &Options { rollbacks: Extent::Sampled, ..QUICK });

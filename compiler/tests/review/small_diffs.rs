@@ -51,6 +51,20 @@ fn git_keeps_line_endings_and_marks_generated_files() {
 }
 
 #[test]
+fn git_adds_the_whole_plan_in_a_repository_that_ignores_lib_and_env_files() {
+    let folder = tempfile::tempdir().unwrap();
+    fs::write(folder.path().join("migration.yaml"), example("k3s-replace-one")).unwrap();
+    fs::write(folder.path().join(".gitignore"), "lib/\n*.env\n").unwrap();
+    assert_eq!(replank_in(folder.path(), COMPILE).exit, 0);
+    let git = |words: &[&str]| run(Command::new("git").args(words).current_dir(folder.path()), b"").out;
+    git(&["init", "-q"]);
+    assert_eq!(git(&["ls-files", "--others", "--ignored", "--exclude-standard"]), "");
+    fs::remove_file(folder.path().join("plan/.gitignore")).unwrap();
+    let ignored = git(&["ls-files", "--others", "--ignored", "--exclude-standard"]);
+    assert!(ignored.contains("plan/lib/core.sh\n") && ignored.contains(".env\n"), "{ignored}");
+}
+
+#[test]
 fn a_gitattributes_of_the_user_is_kept() {
     let folder = with_spec();
     let path = folder.path().join("plan/.gitattributes");
@@ -103,4 +117,31 @@ fn diff_shows_english_and_reports_a_changed_translation_in_one_line() {
     let shown = text::whole(&found);
     assert!(shown.contains("\n  ~ 10-prepare/workstation: Chinese text; ") && is_english(&shown), "{shown}");
     assert!(found.steps.len() == 1 && found.steps[0].parts.is_empty());
+}
+
+#[test]
+fn diff_shows_a_changed_library_function_once() {
+    let found = difference(|older| {
+        for step in &mut older.plan.steps {
+            for command in [&mut step.preconditions, &mut step.run, &mut step.verify, &mut step.rollback].into_iter().flatten() {
+                command.shell = command.shell.replace("--command-timeout=10s", "--command-timeout=7s");
+            }
+        }
+        assert!(serde_json::to_string(&older.plan).unwrap().matches("--command-timeout=7s").count() > 10);
+    });
+    let shown = text::whole(&found);
+    assert!(found.steps.is_empty() && shown.contains("lib/etcd.sh#etcd_ctl"), "{shown}");
+    assert_eq!(shown.matches("--command-timeout=7s").count(), 1, "{shown}");
+}
+
+#[test]
+fn diff_reports_an_edited_library_file() {
+    let folder = with_spec();
+    for output in ["plan", "edited"] {
+        assert_eq!(replank_in(folder.path(), &["compile", "migration.yaml", "-o", output]).exit, 0);
+    }
+    let edit = "echo 'kube() { true; }' >> lib/kubectl.sh && sha256sum $(cut -c 67- SHA256SUMS) > sums && mv sums SHA256SUMS";
+    assert_eq!(run(Command::new("sh").args(["-c", edit]).current_dir(folder.path().join("edited")), b"").exit, 0);
+    let ran = replank_in(folder.path(), &["diff", "plan", "edited"]);
+    assert!(ran.out.contains("lib/kubectl.sh"), "{ran:?}");
 }

@@ -32,7 +32,8 @@ fn an_unknown_or_surplus_word_runs_nothing() {
 #[test]
 fn a_dry_run_lists_the_commands_and_changes_nothing() {
     let site = Site::new("dry", |_| {});
-    site.run(&["until", LAST, "--dry-run"]).says(0, &[FIRST, SECOND, LAST, "takes something away", "This was a dry run"]);
+    site.run(&["until", LAST, "--dry-run"])
+        .says(0, &[FIRST, SECOND, LAST, "This step removes a member, a node or data", "This was a dry run"]);
     site.run(&["check", "--dry-run"]).says(0, &["echo ready", "This was a dry run"]);
     assert!(!site.path("home/replank-backups").exists());
     site.run(&["until", SECOND]).says(0, &[]);

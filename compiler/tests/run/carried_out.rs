@@ -32,7 +32,7 @@ fn a_plan_is_carried_out_step_by_step_and_remembered() {
     assert_eq!(site.read("work"), "done\n");
     assert!(site.read("ssh").contains("-p 22 root@"), "{}", site.read("ssh"));
     site.run(&[SECOND]).says(1, &["is done ("]);
-    site.run(&["next"]).says(1, &["takes something away", "add --yes"]);
+    site.run(&["next"]).says(1, &["This step removes a member, a node or data", "add --yes"]);
     site.run(&["until", LAST, "--yes"]).says(0, &["The plan is carried out."]);
     site.run(&["next"]).says(0, &["The plan is carried out."]);
     let log = site.run(&["log"]);
@@ -47,7 +47,16 @@ fn a_step_that_fails_stops_the_run_and_begins_again() {
     });
     site.run(&["next"]).says(0, &[]);
     let failed = site.run(&["until", LAST, "--yes"]);
-    failed.says(1, &["FAILED", "no sign of ", "exited with 1", "Do not go on with another step", &format!("bash run.sh back {SECOND}")]);
+    failed.says(
+        1,
+        &[
+            "FAILED",
+            "no sign of ",
+            "expected exit status 0, found 1",
+            "Do not go on with another step",
+            &format!("bash run.sh back {SECOND}"),
+        ],
+    );
     site.run(&[]).says(0, &[&format!("{SECOND} was begun and is not done")]);
     fs::write(site.path("mended"), "").unwrap();
     site.run(&["until", LAST, "--yes"]).says(0, &["The plan is carried out."]);
@@ -186,4 +195,14 @@ fn a_process_that_outlives_its_command_takes_nothing_from_the_input_of_the_next(
         .unwrap();
     site.run(&["until", SECOND]).says(0, &[]);
     assert_eq!(site.read("work"), "done\ndone\n");
+}
+
+#[test]
+fn a_step_is_found_by_its_number() {
+    let site = Site::new("numbers", |_| {});
+    site.run(&["until", "2"]).says(0, &["(step 1 of 3)", "(step 2 of 3)", &format!("Next is {LAST}")]);
+    site.run(&["back", "2"]).says(0, &["It can be begun again"]);
+    for number in ["0", "02", "4"] {
+        site.run(&[number]).says(64, &["expected a step number from 1 to 3"]);
+    }
 }

@@ -27,7 +27,7 @@ fn a_playbook_and_run_sh_share_one_record() {
     site.playbook(&["--check"]).says(0, &[&format!("{FIRST} preconditions.1 on workstation: It's `echo ready`")]);
     assert!(!site.path("home/replank-backups/playbook/run").exists(), "a check begins nothing");
     site.run(&["next"]).says(0, &[]);
-    site.playbook(&[]).says(2, &["{{ x }} {% y %}", "exited with 1"]);
+    site.playbook(&[]).says(2, &["{{ x }} {% y %}", "expected exit status 0, found 1"]);
     site.run(&[]).says(0, &[&format!("{SECOND} was begun and is not done")]);
     fs::write(site.path("mended"), "").unwrap();
     site.playbook(&[]).says(2, &[&format!("Approve it with -e approve={LAST}")]);

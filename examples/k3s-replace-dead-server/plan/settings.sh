@@ -1,6 +1,6 @@
 # Made by replank 0.2.0. Change the spec, not this file.
 # The values that the functions in lib/ read. `yes` and the empty string are true and false.
-# shellcheck shell=bash disable=SC2034
+# shellcheck shell=bash disable=SC2034,SC2209
 
 LIBRARY='backup.sh core.sh etcd.sh fence.sh host.sh k3s-embedded.sh k3s.sh kubectl.sh node-deletion.sh node.sh ssh.sh step.sh workstation.sh'
 

@@ -8,5 +8,11 @@ ended() {
   return "$2"
 }
 command_not_found_handle() { return 0; }
-sleep() { :; }
+sleep() { SECONDS=$((SECONDS + 600)); }
+# In place of the library's: nothing ends the script, a wait tries once, and every machine is this one.
+strict_mode() { :; }
+fail() { :; }
+wait_until() { "${@:3}"; }
+assert_host() { export THIS_HOST=$1 THIS_ADDRESS=192.0.2.1; }
+into_machine() { (assert_host "$1"; "${@:2}"); }
 export -f ended command_not_found_handle sleep

@@ -78,11 +78,11 @@ fn collect(directory: &Path, collected: &mut Collected, complaints: &mut Vec<Str
     for step in &document.steps {
         for command in step.commands() {
             let place = format!("{}: {} on {}", directory.display(), step.id, command.on);
-            complaints.extend(
-                shells::blanks_to_fill_in(&command.shell).map(|blank| format!("{place}: {blank} is left to fill in: {}", command.shell)),
-            );
+            // The functions of a call are read once, by `library::source`.
+            let shell = command.call.as_deref().map_or_else(|| command.shell.clone(), replank::render::library::call_line);
+            complaints.extend(shells::blanks_to_fill_in(&shell).map(|blank| format!("{place}: {blank} is left to fill in: {shell}")));
             complaints.extend(listing::command(&document, command).map(|reason| format!("{place}: {reason}")));
-            collected.commands.entry(command.shell.clone()).or_insert(place);
+            collected.commands.entry(shell).or_insert(place);
         }
         for artifact in &step.artifacts {
             let path = directory.join(&artifact.path);
@@ -99,7 +99,7 @@ fn collect(directory: &Path, collected: &mut Collected, complaints: &mut Vec<Str
 }
 
 /// Kinds of text without a program that only reads them.
-const PLAIN: &[&str] = &["hosts-block", "machine-list", "node-list"];
+const PLAIN: &[&str] = &["hosts-block", "machine-list", "node-list", "setting-list"];
 
 impl Collected {
     /// Which program reads an artifact, by its name on the machine and by its kind.

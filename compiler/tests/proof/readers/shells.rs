@@ -62,9 +62,10 @@ fn shellcheck(texts: &Texts, dialect: &str) -> Vec<String> {
     complaints
 }
 
+/// SC2016 is about `$` in single quotes, which is how an argument keeps it.
 fn start(files: &[std::path::PathBuf], dialect: &str) -> std::process::Child {
     let mut command = Command::new("shellcheck");
-    command.args(["--norc", "-S", "warning", "-f", "gcc", "-s", dialect]).args(files);
+    command.args(["--norc", "-e", "SC2016", "-f", "gcc", "-s", dialect]).args(files);
     command.stdout(std::process::Stdio::piped()).stderr(std::process::Stdio::piped()).spawn().unwrap()
 }
 

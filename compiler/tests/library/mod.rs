@@ -1,0 +1,81 @@
+//! The bash library in `templates/lib`: its source, its functions with the real programs, and the ways in which a plan calls them.
+//!
+//! `bash` is the one in `PATH`, so that the same tests can run under bash 4.2 (docs/testing.md).
+
+mod calling;
+mod etcd;
+mod files;
+mod linking;
+mod messages;
+mod source;
+
+use std::fs;
+use std::os::unix::fs::PermissionsExt;
+use std::path::PathBuf;
+use std::process::{Command, Stdio};
+
+use replank::render::document::PlanDocument;
+
+use crate::house::root;
+use crate::run::site::{Ran, ended};
+
+/// A directory in which scripts run with the whole library, and with an `ssh` that stays on this machine.
+pub struct Shell {
+    directory: tempfile::TempDir,
+    settings: String,
+}
+
+impl Shell {
+    /// The machines `a`, `b` and `c` have loopback addresses.
+    pub fn new(settings: &str) -> Self {
+        let machines = "declare -A PLAN_MACHINES=([a]='127.0.0.1 root@a 22' [b]='127.0.0.2 root@b 22' [c]='127.0.0.3 root@c 22')";
+        let own = "holds_address() { true; }\nbackup_directory() { echo \"$HOME/backups\"; }";
+        let settings = format!("{machines}\n{own}\nPLAN_MIGRATION=test PLAN_STEP=phase/step THIS_HOST=a\n{settings}");
+        let shell = Self { directory: tempfile::tempdir().unwrap(), settings };
+        shell.program("ssh", "echo \"${*:1:$#-1}\" >> ssh.log\nexec bash -c \"${!#}\"");
+        shell
+    }
+
+    pub fn path(&self, name: &str) -> PathBuf {
+        self.directory.path().join(name)
+    }
+
+    pub fn program(&self, name: &str, script: &str) {
+        fs::create_dir_all(self.path("bin")).unwrap();
+        fs::write(self.path("bin").join(name), format!("#!/usr/bin/env bash\n{script}\n")).unwrap();
+        fs::set_permissions(self.path("bin").join(name), fs::Permissions::from_mode(0o755)).unwrap();
+    }
+
+    /// bash without the library.
+    pub fn bash(&self, arguments: &[&str]) -> Command {
+        let mut command = Command::new("bash");
+        let path = format!("{}:{}", self.path("bin").display(), std::env::var("PATH").unwrap());
+        command.args(arguments).current_dir(self.path("")).env("HOME", self.path("")).env("PATH", path).env_remove("REPLANK_RECORD");
+        command.stdin(Stdio::null()).stdout(Stdio::piped()).stderr(Stdio::piped());
+        command
+    }
+
+    /// Runs the script in strict mode, with the arguments as `"$@"`.
+    pub fn run_with(&self, script: &str, arguments: &[&str]) -> Ran {
+        let load = "for file in \"$0\"/*.sh; do case $file in */load.sh | */step.sh) ;; *) source \"$file\" ;; esac; done";
+        let (text, library) = (format!("{load}\n{}\nstrict_mode\n{script}", self.settings), root().join("templates/lib"));
+        ended(self.bash(&["-c", &text]).arg(library).args(arguments).spawn().unwrap())
+    }
+
+    pub fn run(&self, script: &str) -> Ran {
+        self.run_with(script, &[])
+    }
+}
+
+/// The directory and the document of every committed example plan.
+fn example_plans() -> Vec<(PathBuf, PlanDocument)> {
+    let mut directories: Vec<PathBuf> =
+        fs::read_dir(root().join("examples")).unwrap().map(|entry| entry.unwrap().path().join("plan")).collect();
+    directories.retain(|directory| directory.is_dir());
+    directories.sort();
+    let read = |directory: PathBuf| {
+        let plan = serde_json::from_str(&fs::read_to_string(directory.join("plan.json")).unwrap()).unwrap();
+        (directory, plan)
+    };
+    directories.into_iter().map(read).collect()
+}

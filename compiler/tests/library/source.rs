@@ -1,0 +1,106 @@
+//! The text of the library and of the scripts that call it.
+
+use std::collections::BTreeSet;
+use std::fs;
+use std::path::{Path, PathBuf};
+use std::process::Command;
+
+use replank::render::library::{defined_name, functions};
+
+use super::example_plans;
+use crate::house::{files, root};
+
+const LONGEST_LINE: usize = 160;
+
+/// The complaints of shellcheck at its default level.
+fn shellcheck(paths: &[PathBuf]) -> String {
+    let output = Command::new("shellcheck").args(["--norc", "--format=gcc"]).args(paths).output().unwrap();
+    assert!(output.stderr.is_empty(), "{}", String::from_utf8_lossy(&output.stderr));
+    String::from_utf8_lossy(&output.stdout).into_owned()
+}
+
+fn scripts(plan: &Path) -> Vec<(String, String)> {
+    let all = files(plan.strip_prefix(root()).unwrap().to_str().unwrap());
+    all.into_iter().filter(|(path, _)| path.ends_with(".sh")).collect()
+}
+
+#[test]
+fn shellcheck_accepts_the_library_and_every_script_of_the_examples() {
+    let plans = example_plans().into_iter().flat_map(|(plan, _)| scripts(&plan)).filter(|(path, _)| !path.contains("/plan/lib/"));
+    // run.sh differs only in its name for the migration.
+    let mut has_runner = false;
+    let plans = plans.filter(|(path, _)| !path.ends_with("/run.sh") || !std::mem::replace(&mut has_runner, true));
+    let paths: Vec<PathBuf> = files("templates/lib").into_iter().chain(plans).map(|(path, _)| root().join(path)).collect();
+    assert_eq!(shellcheck(&paths), "");
+}
+
+#[test]
+fn shellcheck_finds_an_error_that_is_planted_in_a_function_or_a_command() {
+    let step = "examples/kubeadm-workers/plan/steps/10-prepare/workstation/step.sh";
+    let directory = tempfile::tempdir().unwrap();
+    for (path, right, wrong) in
+        [("templates/lib/backup.sh", "mv -f \"$1.part\"", "mv -f $1.part"), (step, "-- record_start", "-- record_start $1")]
+    {
+        let text = fs::read_to_string(root().join(path)).unwrap();
+        fs::write(directory.path().join("planted.sh"), text.replacen(right, wrong, 1)).unwrap();
+        assert!(shellcheck(&[directory.path().join("planted.sh")]).contains("SC2086"), "{path}");
+    }
+}
+
+/// shellcheck takes a misspelt function for a program. No program that the library runs has an underscore in its name.
+#[test]
+fn every_function_that_is_named_exists_and_every_function_is_used() {
+    let templates = files("templates");
+    let is_in_a_name = |next: char| next.is_ascii_alphanumeric() || next == '_';
+    let mut used = BTreeSet::new();
+    for (path, text) in templates.iter().filter(|(path, _)| path.starts_with("templates/lib/") || path.starts_with("templates/steps/")) {
+        for line in text.lines().filter(|line| !line.trim_start().starts_with('#')) {
+            used.extend(line[defined_name(line).map_or(0, str::len)..].split(|next| !is_in_a_name(next)));
+            let starts = line.split([';', '(', '|']).chain(line.split("&& ").skip(1)).chain(line.split("call: ").skip(1));
+            let first_words =
+                starts.filter_map(|rest| rest.split_whitespace().find(|word| !["if", "!", "then", "else", "do", "{"].contains(word)));
+            let is_code = path.ends_with(".sh") && !path.ends_with("/step.sh") || line.contains("call: ");
+            for word in first_words
+                .filter(|word| is_code && word.contains('_') && word.chars().all(|next| is_in_a_name(next) && !next.is_uppercase()))
+            {
+                assert!(
+                    functions().contains_key(word)
+                        || text.contains(&format!("function {word}("))
+                        || line.contains(&format!("{word} ="))
+                        || word == "use_backend",
+                    "{path}: {word}"
+                );
+            }
+        }
+    }
+    // A setting selects some functions by their prefix.
+    let is_used = |name: &str| used.contains(name) || name.match_indices('_').any(|(at, _)| used.contains(&name[at..]));
+    assert_eq!(functions().keys().filter(|name| !is_used(name)).collect::<Vec<_>>(), [&""; 0]);
+}
+
+#[test]
+fn every_function_is_documented_and_defined_once() {
+    let (library, mut names) = (files("templates/lib"), BTreeSet::new());
+    for name in library.iter().flat_map(|(_, text)| text.lines()).filter_map(defined_name) {
+        assert!(names.insert(name), "{name} is defined twice");
+    }
+    for (name, function) in functions() {
+        assert!(function.documentation.starts_with(&format!("# {name}")), "{}: {name} has no comment", function.file);
+        assert!(function.definition.ends_with(['}', ')']), "{}: {name} contains an empty line", function.file);
+    }
+}
+
+#[test]
+fn the_steps_of_the_examples_are_short() {
+    let lines = |example: &str| -> usize {
+        let all = scripts(&root().join("examples").join(example).join("plan"));
+        all.iter().filter(|(path, _)| path.contains("/steps/") && path.ends_with("/step.sh")).map(|(_, text)| text.lines().count()).sum()
+    };
+    assert!(lines("kubeadm-stacked-replace") <= 800 && lines("k3s-external-etcd") <= 1_800);
+    let plans = ["kubeadm-stacked-replace", "k3s-external-etcd"]
+        .into_iter()
+        .flat_map(|name| scripts(&root().join("examples").join(name).join("plan")));
+    for (path, text) in files("templates/lib").into_iter().chain(plans) {
+        assert_eq!(text.lines().find(|line| line.chars().count() > LONGEST_LINE), None, "{path}");
+    }
+}
