@@ -60,8 +60,8 @@ pub fn pattern(text: &str) -> String {
 
 /// A text as one word of bash, on one line.
 pub fn quoted(text: &str) -> String {
-    let is_plain = |character: char| character.is_ascii_alphanumeric() || "-_./:@,=+".contains(character);
-    if !text.is_empty() && text.chars().all(is_plain) {
+    let is_plain = |byte: &u8| byte.is_ascii_alphanumeric() || matches!(byte, b'-' | b'_' | b'.' | b'/' | b':' | b'@' | b',' | b'=' | b'+');
+    if !text.is_empty() && text.as_bytes().iter().all(is_plain) {
         return text.to_owned();
     }
     format!("'{}'", text.replace(['\n', '\r', '\t'], " ").replace('\'', "'\\''"))

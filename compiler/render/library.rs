@@ -3,8 +3,8 @@
 //! `link_definitions` in `lib/ssh.sh` follows the same rules at run time: a word that is the name of a function or a setting refers to it, and a
 //! word with a leading underscore continues the value of the setting before it.
 
-use std::collections::BTreeMap;
-use std::sync::LazyLock;
+use std::collections::{BTreeMap, BTreeSet};
+use std::sync::{LazyLock, OnceLock};
 
 use indexmap::{IndexMap, IndexSet};
 
@@ -39,7 +39,41 @@ pub struct Function {
     /// The comment lines above it.
     pub documentation: &'static str,
     pub definition: &'static str,
-    words: Vec<&'static str>,
+    references: OnceLock<Vec<Reference>>,
+}
+
+/// A word of a definition that the linker follows.
+enum Reference {
+    Function(&'static str, &'static Function),
+    Setting(&'static str),
+    /// A function whose name is the value of a setting, followed by a suffix.
+    Selected(&'static str, &'static str),
+}
+
+impl Function {
+    /// They are found once: every command of every plan is linked.
+    fn references(&self) -> &[Reference] {
+        self.references.get_or_init(|| {
+            let all = words(self.definition).zip(std::iter::once("").chain(words(self.definition)));
+            let mut seen = BTreeSet::new();
+            let reference = |(word, previous): (&'static str, &'static str)| {
+                if word.starts_with('_') {
+                    is_setting(previous).then_some(Reference::Selected(previous, word))
+                } else if !seen.insert(word) {
+                    None
+                } else if is_setting(word) {
+                    Some(Reference::Setting(word))
+                } else {
+                    functions().get(word).map(|function| Reference::Function(word, function))
+                }
+            };
+            all.filter_map(reference).collect()
+        })
+    }
+}
+
+fn is_setting(word: &str) -> bool {
+    word.starts_with("PLAN_") && word != "PLAN_"
 }
 
 static FUNCTIONS: LazyLock<BTreeMap<&'static str, Function>> = LazyLock::new(|| {
@@ -67,7 +101,7 @@ fn functions_in(file: &'static str, text: &'static str) -> impl Iterator<Item = 
         let comments: usize = block.split_inclusive('\n').take_while(|line| line.starts_with('#')).map(str::len).sum();
         let (documentation, definition) = block.trim_end().split_at_checked(comments)?;
         let name = defined_name(definition)?;
-        Some((name, Function { file, documentation, definition, words: words(definition).collect() }))
+        Some((name, Function { file, documentation, definition, references: OnceLock::new() }))
     })
 }
 
@@ -82,7 +116,7 @@ fn is_in_a_word(character: char) -> bool {
 
 /// `kube-proxy` and `.kube` do not name the function `kube`. The name of a setting ends before such a character.
 fn words(text: &str) -> impl Iterator<Item = &str> {
-    let words = text.split(|character| !is_in_a_word(character) && !".-".contains(character)).filter(|word| !word.is_empty());
+    let words = text.split(|character| !is_in_a_word(character) && !matches!(character, '.' | '-')).filter(|word| !word.is_empty());
     words.map(|word| word.split_once(['.', '-']).map(|(name, _)| name).filter(|name| name.starts_with("PLAN_")).unwrap_or(word))
 }
 
@@ -112,17 +146,15 @@ impl Linked {
         for word in words(&start).chain(call.iter().flat_map(|argument| words(argument))) {
             self.add_function(word);
         }
-        while let Some((_, function)) = self.functions.get_index(next) {
-            let (function, mut prefix) = (*function, "");
-            for word in &function.words {
-                if word.starts_with('_') {
-                    self.add_function(&format!("{prefix}{word}"));
-                } else if word.starts_with("PLAN_") && *word != "PLAN_" {
-                    self.settings.insert(word);
-                } else {
-                    self.add_function(word);
+        while let Some((_, &function)) = self.functions.get_index(next) {
+            for reference in function.references() {
+                match reference {
+                    Reference::Function(name, function) => _ = self.functions.insert(name, function),
+                    Reference::Setting(name) => _ = self.settings.insert(name),
+                    Reference::Selected(name, suffix) => {
+                        self.add_function(&format!("{}{suffix}", settings.get(*name).map_or("", String::as_str)));
+                    }
                 }
-                prefix = settings.get(*word).map_or("", String::as_str);
             }
             next += 1;
         }
