@@ -177,7 +177,7 @@ k3s_copy_registries() {
 k3s_file_state() { if [ -e "$1" ]; then echo "has $(uname -m)"; else echo "lacks $(uname -m)"; fi; }
 
 # k3s_provide_file check|copy PATH script|program|optional SERVERS SUPPLIERS: on the workstation. Servers that lack the file get it from any machine
-# that has it. `curl | sh` leaves no install script, and k3s contains no etcdctl.
+# that has it; an existing file is never replaced. `curl | sh` leaves no install script, and k3s contains no etcdctl.
 k3s_provide_file() {
   local name state lacking='' source='' architectures=''
   for name in ${4//,/ } ${5//,/ }; do
@@ -190,7 +190,9 @@ k3s_provide_file() {
   [ "$3" = script ] || [ "$(sort -u <<< "$architectures" | wc -w)" = 1 ] || fail 'one architecture' "${architectures%?}" "put $2 on each server"
   for name in $lacking; do
     echo "$name gets $2 from $source"
-    if [ "$1" = copy ]; then copy_file "$source" "$name" "$2" 0755; fi
+    [ "$1" = copy ] || continue
+    copy_file "$source" "$name" "$2" 0755 "$2.replank-part"
+    on_machine "$name" mv -n "$2.replank-part" "$2"
   done
 }
 
