@@ -88,18 +88,19 @@ etcd_pod_stage_member_list() {
   install -m 0600 "$next" "$PLAN_ETCD_STAGED"
 }
 
-# etcd_pod_restart_with FILE: the old container exits before the new one starts.
-etcd_pod_restart_with() {
+# etcd_pod_stop_and_stage FILE: the old container exits before the new one starts.
+etcd_pod_stop_and_stage() {
   etcd_pod_retire ended
   install -m 0600 "$1" "$PLAN_ETCD_STAGED"
-  etcd_pod_start
 }
 
 # etcd_pod_restart: restarts the member with the staged manifest.
 etcd_pod_restart() {
-  if [ ! -e "$PLAN_ETCD_STAGED" ]; then etcd_pod_start; return; fi
-  mv -f "$PLAN_ETCD_STAGED" "$(backup_directory)/etcd.yaml.next"
-  etcd_pod_restart_with "$(backup_directory)/etcd.yaml.next"
+  if [ -e "$PLAN_ETCD_STAGED" ]; then
+    mv -f "$PLAN_ETCD_STAGED" "$(backup_directory)/etcd.yaml.next"
+    etcd_pod_stop_and_stage "$(backup_directory)/etcd.yaml.next"
+  fi
+  etcd_pod_start
 }
 
 # etcd_pod_assert_member_list LIST
@@ -116,6 +117,7 @@ etcd_pod_restore() {
   backup=$(backup_directory)/etcd.yaml
   rm -f "$PLAN_ETCD_STAGED"
   [ -e "$backup" ] || return 0
-  if cmp -s "$backup" "$PLAN_ETCD_MANIFEST"; then etcd_pod_start; else etcd_pod_restart_with "$backup"; fi
+  cmp -s "$backup" "$PLAN_ETCD_MANIFEST" || etcd_pod_stop_and_stage "$backup"
+  etcd_pod_start
   mark_restored "$backup"
 }
