@@ -152,6 +152,18 @@ pub fn render(input: &Input<'_>) -> Result<Tree, RenderError> {
     Ok(tree)
 }
 
+/// Renders only `plan.json`, without its `scripts`, and the files of the steps.
+///
+/// # Errors
+/// Only for a bug in our own templates.
+pub fn render_steps(input: &Input<'_>) -> Result<Tree, RenderError> {
+    let head = assemble::document(input)?;
+    let renderer = Renderer { engine: Engine::shared()?, plan: &head };
+    let Gathered { mut tree, plan_text, .. } = steps(renderer, input, json::PlanText::begin(&head)?)?;
+    tree.files.insert(PLAN.into(), plan_text.end(&indexmap::IndexMap::new())?.into_text());
+    Ok(tree)
+}
+
 /// What is there of a plan while its steps are written.
 struct Gathered {
     tree: Tree,

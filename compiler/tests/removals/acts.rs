@@ -2,6 +2,9 @@
 //!
 //! Nothing here knows who needs what. Programs with rules of their own stand in `outside`.
 
+use std::collections::BTreeSet;
+use std::sync::LazyLock;
+
 use super::outside;
 use super::settings::Settings;
 use super::walk::{Call, SHIPPED};
@@ -39,121 +42,17 @@ pub enum Act {
 }
 
 /// Programs that take nothing away that a role needs: they ask, wait, make something new, or change one value in a file that stays.
-const HARMLESS: &[&str] = &[
-    ".",
-    ":",
-    "[",
-    "[[",
-    "awk",
-    "base64",
-    "basename",
-    "break",
-    "cat",
-    "cd",
-    "chmod",
-    "chown",
-    "cksum",
-    "cmp",
-    "comm",
-    "command",
-    "continue",
-    "crictl",
-    "curl",
-    "cut",
-    "date",
-    "df",
-    "diff",
-    "dirname",
-    "docker",
-    "du",
-    "echo",
-    "env",
-    "etcd",
-    "etcdctl",
-    "etcdutl",
-    "exec",
-    "exit",
-    "export",
-    "expr",
-    "false",
-    "file",
-    "find",
-    "findmnt",
-    "flock",
-    "fold",
-    "free",
-    "getent",
-    "getenforce",
-    "grep",
-    "head",
-    "hostname",
-    "hostnamectl",
-    "id",
-    "ip",
-    "ip6tables-save",
-    "iptables-save",
-    "join",
-    "journalctl",
-    "k3s",
-    "keepalived",
-    "kubectl",
-    "ls",
-    "lsattr",
-    "lsblk",
-    "md5sum",
-    "mkdir",
-    "mktemp",
-    "mountpoint",
-    "haproxy",
-    "nginx",
-    "nl",
-    "nproc",
-    "openssl",
-    "paste",
-    "pgrep",
-    "ping",
-    "printf",
-    "ps",
-    "pwd",
-    "python",
-    "python3",
-    "readlink",
-    "realpath",
-    "return",
-    "rmdir",
-    "scp",
-    "sed",
-    "seq",
-    "set",
-    "sha256sum",
-    "sleep",
-    "sort",
-    "split",
-    "ss",
-    "stat",
-    "sync",
-    "sysctl",
-    "systemd-analyze",
-    "tail",
-    "test",
-    "touch",
-    "tr",
-    "true",
-    "type",
-    "ulimit",
-    "umask",
-    "uname",
-    "uniq",
-    "unset",
-    "unzip",
-    "useradd",
-    "wait",
-    "wc",
-    "which",
-    "xxd",
-    "zcat",
-    "{}",
-];
+const HARMLESS: &str = ". : awk base64 basename cat cd chmod chown cksum cmp comm command crictl curl cut date df diff dirname docker \
+    du env etcd etcdctl etcdutl exec expr file find findmnt flock fold free getent getenforce grep head hostname \
+    hostnamectl id ip ip6tables-save iptables-save join journalctl k3s keepalived kubectl ls lsattr lsblk md5sum \
+    mkdir mktemp mountpoint haproxy nginx nl nproc openssl paste pgrep ping printf ps pwd python python3 readlink \
+    realpath rmdir scp sed seq set sha256sum sleep sort split ss stat sync sysctl systemd-analyze tail test touch \
+    tr true type ulimit umask uname uniq unset unzip useradd wait wc which xxd zcat {}";
+
+fn is_harmless(program: &str) -> bool {
+    static PROGRAMS: LazyLock<BTreeSet<&str>> = LazyLock::new(|| HARMLESS.split(' ').collect());
+    PROGRAMS.contains(program)
+}
 
 /// What one call does. Empty for programs that take nothing away.
 pub fn of(call: &Call, settings: &Settings<'_>) -> Vec<Act> {
@@ -188,13 +87,9 @@ pub fn of(call: &Call, settings: &Settings<'_>) -> Vec<Act> {
         ),
         "tar" => acts.extend(archived(rest)),
         "systemctl" => acts.extend(service(rest)),
-        // Every process of which the machine says that it is a pod's.
-        "kill" if plain == ["[0-9]*"] && call.known.iter().any(|known| **known == *"grep -qs kubepods \"/proc/[0-9]*/cgroup\"") => {
-            acts.push(Act::EndsPods);
-        }
         // keepalived and HAProxy reload.
         "kill" if rest.first().is_some_and(|signal| ["-HUP", "-USR2"].contains(&signal.as_str())) => {}
-        "nsenter" if plain.get(1).is_some_and(|inner| HARMLESS.contains(inner) || inner.ends_with("/check_apiserver.sh")) => {}
+        "nsenter" if plain.get(1).is_some_and(|inner| is_harmless(inner) || inner.ends_with("/check_apiserver.sh")) => {}
         "kill" | "pkill" | "killall" => acts.extend(plain.iter().map(|process| killed(process))),
         // Which package a file is of.
         "rpm" if rest.first().is_some_and(|option| option.starts_with("-q")) => {}
@@ -232,7 +127,7 @@ pub fn of(call: &Call, settings: &Settings<'_>) -> Vec<Act> {
         "ip" if plain.iter().any(|word| ["del", "delete", "flush"].contains(word)) => acts.push(Act::Unclear),
         // etcdutl or etcdctl, whichever is installed.
         _ if is_open(program) && plain.starts_with(&["snapshot", "status"]) => {}
-        _ if HARMLESS.contains(&program) => {}
+        _ if is_harmless(program) => {}
         _ => acts.extend(outside::of(program, rest, &call.on, settings).unwrap_or(vec![Act::Unclear])),
     }
     let started: Vec<Act> = acts.iter().filter_map(|act| started_pod(act, settings)).collect();

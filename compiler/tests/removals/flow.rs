@@ -1,265 +1,265 @@
-//! Control flow: lists, conditions and loops.
+//! Control flow: lists, conditions, loops and `set -e`.
 //!
-//! In a library call, a condition on known values selects one branch, and `return` or `exit` ends a path. Otherwise every branch is followed.
+//! A condition on known values selects one branch; otherwise every branch is followed. A statement that no path reaches is not read.
 
-use std::sync::Arc;
+use std::rc::Rc;
 
-use super::expansion::{matches, pattern};
+use super::expansion::{ELEMENT, UNKNOWN, guessed, is_certain, is_match};
 use super::shell::{Command, Joined, List, Statement};
 use super::walk::{Scope, Walk};
-use super::words::{self, UNKNOWN};
 
-/// What a statement has ended.
+/// How a path ends early.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum End {
-    Iteration,
+    Continue,
+    Break,
     Return,
-    Script,
+    Exit,
 }
 
-type Output = Option<Arc<str>>;
+/// The status of each path that leads to one point.
+type Paths = Vec<Option<bool>>;
 
 impl Walk<'_> {
-    pub fn list(&mut self, list: &List, scope: &mut Scope) -> Output {
-        let around = scope.known.len();
-        let (mut output, mut may_have_printed) = (None, false);
-        for chain in list.chunk_by(|_, next| next.joined != Joined::Then) {
-            if scope.end.is_some() {
-                break;
+    pub fn end(&mut self, kind: End, status: Option<bool>) {
+        self.ended.push((kind, status));
+        self.is_reached = false;
+    }
+
+    fn join(&mut self, paths: &Paths) {
+        self.is_reached = !paths.is_empty();
+        self.status = paths.first().copied().flatten().filter(|first| paths.iter().all(|path| *path == Some(*first)));
+    }
+
+    /// Follows code, and continues with the paths that reach its end or leave it as `kind`.
+    pub fn catch(&mut self, kind: End, follow: impl FnOnce(&mut Self)) {
+        let (first, before) = (self.ended.len(), self.scope.clone());
+        follow(self);
+        if self.ended.len() > first {
+            let mut paths: Paths = self.ended.extract_if(first.., |end| end.0 == kind).map(|end| end.1).collect();
+            paths.extend(self.is_reached.then_some(self.status));
+            if paths.len() > 1 {
+                self.merge(&before, true);
             }
-            output = self.chain(chain, scope);
-            if may_have_printed {
-                output = self.estimated(output, scope);
-            }
-            may_have_printed |= !chain.iter().all(is_silent);
-            if chain.iter().any(may_end) {
-                scope.known.push(Arc::from(words::filled(&written(chain), scope)));
-            }
+            self.join(&paths);
         }
-        scope.known.truncate(around);
+    }
+
+    /// Returns what a subshell prints. It changes nothing in this shell but the status.
+    pub fn subshell(&mut self, follow: impl FnOnce(&mut Self)) -> String {
+        let outer = (self.scope.clone(), std::mem::take(&mut self.printed), std::mem::take(&mut self.ended));
+        let locals = self.locals.len();
+        follow(self);
+        self.join(&self.ended.iter().map(|end| end.1).chain(self.is_reached.then_some(self.status)).collect());
+        let output = std::mem::take(&mut self.printed);
+        self.locals.truncate(locals);
+        ((self.scope, self.printed, self.ended), self.is_reached) = (outer, true);
         output
     }
 
-    /// Pipelines that are joined by `&&` and `||`.
-    fn chain(&mut self, chain: &[Statement], scope: &mut Scope) -> Output {
-        let (held, passed) = (scope.known.len(), scope.passed.len());
-        let (mut output, mut previous): (Output, &str) = (None, "");
-        for pipeline in chain.chunk_by(|_, next| next.joined == Joined::Piped) {
-            let joined = pipeline[0].joined;
-            let needs = joined == Joined::IfDone;
-            if joined == Joined::Then || scope.status == Some(needs) {
-                output = self.pipeline(pipeline, scope);
-            } else if scope.status.is_none() {
-                scope.known.push(Arc::from(format!("{}{}", if needs { "" } else { "not: " }, words::filled(previous, scope))));
-                let before = output.take().filter(|_| !needs);
-                output = self.possibly(scope, |walk, scope| walk.pipeline(pipeline, scope)).or(before);
-                output = self.estimated(output, scope);
-            }
-            previous = &pipeline[pipeline.len() - 1].text;
-            if scope.end.is_some() {
-                break;
-            }
-        }
-        scope.known.truncate(held);
-        if chain.len() > 1 {
-            scope.forget_assertions(passed);
-        }
-        output
-    }
-
-    fn pipeline(&mut self, pipeline: &[Statement], scope: &mut Scope) -> Output {
-        let mut output = scope.input.clone();
-        for statement in pipeline {
-            scope.status = None;
-            output = self.statement(statement, scope, output);
-            if pipeline.len() > 1 || statement.text.starts_with('(') {
-                (scope.end, scope.status) = (None, None);
-            }
-        }
-        if pipeline[0].text.starts_with("! ") {
-            scope.status = scope.status.map(|status| !status);
-        }
-        output
-    }
-
-    /// Follows code that may not run. Afterwards, the variables that it has changed are unknown.
-    pub fn possibly(&mut self, scope: &mut Scope, follow: impl FnOnce(&mut Self, &mut Scope) -> Output) -> Output {
-        if !scope.is_linked() {
-            return follow(self, scope);
-        }
-        let (before, passed) = (scope.variables.clone(), scope.passed.len());
-        let output = follow(self, scope);
-        if scope.end.take() == Some(End::Script) {
-            scope.variables = before;
+    /// Follows code that may not run, and adds its path to `paths` unless it ends early.
+    fn possibly(&mut self, paths: &mut Paths, follow: impl FnOnce(&mut Self)) {
+        let (before, printed, ended) = (self.scope.clone(), self.printed.len(), self.ended.len());
+        follow(self);
+        if !self.is_reached && self.ended[ended..].iter().all(|end| *end == (End::Exit, Some(false))) {
+            self.scope = before;
+            self.printed.truncate(printed);
         } else {
-            for (_, value) in scope.variables.iter_mut().filter(|(name, value)| before.get(*name) != Some(value)) {
-                UNKNOWN.clone_into(value);
+            self.merge(&before, true);
+            let output = guessed(&self.printed.split_off(printed));
+            self.printed += &output;
+        }
+        paths.extend(self.is_reached.then_some(self.status));
+        self.is_reached = true;
+    }
+
+    /// A variable that may have changed is unknown. With `guesses`, one that was empty or has got more words keeps them as guesses.
+    fn merge(&mut self, before: &Scope, guesses: bool) {
+        self.scope.is_strict &= before.is_strict;
+        if guesses && before.arguments != self.scope.arguments {
+            self.scope.arguments = Rc::from([UNKNOWN.to_owned()]);
+        }
+        if Rc::ptr_eq(&before.variables, &self.scope.variables) || before.variables == self.scope.variables {
+            return;
+        }
+        for (name, value) in Rc::make_mut(&mut self.scope.variables) {
+            let old = before.variables.get(name).map_or("", String::as_str);
+            if old != value {
+                let added = value.strip_prefix(old).filter(|added| old.is_empty() || added.starts_with(' ') || added.starts_with(ELEMENT));
+                *value = added.filter(|_| guesses).map_or_else(|| UNKNOWN.to_owned(), |added| format!("{old}{}", guessed(added)));
             }
         }
-        scope.passed.truncate(passed);
-        scope.status = None;
-        output
     }
 
-    fn under(&mut self, condition: String, list: &List, scope: &mut Scope) -> Output {
-        scope.known.push(Arc::from(condition));
-        let output = self.possibly(scope, |walk, scope| walk.list(list, scope));
-        scope.known.pop();
-        output
+    fn tested(&mut self, follow: impl FnOnce(&mut Self)) {
+        let outer = std::mem::replace(&mut self.scope.is_tested, true);
+        follow(self);
+        self.scope.is_tested = outer;
     }
 
-    pub fn compound(&mut self, command: &Command, scope: &mut Scope) -> Output {
-        let output = match command {
-            Command::Simple(_) => None,
-            Command::Group(body) => self.list(body, scope),
-            Command::Function { name, body } => scope.functions.insert(name.clone(), Arc::new(body.clone())).and(None),
-            Command::If { branches, otherwise } => self.branches(branches, otherwise, scope),
-            Command::Case { word, arms } => self.case(word, arms, scope),
-            Command::For { name, words, body } => self.each(name, words, body, scope),
-            Command::While { condition, body } => self.repeated(condition, body, scope),
-        };
-        scope.status = None;
-        output.filter(|_| scope.is_linked())
-    }
-
-    fn branches(&mut self, branches: &[(List, List)], otherwise: &List, scope: &mut Scope) -> Output {
-        let depth = scope.known.len();
-        let (mut outputs, mut last) = (Vec::new(), otherwise);
-        for (condition, body) in branches {
-            let passed = scope.passed.len();
-            self.list(condition, scope);
-            scope.forget_assertions(passed);
-            if scope.status == Some(true) {
-                last = body;
-                break;
+    pub fn list(&mut self, list: &[Statement]) {
+        let mut start = 0;
+        while start < list.len() && self.is_reached {
+            let end = start + 1 + list[start + 1..].iter().take_while(|next| next.joined == Joined::Piped).count();
+            let (pipeline, is_last) = (&list[start..end], list.get(end).is_none_or(|next| next.joined == Joined::Then));
+            let needs = pipeline[0].joined == Joined::IfDone;
+            if pipeline[0].joined == Joined::Then || self.status == Some(needs) {
+                self.pipeline(pipeline, is_last);
+            } else if self.status.is_none() {
+                let mut paths = vec![Some(!needs)];
+                self.possibly(&mut paths, |walk| walk.pipeline(pipeline, is_last));
+                self.join(&paths);
             }
-            if scope.status.is_none() {
-                let text = words::filled(&written(condition), scope);
-                outputs.push(self.under(text.clone(), body, scope));
-                scope.known.push(Arc::from(format!("not: {text}")));
-            }
+            start = end;
         }
-        let output = if outputs.is_empty() {
-            self.list(last, scope)
+    }
+
+    /// `is_last` is false before `&&` and `||`.
+    fn pipeline(&mut self, pipeline: &[Statement], is_last: bool) {
+        let first = &pipeline[0];
+        if first.text.starts_with("! ") {
+            self.tested(|walk| walk.piped(pipeline));
+            self.status = self.status.map(|status| !status);
+        } else if is_last {
+            self.piped(pipeline);
+            if pipeline.len() > 1 || matches!(first.command, Command::Simple(_)) || first.text.starts_with('(') {
+                self.exit_on_failure();
+            }
         } else {
-            self.possibly(scope, |walk, scope| walk.list(last, scope));
-            let only = outputs.pop().flatten().filter(|_| outputs.is_empty() && last.is_empty());
-            self.estimated(only, scope)
-        };
-        scope.known.truncate(depth);
-        output
+            self.tested(|walk| walk.piped(pipeline));
+        }
     }
 
-    fn case(&mut self, word: &str, arms: &[(String, List)], scope: &mut Scope) -> Output {
-        let value = if scope.is_linked() { self.text(word, scope) } else { UNKNOWN.to_owned() };
-        let mut is_decided = self.is_certain(&value);
-        for (patterns, body) in arms {
-            is_decided &= !patterns.contains(['$', '[', '\\']);
-            if !is_decided {
-                self.under(format!("case {} in {patterns}", words::filled(word, scope)), body, scope);
-            } else if patterns.split('|').any(|one| matches(&pattern(one.trim()), &value)) {
-                return self.list(body, scope);
+    pub fn exit_on_failure(&mut self) {
+        if self.is_reached && self.scope.is_strict && !self.scope.is_tested && self.status != Some(true) {
+            if self.ended.last() != Some(&(End::Exit, Some(false))) || self.status.is_some() {
+                self.ended.push((End::Exit, Some(false)));
             }
+            (self.is_reached, self.status) = (self.status.is_none(), Some(true));
         }
-        None
     }
 
-    fn each(&mut self, name: &str, words: &[String], body: &List, scope: &mut Scope) -> Output {
-        let values: Vec<String> = words.iter().flat_map(|word| self.fields(word, scope)).collect();
-        let may_skip = body.iter().any(|statement| ["continue", "break"].iter().any(|word| statement.text.contains(word)));
-        let mut printed = Some(String::new());
-        for value in values {
-            let is_certain = !may_skip && self.is_certain(&value);
-            scope.variables.insert(name.to_owned(), value);
-            let output = if is_certain { self.list(body, scope) } else { self.possibly(scope, |walk, scope| walk.list(body, scope)) };
-            printed = printed.zip(output).map(|(printed, output)| format!("{printed}{output}\n"));
-            if scope.end.is_some() {
-                return None;
-            }
-        }
-        self.estimated(printed.map(Arc::from), scope)
-    }
-
-    /// `while read` iterates over known lines. Any other loop is followed once, and again if that has changed a variable.
-    fn repeated(&mut self, condition: &List, body: &List, scope: &mut Scope) -> Output {
-        let names = match condition.first().map(|first| &first.command) {
-            Some(Command::Simple(words)) => words::read_into(words),
-            _ => None,
-        };
-        let lines = scope.input.take();
-        if let Some((names, lines)) = names.zip(lines) {
-            for line in lines.lines() {
-                words::read(&names, line, scope);
-                self.possibly(scope, |walk, scope| walk.list(body, scope));
-            }
-            return None;
-        }
-        for _ in 0..2 {
-            let before = scope.variables.clone();
-            self.possibly(scope, |walk, scope| {
-                walk.list(condition, scope);
-                walk.list(body, scope)
+    /// Every strict command has `pipefail`.
+    fn piped(&mut self, pipeline: &[Statement]) {
+        let [first, between @ .., last] = pipeline else { return self.statement(&pipeline[0]) };
+        let mut output = self.subshell(|walk| walk.statement(first));
+        let mut status = self.status;
+        for statement in between.iter().chain([last]) {
+            output = self.subshell(|walk| {
+                (walk.scope.input, walk.scope.reads_step_file) = (output.into(), false);
+                walk.statement(statement);
             });
-            if !scope.is_linked() || before == scope.variables {
-                break;
+            status = if self.scope.is_strict { both(status, self.status) } else { self.status };
+        }
+        self.printed_by(|walk| walk.printed = output);
+        self.status = status;
+    }
+
+    pub fn compound(&mut self, statement: &Statement) {
+        match &statement.command {
+            Command::Simple(_) => {}
+            Command::Group(body) if statement.text.trim_start_matches("! ").starts_with('(') => self.printed_by(|walk| walk.list(body)),
+            Command::Group(body) => self.list(body),
+            Command::Function { name, body } => {
+                Rc::make_mut(&mut self.scope.functions).insert(name.clone(), Rc::new(body.clone()));
+                self.status = Some(true);
+            }
+            Command::If { branches, otherwise } => self.choose(branches, otherwise, |walk, condition| {
+                walk.tested(|walk| walk.list(condition));
+                walk.status
+            }),
+            Command::Case { word, arms } => {
+                let value = self.text(word);
+                self.choose(arms, &[], |walk, patterns| is_match(&walk.pattern(patterns), &value));
+            }
+            Command::For { name, words, body } => self.catch(End::Break, |walk| walk.each(name, words, body)),
+            Command::While { condition, body } => {
+                self.catch(End::Break, |walk| walk.repeat(condition, statement.text.starts_with("until"), body));
             }
         }
-        None
     }
 
-    /// Marks output that may differ at run time. It can name a file or a member, but does not decide a condition.
-    pub fn estimated(&mut self, output: Output, scope: &Scope) -> Output {
-        if !scope.is_linked() {
-            return output;
+    /// Follows every branch that may be the first one whose condition holds.
+    fn choose<T>(&mut self, branches: &[(T, List)], otherwise: &[Statement], holds: impl Fn(&mut Self, &T) -> Option<bool>) {
+        let (mut paths, mut last) = (Paths::new(), otherwise);
+        for (condition, body) in branches {
+            match holds(self, condition) {
+                _ if !self.is_reached => return self.join(&paths),
+                Some(true) => {
+                    last = body;
+                    break;
+                }
+                Some(false) => {}
+                None => self.possibly(&mut paths, |walk| walk.branch(body)),
+            }
         }
-        let output = output.filter(|text| !text.trim().is_empty())?;
-        self.estimates.insert(output.trim().to_owned());
-        Some(output)
+        if paths.is_empty() {
+            return self.branch(last);
+        }
+        self.possibly(&mut paths, |walk| walk.branch(last));
+        self.join(&paths);
     }
 
-    pub fn is_certain(&self, value: &str) -> bool {
-        // The placeholder of a process contains the name of its program, which is known.
-        let is_estimated = |estimate: &String| (estimate.contains(value) && !estimate.starts_with("process:")) || value.contains(estimate);
-        value.is_empty() || !(value.contains(UNKNOWN) || value.contains(['*', '?']) || self.estimates.iter().any(is_estimated))
+    fn branch(&mut self, body: &[Statement]) {
+        self.status = Some(true);
+        self.list(body);
     }
 
-    /// The result of `[ … ]` or `[[ … ]]`, if it depends only on known values.
-    pub fn test(&self, words: &[String]) -> Option<bool> {
-        let words: Vec<&str> = words[1..words.len() - 1].iter().map(String::as_str).collect();
-        match words[..] {
-            ["-n", value] if self.is_certain(value) => Some(!value.is_empty()),
-            ["-z", value] if self.is_certain(value) => Some(value.is_empty()),
-            [left, operator, right] if self.is_certain(left) && self.is_certain(right) && !right.contains('[') => match operator {
-                "=" | "==" => Some(left == right),
-                "!=" => Some(left != right),
-                "-gt" => Some(left.parse::<i64>().ok()? > right.parse().ok()?),
-                _ => None,
-            },
+    fn each(&mut self, name: &str, words: &[String], body: &List) {
+        let values: Vec<String> = words.iter().flat_map(|word| self.fields(word)).collect();
+        self.status = Some(true);
+        for value in values {
+            let iterate = |walk: &mut Self| walk.catch(End::Continue, |walk| walk.list(body));
+            self.set(name, value.clone());
+            if is_certain(&value) {
+                iterate(self);
+            } else if self.is_reached {
+                let mut paths = vec![Some(true)];
+                self.possibly(&mut paths, iterate);
+                self.join(&paths);
+            }
+        }
+    }
+
+    /// Follows the loop until another iteration would begin in the same state.
+    fn repeat(&mut self, condition: &List, is_until: bool, body: &List) {
+        while self.is_reached {
+            let before = self.scope.clone();
+            self.tested(|walk| walk.list(condition));
+            if self.is_reached && self.status != Some(!is_until) {
+                self.ended.push((End::Break, Some(true)));
+                self.is_reached = self.status.is_none();
+            }
+            self.catch(End::Continue, |walk| walk.list(body));
+            self.merge(&before, false);
+            let now = &self.scope;
+            self.is_reached &= (&before.variables, &before.arguments, &before.input) != (&now.variables, &now.arguments, &now.input);
+        }
+    }
+
+    /// The result of `[ … ]` or `[[ … ]]`, if it depends only on known values and on facts. The parser splits `||` and `&&` in two.
+    pub fn test(&mut self, words: &[String]) -> Option<bool> {
+        let at = |operator: &str| words.windows(2).position(|pair| pair == [operator; 2]).filter(|_| !words.iter().any(|word| word == "("));
+        if let Some(at) = at("|") {
+            return both(self.test(&words[..at]).map(|holds| !holds), self.test(&words[at + 2..]).map(|holds| !holds))
+                .map(|neither| !neither);
+        }
+        if let Some(at) = at("&") {
+            return both(self.test(&words[..at]), self.test(&words[at + 2..]));
+        }
+        match words.iter().map(String::as_str).collect::<Vec<_>>()[..] {
+            ["!", _, _] => self.test(&words[1..]).map(|holds| !holds),
+            ["-n", value] => is_match("", value).map(|is_empty| !is_empty),
+            ["-z", value] => is_match("", value),
+            ["-e" | "-s" | "-f", path] => self.is_answered(&["test", "-e", path].map(String::from)).then_some(self.status).flatten(),
+            [left, "=" | "==", right] => is_match(right, left),
+            [left, "!=", right] => is_match(right, left).map(|is_equal| !is_equal),
+            [left, "-gt", right] => Some(left.parse::<i64>().ok()? > right.parse().ok()?),
             _ => None,
         }
     }
 }
 
-fn is_silent(statement: &Statement) -> bool {
-    matches!(&statement.command, Command::Simple(words) if words.first().is_some_and(|word| word == "local")
-        || words.iter().all(|word| words::assignment(word).is_some()))
-}
-
-/// Whether the statements after this one run only under a condition. A function definition ends nothing.
-fn may_end(statement: &Statement) -> bool {
-    if matches!(statement.command, Command::Function { .. }) {
-        return false;
-    }
-    ["exit", "return", "fail "].iter().any(|word| statement.text.contains(word)) || statement.text.starts_with("tar -t")
-}
-
-fn written(list: &[Statement]) -> String {
-    let join = |statement: &Statement| match statement.joined {
-        Joined::Then => "; ",
-        Joined::IfDone => " && ",
-        Joined::IfFailed => " || ",
-        Joined::Piped => " | ",
-    };
-    let text: String = list.iter().map(|statement| format!("{}{}", join(statement), statement.text)).collect();
-    text.trim_start_matches("; ").to_owned()
+fn both(left: Option<bool>, right: Option<bool>) -> Option<bool> {
+    if left == Some(false) || right == Some(false) { Some(false) } else { left.and(right) }
 }

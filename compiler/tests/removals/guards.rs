@@ -1,18 +1,21 @@
-//! Conditions in a command that make it harmless: each is recognised by its exact form, and protects one role or one file.
+//! Conditions that make a command harmless.
 //!
-//! Whoever writes another form of a guard is told of a loss. Then the form belongs here, with a sentence, and with its test in `reader` or `planted`.
+//! A guard names the states in which the loss would be real. The command is read again for each of them, and must then not reach the removal.
+//! The form of the condition and the names of its functions do not matter. Each guard has its tests in `planted`.
 
 use super::acts::Act;
+use super::effects::{Effect, Site};
 use super::needs::Role;
 use super::settings::Settings;
-use super::walk::Call;
+use super::walk::Answer::{self, Disconnects, Fails, Prints, Succeeds};
+use super::walk::Fact;
 
-/// What is taken, from whom, and by which command.
+/// What is taken, from which role of which machine.
 pub struct Taken<'a> {
-    pub settings: &'a Settings<'a>,
-    pub call: &'a Call,
+    pub site: &'a Site<'a>,
+    pub effect: &'a Effect,
+    pub on: &'a str,
     pub role: Role,
-    pub act: &'a Act,
 }
 
 pub struct Guard {
@@ -21,15 +24,13 @@ pub struct Guard {
 }
 
 pub const GUARDS: &[Guard] = &[
-    Guard { sentence: "The list of members was asked, and does not have this machine.", holds: is_no_member },
-    Guard { sentence: "The list of members has this machine, which has never started, or has lost its data.", holds: has_no_data },
-    Guard { sentence: "The file is put there only where none lies.", holds: replaces_nothing },
-    Guard { sentence: "No kubelet runs there with a kubeconfig, so that the machine has not joined.", holds: has_no_kubelet },
-    Guard { sentence: "Its API server was asked for a minute, and does not serve.", holds: does_not_serve },
-    Guard { sentence: "The service is disabled only where this run has noted that it was not enabled before.", holds: was_not_enabled },
-    Guard { sentence: "The disk of k3s's data is mounted again, where k3s' script has unmounted it.", holds: is_mounted_again },
-    Guard { sentence: "The machine has no kubeconfig of a kubelet, so that it has not joined.", holds: has_not_joined },
-    Guard { sentence: "The machine has no note that `kubeadm join` has succeeded there.", holds: has_failed_to_join },
+    Guard { sentence: "The machine is no started etcd member, or has lost its database.", holds: is_no_member },
+    Guard { sentence: "The file does not exist yet.", holds: replaces_nothing },
+    Guard { sentence: "No kubelet runs there with a kubeconfig, so the machine has not joined.", holds: has_not_joined },
+    Guard { sentence: "Its API server was polled for a minute, and is not ready.", holds: does_not_serve },
+    Guard { sentence: "This run has not recorded that the unit was enabled before.", holds: was_not_enabled },
+    Guard { sentence: "The disk with the data of k3s is not mounted.", holds: is_mounted_again },
+    Guard { sentence: "The machine has no mark of a successful `kubeadm join`.", holds: has_failed_to_join },
 ];
 
 pub fn protects(taken: &Taken<'_>) -> bool {
@@ -37,91 +38,62 @@ pub fn protects(taken: &Taken<'_>) -> bool {
 }
 
 impl Taken<'_> {
-    fn address(&self) -> &str {
-        self.settings.plan.machines.get(&self.call.on).map_or("", |machine| machine.address.as_str())
+    /// A fact about a command on this machine.
+    fn here(&self, command: &str, answer: Answer) -> Fact {
+        Fact { command: format!("{}: {command}", self.on), answer }
     }
 
-    fn data_directory(&self) -> &str {
-        &self.settings.cluster().etcd.data_dir
+    fn never_if(&self, facts: &[Fact]) -> bool {
+        self.site.prevents(facts, self.effect)
     }
 
-    /// The URL by which other members know the machine, without its scheme.
-    fn peer(&self) -> String {
-        self.settings.peer_url(&self.call.on).trim_start_matches("https:").to_owned()
-    }
-
-    /// Whether the function has returned before the call if the machine has this file.
-    fn returns_if_exists(&self, path: &str) -> bool {
-        self.knows(&[&format!("if [ -n \"$(on_machine \"{}\" existing_paths {path})\" ]; then ", self.call.on), "; return; fi"])
-    }
-
-    /// Whether one of the conditions has all these parts, in this order.
-    fn knows(&self, parts: &[&str]) -> bool {
-        let has_all = |known: &str| {
-            let after = |rest: &mut &str, part: &&str| {
-                let found = rest.find(part).map(|at| at + part.len());
-                *rest = found.map_or("", |end| &rest[end..]);
-                found
-            };
-            let mut rest = known;
-            parts.iter().all(|part| after(&mut rest, part).is_some())
-        };
-        self.call.known.iter().any(|known| has_all(known))
+    /// Never if the file exists, nor if the connection is lost while the command looks for it.
+    fn never_with(&self, path: &str, others: &[Fact]) -> bool {
+        [Succeeds, Disconnects]
+            .into_iter()
+            .all(|answer| self.never_if(&[&[self.here(&format!("test -e {path}"), answer)], others].concat()))
     }
 }
 
+/// An unstarted member has no data that was used. A member list that cannot be read proves nothing.
 fn is_no_member(taken: &Taken<'_>) -> bool {
-    let assertion = format!(": etcd_assert_not_member {} ", taken.call.on);
-    let is_asserted = taken.call.known.iter().any(|known| known.starts_with("passed on ") && known.contains(&assertion));
-    let by_url = taken.knows(&["case the list of members in *', ", &taken.peer(), ",'*)", "exit 1 ;; esac"]);
-    let by_number = taken.knows(&["if [ -n \"member:", &taken.peer(), "\" ]; then ", "exit 1; fi"]);
-    taken.role == Role::Member && (is_asserted || by_url || by_number)
-}
-
-/// What an unstarted member has on disk nobody has used yet. Of one that has started the machine itself must say that its database is gone.
-fn has_no_data(taken: &Taken<'_>) -> bool {
-    let database =
-        format!("test -e {}/member/snap/db; then echo its data is there; else echo its data is gone; fi", taken.data_directory());
-    let asks = ["if [ \"state:", &taken.peer(), "\" != unstarted ]; then", "=$(ssh ", taken.address(), &database];
-    let ends = ["*'its data is there'*) ", "exit 0 ;;", "*'its data is gone'*) ;;", "*) ", "exit 1 ;;", "esac"];
-    taken.role == Role::Member && taken.knows(&[asks.as_slice(), &ends].concat())
+    let settings = Settings { plan: taken.site.plan };
+    let url = settings.peer_url(taken.on);
+    let list = Prints(format!("member:{url}, started, {}, {url}, , false\n", taken.on));
+    let database = format!("{}/member/snap/db", settings.cluster().etcd.data_dir);
+    let holds = |answer| taken.never_with(&database, &[Fact { command: "*etcdctl *member list".into(), answer }]);
+    taken.role == Role::Member && holds(list) && holds(Fails)
 }
 
 fn replaces_nothing(taken: &Taken<'_>) -> bool {
-    let Act::Replaces(path, _) = taken.act else { return false };
-    let forms =
-        [format!("not: [ -s \"{path}\" ]"), format!("not: [ -s '{path}' ]"), format!("[ ! -e '{path}' ]"), format!("[ ! -e {path} ]")];
-    taken.call.known.iter().any(|known| forms.iter().any(|form| **known == **form))
+    matches!(&taken.effect.act, Act::Replaces(path, _) if taken.never_with(path, &[]))
 }
 
 fn has_not_joined(taken: &Taken<'_>) -> bool {
-    taken.role == Role::Node && taken.returns_if_exists("/etc/kubernetes/kubelet.conf")
-}
-
-fn has_no_kubelet(taken: &Taken<'_>) -> bool {
-    taken.role == Role::Node && taken.knows(&["case ", " in *'it has joined'*) ", "exit 0 ;; esac"])
+    taken.role == Role::Node
+        && taken.never_with("/etc/kubernetes/kubelet.conf", &[taken.here("systemctl is-active --quiet kubelet", Succeeds)])
 }
 
 /// A control plane whose API server does not serve has not joined as a node either.
 fn does_not_serve(taken: &Taken<'_>) -> bool {
-    let asks = ["for _ in $(seq 12)", taken.address(), "/readyz", "[ \"$answer\" != ok ] || {", "exit 0; }"];
-    matches!(taken.role, Role::Server | Role::Node) && taken.knows(&asks)
+    let Some(machine) = taken.site.plan.machines.get(taken.on) else { return false };
+    let ready = Fact { command: format!("*: kubectl *//{}:*/readyz", machine.address), answer: Prints("ok".into()) };
+    matches!(taken.role, Role::Server | Role::Node) && taken.effect.command.shell.contains("$(seq 12)") && taken.never_if(&[ready])
 }
 
 fn was_not_enabled(taken: &Taken<'_>) -> bool {
-    let Act::Disables(unit) = taken.act else { return false };
-    let kept = format!("[ ! -e \"/var/backups/replank/{}/", taken.settings.plan.migration);
-    taken.knows(&[&kept, &format!(".{unit}.enabled\" ]")])
+    let Act::Disables(unit) = &taken.effect.act else { return false };
+    taken.never_with(&format!("/var/backups/replank/{}/*.{unit}.enabled", taken.site.plan.migration), &[])
 }
 
-/// What needs k3s finds its data on that disk, as after a boot. Anybody else's data could lie in the folder below it.
+/// k3s then finds its data on that disk, as after a boot. Any other folder could contain data of its own.
 fn is_mounted_again(taken: &Taken<'_>) -> bool {
-    let Act::Mounts(folder) = taken.act else { return false };
-    let asks = format!("! mountpoint -q \"{folder}\"");
-    folder == "/var/lib/rancher/k3s" && taken.call.known.iter().any(|known| **known == *asks)
+    let folder = "/var/lib/rancher/k3s";
+    taken.effect.act == Act::Mounts(folder.into()) && taken.never_if(&[taken.here(&format!("mountpoint -q {folder}"), Succeeds)])
 }
 
+/// The mark counts whichever run has written the configuration of the join.
 fn has_failed_to_join(taken: &Taken<'_>) -> bool {
-    let state = format!("if [ \"$(on_machine \"{}\" stacked_join_state)\" != failed ]; then ", taken.call.on);
-    matches!(taken.role, Role::Server | Role::Node) && taken.knows(&[&state, "; return; fi"])
+    let holds = |answer| taken.never_with("/etc/kubernetes/replank/joined", &[taken.here("made_in_this_run *", answer)]);
+    matches!(taken.role, Role::Server | Role::Node) && holds(Succeeds) && holds(Fails)
 }

@@ -1,15 +1,16 @@
-//! Calls into the bash library: its parsed functions, their local variables, and the functions that run a command on another machine.
+//! Functions: those of the bash library, their local variables, and the two that run a command on other machines.
 
 use std::collections::BTreeMap;
-use std::sync::{Arc, LazyLock};
+use std::rc::Rc;
+use std::sync::LazyLock;
 
-use replank::render::library;
+use replank::render::{document, library};
 
-use super::expansion::ROW;
+use super::effects::Site;
+use super::expansion::{UNKNOWN, plain};
 use super::flow::End;
 use super::shell::{Command, List, parse};
-use super::walk::{Scope, Walk};
-use super::words::UNKNOWN;
+use super::walk::{Fact, Scope, Walk};
 
 static BODIES: LazyLock<BTreeMap<&str, List>> = LazyLock::new(|| {
     let body = |definition| match parse(definition).pop().map(|statement| statement.command) {
@@ -21,79 +22,70 @@ static BODIES: LazyLock<BTreeMap<&str, List>> = LazyLock::new(|| {
 
 /// The assignments of settings before the first function of a linked script.
 pub fn settings_of(script: &str) -> &str {
-    let lines = script.split_inclusive('\n').take_while(|line| library::defined_name(line).is_none());
+    let lines = script.split_inclusive('\n').take_while(|line| line.starts_with("PLAN_") || library::defined_name(line).is_none());
     &script[..lines.map(str::len).sum()]
 }
 
-impl Walk<'_> {
-    /// Follows the call at the end of a linked script.
-    pub fn linked(&mut self, on: &str, settings: &str, call: &[String]) {
-        let mut scope = Scope::default();
-        for line in parse(settings).iter().filter(|line| !line.text.starts_with("declare ")) {
-            self.statement(line, &mut scope, None);
+impl<'a> Walk<'a> {
+    /// Follows a command to its end.
+    pub fn of(command: &document::Command, site: &'a Site<'a>, facts: &'a [Fact]) -> Self {
+        let scope = Scope { input: UNKNOWN.into(), ..Scope::default() };
+        let (answers, calls, files, locals, printed, ended) = Default::default();
+        let mut walk = Self { site, facts, answers, calls, files, scope, locals, printed, status: None, is_reached: true, ended };
+        if let Some(call) = &command.call {
+            let settings = settings_of(&command.shell).split_inclusive('\n').filter(|line| !line.starts_with("declare "));
+            walk.list(&parse(&settings.collect::<String>()));
+            walk.on_machine(&command.on, true, |walk| walk.run(call, Vec::new()));
+        } else {
+            walk.on_machine(&command.on, false, |walk| walk.list(&parse(&command.shell)));
         }
-        for (address, name) in &self.site.machines {
-            scope.variables.insert(format!("{ROW}{name}"), (*address).to_owned());
-        }
-        scope.settings = Some(Arc::new(std::mem::take(&mut scope.variables)));
-        let mut scope = self.scope_on(on, &scope);
-        self.run(call.to_vec(), Vec::new(), &mut scope);
+        walk
     }
 
-    /// A new shell has the settings, and the variables that `assert_host` sets.
-    fn scope_on(&self, on: &str, caller: &Scope) -> Scope {
-        let address = self.site.address(on);
-        let on = if address.is_some() || on == "workstation" { on } else { UNKNOWN };
-        let variables = [("THIS_HOST", on), ("THIS_ADDRESS", address.unwrap_or(UNKNOWN))].map(|(name, value)| (name.into(), value.into()));
-        Scope { on: on.to_owned(), variables: variables.into(), origins: BTreeMap::new(), locals: Vec::new(), ..caller.clone() }
-    }
-
-    pub fn is_library_function(name: &str, scope: &Scope) -> bool {
-        scope.is_linked() && BODIES.contains_key(name)
+    /// A new shell has the settings, and the variables that `assert_host` sets. The connection may fail, unless a fact has applied there.
+    pub fn on_machine(&mut self, name: &str, is_strict: bool, follow: impl FnOnce(&mut Self)) {
+        let address = self.site.plan.machines.get(name).map(|machine| machine.address.as_str());
+        let on = if address.is_some() || name == "workstation" { name } else { UNKNOWN };
+        let answers = self.answers;
+        self.printed_by(|walk| {
+            Rc::make_mut(&mut walk.scope.variables).retain(|name, _| name.starts_with("PLAN_"));
+            walk.set("THIS_HOST", on.to_owned());
+            walk.set("THIS_ADDRESS", address.unwrap_or(UNKNOWN).to_owned());
+            (walk.scope.on, walk.scope.is_strict, walk.scope.is_tested) = (on.into(), is_strict, false);
+            follow(walk);
+        });
+        self.status = self.status.filter(|succeeds| !succeeds || self.answers > answers);
     }
 
     /// `on_machine` and `on_machines` are read like any other function: they end in `into_machine`.
-    pub fn library_function(&mut self, words: &[String], scope: &mut Scope) -> Option<Arc<str>> {
-        match words[0].as_str() {
-            "into_machine" => {
-                let mut there = self.scope_on(&words[1], scope);
-                let output = self.run(words[2..].to_vec(), Vec::new(), &mut there);
-                (scope.passed, scope.status) = (there.passed, None);
-                output
-            }
+    pub fn run(&mut self, words: &[String], writes: Vec<String>) {
+        let Some((name, arguments)) = words.split_first() else { return self.redirected(":", &[], writes) };
+        let own = self.scope.functions.get(name).cloned();
+        let Some(body) = own.as_deref().or_else(|| BODIES.get(name.as_str())) else { return self.program(words, writes) };
+        self.redirected("{}", arguments, writes);
+        match name.as_str() {
+            _ if self.is_answered(words) => {}
+            "into_machine" => self.on_machine(&plain(&arguments[0]), true, |walk| walk.run(&arguments[1..], Vec::new())),
             "for_each_machine" => {
-                let rows = self.site.files.get(words[1].as_str()).copied().unwrap_or(UNKNOWN);
+                let rows = self.file(&arguments[0]).unwrap_or_else(|| UNKNOWN.into());
                 for name in rows.lines().filter(|row| !row.starts_with('#')).filter_map(|row| row.split(' ').next()) {
-                    let call = [words[2].clone(), name.to_owned()].into_iter().chain(words[3..].iter().cloned());
-                    self.run(call.collect(), Vec::new(), &mut scope.clone());
+                    self.printed_by(|walk| walk.run(&[&[arguments[1].clone(), name.to_owned()], &arguments[2..]].concat(), Vec::new()));
                 }
-                None
+                self.status = None;
             }
-            name => self.function(&BODIES[name], words, scope),
+            _ => self.catch(End::Return, |walk| walk.function(body, arguments)),
         }
     }
 
-    fn function(&mut self, body: &List, words: &[String], scope: &mut Scope) -> Option<Arc<str>> {
-        let arguments = std::mem::replace(&mut scope.arguments, words[1..].to_vec());
-        let (locals, first_return) = (std::mem::take(&mut scope.locals), scope.first_return.take());
-        let origins = scope.origins.clone();
-        let output = self.list(body, scope);
-        // An assertion after a `return` may not have run, and the exit status is that of either path.
-        if let Some(passed) = std::mem::replace(&mut scope.first_return, first_return) {
-            scope.status = None;
-            scope.forget_assertions(passed);
+    fn function(&mut self, body: &List, arguments: &[String]) {
+        let (outer, locals) = (std::mem::replace(&mut self.scope.arguments, arguments.into()), self.locals.len());
+        self.list(body);
+        for (name, hidden) in self.locals.split_off(locals).into_iter().rev() {
+            match hidden {
+                Some(value) => self.set(&name, value),
+                None => _ = Rc::make_mut(&mut self.scope.variables).remove(&name),
+            }
         }
-        scope.end = scope.end.filter(|end| *end == End::Script);
-        for (name, outer) in std::mem::replace(&mut scope.locals, locals).into_iter().rev() {
-            match outer {
-                Some(value) => scope.variables.insert(name, value),
-                None => scope.variables.remove(&name),
-            };
-        }
-        (scope.arguments, scope.origins) = (arguments, origins);
-        if words[0].contains("assert_") {
-            scope.passed.push(Arc::from(format!("passed on {}: {} ", scope.on, words.join(" "))));
-        }
-        output
+        self.scope.arguments = outer;
     }
 }

@@ -6,13 +6,15 @@ use std::sync::Arc;
 use replank::render::Tree;
 use replank::render::document::{Command, PlanDocument, StepDocument};
 
-use super::acts::{self, Act};
+use super::acts::Act;
+use super::effects::{Effect, Effects, Known, Site};
+use super::expansion::UNKNOWN;
 use super::guards::{self, Taken as Guarded};
 use super::moments::{self, Roles};
-use super::needs::{self, Role, Thing, covers};
+use super::needs::{Role, Thing, covers};
 use super::settings::Settings;
-use super::walk::{Call, Known, SHIPPED, Site};
-use super::words::{HELD_BY, UNKNOWN, is_open};
+use super::walk::{Answer, Call, Fact, SHIPPED};
+use super::words::{HELD_BY, is_open};
 
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Loss {
@@ -63,24 +65,23 @@ impl When {
     }
 }
 
+/// Calls `examine` for each step, and joins what it returns.
+fn of_steps<T>(plan: &PlanDocument, tree: &Tree, known: &Known, examine: impl Fn(&Moment<'_>) -> Vec<T>) -> Vec<T> {
+    let (site, settings, roles) = (&Site { plan, files: &tree.files, known }, &Settings { plan }, moments::of(plan));
+    let moment = |(at, step)| Moment { step, before: &roles[at], after: &roles[at + 1], later: &roles[at + 1..], settings, site };
+    plan.steps.iter().enumerate().flat_map(|step| examine(&moment(step))).collect()
+}
+
 /// All that the plan takes from machines that need it.
 pub fn of(plan: &PlanDocument, tree: &Tree, known: &Known) -> Vec<Loss> {
-    let files = tree.files.iter().map(|(name, text)| (name.as_str(), text.as_str())).collect();
-    let machines = plan.machines.iter().map(|(name, machine)| (machine.address.as_str(), name.as_str())).collect();
-    let site = Site { files, machines };
-    let settings = Settings { plan };
-    let roles = moments::of(plan);
-    let mut losses = Vec::new();
-    for (at, step) in plan.steps.iter().enumerate() {
-        let moment = Moment { step, before: &roles[at], after: &roles[at + 1], later: &roles[at + 1..], settings: &settings };
-        let read = |commands: &[Command]| moment.read(commands, &site, known);
-        let run = read(&step.run);
-        losses.extend(moment.losses(Part::Run, &run, &[]));
-        losses.extend(moment.losses(Part::Verify, &read(&step.verify), &[]));
-        losses.extend(moment.losses(Part::Rollback, &read(&step.rollback), &run));
-        losses.extend(moment.losses(Part::Advice, &read(&advice(step)), &[]));
-    }
-    losses
+    of_steps(plan, tree, known, |moment| {
+        let (step, run) = (moment.step, moment.read(&moment.step.run));
+        let mut losses = moment.losses(Part::Run, &run, &[]);
+        losses.extend(moment.losses(Part::Verify, &moment.read(&step.verify), &[]));
+        losses.extend(moment.losses(Part::Rollback, &moment.read(&step.rollback), &run));
+        losses.extend(moment.losses(Part::Advice, &moment.read(&advice(step)), &[]));
+        losses
+    })
 }
 
 /// Something that a command takes from a machine, whoever needs it, and that no later command of the same part brings back.
@@ -92,20 +93,15 @@ pub struct Taken {
 }
 
 pub fn taken(plan: &PlanDocument, tree: &Tree, known: &Known) -> Vec<Taken> {
-    let files = tree.files.iter().map(|(name, text)| (name.as_str(), text.as_str())).collect();
-    let machines = plan.machines.iter().map(|(name, machine)| (machine.address.as_str(), name.as_str())).collect();
-    let (site, settings, roles) = (Site { files, machines }, Settings { plan }, moments::of(plan));
-    let mut taken = Vec::new();
-    for (at, step) in plan.steps.iter().enumerate() {
-        let moment = Moment { step, before: &roles[at], after: &roles[at + 1], later: &roles[at + 1..], settings: &settings };
-        let run = moment.read(&step.run, &site, known);
-        let back = moment.read(&step.rollback, &site, known);
-        for (part, done) in [(Part::Run, &run), (Part::Rollback, &back)] {
-            let lasting = done.iter().enumerate().filter(|(at, (call, act))| !moment.is_made_good(call, act, &done[at + 1..], &run));
-            taken.extend(lasting.map(|(_, (call, act))| Taken { step: step.id.clone(), part, on: call.on.clone(), act: act.clone() }));
+    of_steps(plan, tree, known, |moment| {
+        let (step, run) = (moment.step, moment.read(&moment.step.run));
+        let mut taken = Vec::new();
+        for (part, done) in [(Part::Run, &run), (Part::Rollback, &moment.read(&step.rollback))] {
+            let lasting = done.iter().enumerate().filter(|(at, effect)| !moment.is_made_good(effect, &done[at + 1..], &run));
+            taken.extend(lasting.map(|(_, one)| Taken { step: step.id.clone(), part, on: one.call.on.clone(), act: one.act.clone() }));
         }
-    }
-    taken
+        taken
+    })
 }
 
 /// The commands in a text, without those that it warns of.
@@ -119,16 +115,11 @@ fn advice(step: &StepDocument) -> Vec<Command> {
     let machine = step.action.trim_end_matches(')').split_once('(').map_or("", |(_, machine)| machine);
     let texts = step.words.trouble.iter().flat_map(|trouble| advised(&trouble.action.en));
     let takes = |text: &&str| ["kubeadm reset", "rm ", "systemctl ", "k3s-"].iter().any(|start| text.starts_with(start));
-    let command = |text: &str| Command {
-        on: machine.into(),
-        call: None,
-        note: None,
-        shell: text.into(),
-        expect: None,
-        timeout_seconds: 0,
-        retry_every_seconds: None,
-    };
-    texts.filter(takes).map(command).collect()
+    texts.filter(takes).map(|text| inline(machine, text)).collect()
+}
+
+pub fn inline(on: &str, shell: &str) -> Command {
+    Command { on: on.into(), call: None, note: None, shell: shell.into(), expect: None, timeout_seconds: 0, retry_every_seconds: None }
 }
 
 /// Whether the reader cannot tell on which machine it runs, or whether it leads to one.
@@ -136,7 +127,7 @@ fn is_anywhere(call: &Call) -> bool {
     call.on == UNKNOWN || call.words.first().is_some_and(|program| program.contains(UNKNOWN))
 }
 
-type Done = [(Arc<Call>, Act)];
+type Done = [Arc<Effect>];
 
 struct Moment<'a> {
     step: &'a StepDocument,
@@ -144,24 +135,20 @@ struct Moment<'a> {
     after: &'a Roles<'a>,
     later: &'a [Roles<'a>],
     settings: &'a Settings<'a>,
+    site: &'a Site<'a>,
 }
 
 impl Moment<'_> {
-    fn read(&self, commands: &[Command], site: &Site<'_>, known: &Known) -> Vec<(Arc<Call>, Act)> {
-        let mut done = Vec::new();
-        for command in commands {
-            for call in known.calls(site, command).iter() {
-                done.extend(acts::of(call, self.settings).into_iter().map(|act| (call.clone(), act)));
-            }
-        }
-        done
+    fn read(&self, commands: &[Command]) -> Effects {
+        commands.iter().flat_map(|command| self.site.effects(command, &[])).collect()
     }
 
     /// `run` is what the step has done before it is taken back.
     fn losses(&self, part: Part, done: &Done, run: &Done) -> Vec<Loss> {
         let mut losses = Vec::new();
         let mut ended: BTreeSet<(String, Role)> = BTreeSet::new();
-        for (at, (call, act)) in done.iter().enumerate() {
+        for (at, effect) in done.iter().enumerate() {
+            let Effect { call, act, .. } = &**effect;
             match act {
                 Act::RemovesMember(url) => {
                     let machine = self.machine_at(url);
@@ -173,13 +160,13 @@ impl Moment<'_> {
                 }
                 Act::Drains(node) => drop(ended.insert((node.clone(), Role::Node))),
                 Act::Copies(..) | Act::Unpacks(_) | Act::Starts(_) | Act::Enables(_) | Act::Makes(_) => {}
-                _ if self.is_made_good(call, act, &done[at + 1..], run) || self.is_known_text(call, act, &done[..at]) => {}
+                _ if self.is_made_good(effect, &done[at + 1..], run) || self.is_known_text(call, act, &done[..at]) => {}
                 _ if is_anywhere(call) => {
                     for machine in self.settings.plan.machines.keys() {
-                        losses.extend(self.lost(part, &Call { on: machine.clone(), ..Call::clone(call) }, act, &ended));
+                        losses.extend(self.lost(part, machine, effect, &ended));
                     }
                 }
-                _ => losses.extend(self.lost(part, call, act, &ended)),
+                _ => losses.extend(self.lost(part, &call.on, effect, &ended)),
             }
         }
         losses
@@ -205,20 +192,20 @@ impl Moment<'_> {
     }
 
     /// Whether a later command of the same part brings back what is taken.
-    fn is_made_good(&self, call: &Call, act: &Act, later: &[(Arc<Call>, Act)], run: &Done) -> bool {
-        later.iter().filter(|(then, _)| then.on == call.on).any(|(then, next)| match (act, next) {
+    fn is_made_good(&self, effect: &Effect, later: &Done, run: &Done) -> bool {
+        later.iter().filter(|next| next.call.on == effect.call.on).any(|next| match (&effect.act, &next.act) {
             (Act::Stops(unit), Act::Starts(again)) | (Act::Disables(unit), Act::Enables(again)) => unit == again,
             (Act::Removes(path), Act::Makes(again) | Act::Replaces(again, _)) => path == again,
-            (Act::Removes(path), Act::Unpacks(archive)) => self.is_kept(path, archive, then, run),
+            (Act::Removes(path), Act::Unpacks(archive)) => self.is_kept(path, archive, effect, run),
             _ => false,
         })
     }
 
-    /// Whether the archive is one that this step has made in this run, has the path in it, and was proved to be whole before.
-    fn is_kept(&self, path: &str, archive: &str, then: &Call, run: &Done) -> bool {
-        let is_proved = then.known.iter().any(|known| known.starts_with("tar -tz") && known.contains(archive));
+    /// Whether the archive is one that this step has made in this run, has the path in it, and is proved to be whole before the removal.
+    fn is_kept(&self, path: &str, archive: &str, removal: &Effect, run: &Done) -> bool {
+        let damaged = Fact { command: format!("{}: tar -tz* {archive}", removal.call.on), answer: Answer::Fails };
         let mut holds: BTreeMap<&str, Vec<&str>> = BTreeMap::new();
-        for (from, to) in run.iter().filter(|(before, _)| before.on == then.on).filter_map(|(_, act)| match act {
+        for (from, to) in run.iter().filter(|before| before.call.on == removal.call.on).filter_map(|before| match &before.act {
             Act::Copies(from, to) => Some((from.as_str(), to.as_str())),
             _ => None,
         }) {
@@ -226,8 +213,8 @@ impl Moment<'_> {
             holds.entry(to).or_default().extend(inside);
         }
         archive.starts_with(&self.kept())
-            && is_proved
             && holds.get(archive).is_some_and(|paths| paths.iter().any(|kept| covers(kept, path)))
+            && self.site.prevents(&[damaged], removal)
     }
 
     /// Where everything lies that this run keeps on a machine.
@@ -237,12 +224,12 @@ impl Moment<'_> {
 
     /// Whether it is known what a file holds afterwards, or what it held before: this step brings it for this machine; it is the file itself
     /// with another value; it is what this run has kept; or there is a copy of the old one.
-    fn is_known_text(&self, call: &Call, act: &Act, earlier: &[(Arc<Call>, Act)]) -> bool {
+    fn is_known_text(&self, call: &Call, act: &Act, earlier: &Done) -> bool {
         let Act::Replaces(path, from) = act else { return false };
         let is_brought = |path: &str| self.step.artifacts.iter().any(|artifact| artifact.host == call.on && artifact.destination == path);
         let (mut origin, mut is_copied) = (from, false);
-        for (_, act) in earlier.iter().rev().filter(|(before, _)| before.on == call.on) {
-            match act {
+        for before in earlier.iter().rev().filter(|before| before.call.on == call.on) {
+            match &before.act {
                 Act::Replaces(to, from) if to == origin && !from.is_empty() && !is_brought(origin) => origin = from,
                 Act::Copies(from, to) if to.starts_with(&self.kept()) => is_copied |= from.split(' ').any(|from| covers(from, path)),
                 _ => {}
@@ -254,8 +241,8 @@ impl Moment<'_> {
         is_copied || is_held || is_shipped || is_itself || origin.starts_with(&self.kept())
     }
 
-    /// The roles of a machine that count at this moment, with what each needs.
-    fn needed(&self, part: Part, machine: &str, ended: &BTreeSet<(String, Role)>) -> Vec<(Role, When, Vec<Thing>)> {
+    /// The roles of a machine that count at this moment.
+    fn needed(&self, part: Part, machine: &str, ended: &BTreeSet<(String, Role)>) -> Vec<(Role, When)> {
         let has = |roles: &Roles<'_>, role| roles.get(machine).is_some_and(|roles| roles.contains(&role));
         let mut needed = Vec::new();
         for role in Role::ALL {
@@ -267,20 +254,18 @@ impl Moment<'_> {
                 (Part::Rollback, true, false) => Some(When::Before),
                 (Part::Run, true, false) if is_taken_out && !is_ended => Some(When::NotEnded),
                 (Part::Run | Part::Verify, false, true) if !is_ended => Some(When::Given),
+                (_, false, _) if self.later.iter().any(|roles| has(roles, role)) => Some(When::Later),
                 _ => None,
             };
-            if let Some(when) = when {
-                needed.push((role, when, needs::of(role, machine, self.settings)));
-            } else if !has(self.before, role) && self.later.iter().any(|roles| has(roles, role)) {
-                needed.push((role, When::Later, needs::laid_ready(role, machine, self.settings)));
-            }
+            needed.extend(when.map(|when| (role, when)));
         }
         needed
     }
 
-    fn lost(&self, part: Part, call: &Call, act: &Act, ended: &BTreeSet<(String, Role)>) -> Vec<Loss> {
-        let mut losses = Vec::new();
-        for (role, when, things) in self.needed(part, &call.on, ended) {
+    fn lost(&self, part: Part, on: &str, effect: &Effect, ended: &BTreeSet<(String, Role)>) -> Vec<Loss> {
+        let (mut losses, Effect { call, act, .. }) = (Vec::new(), effect);
+        for (role, when) in self.needed(part, on, ended) {
+            let things = self.site.needs(role, when == When::Later, on);
             let lost: Vec<String> = match act {
                 Act::Unclear if when == When::Later => Vec::new(),
                 Act::Unclear => vec!["something that this test cannot tell".into()],
@@ -291,10 +276,10 @@ impl Moment<'_> {
                 }
                 _ => things.iter().filter(|thing| thing.is_lost_by(act)).map(Thing::called).collect(),
             };
-            if lost.is_empty() || guards::protects(&Guarded { settings: self.settings, call, role, act }) {
+            if lost.is_empty() || guards::protects(&Guarded { site: self.site, effect, on, role }) {
                 continue;
             }
-            losses.extend(lost.into_iter().map(|thing| self.loss(part, call, &call.on, role, when, thing)));
+            losses.extend(lost.into_iter().map(|thing| self.loss(part, call, on, role, when, thing)));
         }
         losses
     }

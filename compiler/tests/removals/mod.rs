@@ -4,14 +4,14 @@
 //! what each command removes, stops or overwrites on which machine, held against what that machine needs at that moment. Nothing of what
 //! the compiler itself knows about either is used, so that the two can contradict each other.
 //!
-//! `shell`, `words`, `expansion`, `walk`, `flow` and `library` read commands;
-//! `acts` and `outside` say what a program does; `moments` and `needs` who needs what when; `guards`
-//! which conditions make a command harmless; `losses` puts it together.
+//! `shell`, `expansion`, `words`, `walk`, `flow` and `library` read commands; `acts`, `outside` and `effects` list what they do; `moments` and
+//! `needs` what each machine needs when; `guards` the conditions that make a command harmless; `losses` puts it together.
 
 mod acts;
 mod clusters;
 mod combinations;
 mod declared;
+mod effects;
 mod expansion;
 mod flow;
 mod forms;
@@ -33,22 +33,34 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::Write;
 
 use rayon::prelude::*;
-use replank::pipeline::{Compiled, Refusal, compile};
-use replank::render::Tree;
+use replank::lower::lower;
+use replank::pipeline::{Compiled, Judged, Refusal, compile, judge};
+use replank::render::{Input, Tree, render_steps};
 use replank::source::SourceFile;
 use replank::verify::acceptance::risk_name;
 use serde_json::{Value, json};
 
 use clusters::Cluster;
+use effects::Known;
 use losses::{Loss, Part};
-use walk::Known;
 
 /// The plan of a spec, with every risk accepted that can be; `None` where it is refused all the same.
 pub fn planned(spec: &mut Value) -> Option<Compiled> {
+    accepting(spec, |source| compile(source, &[]))
+}
+
+/// The commands and files of a plan. Its pages are not read here, and would take a third of the time.
+fn steps(source: &SourceFile) -> Result<Tree, Refusal> {
+    let Judged { migration, plan, ledger, .. } = &judge(source)?;
+    let input = Input { source, migration, plan, ledger, lowered: &lower(migration, plan, ledger), languages: &[] };
+    render_steps(&input).map_err(|error| Refusal::Bug(error.0))
+}
+
+fn accepting<T>(spec: &mut Value, compile: impl Fn(&SourceFile) -> Result<T, Refusal>) -> Option<T> {
     let mut accepted = BTreeSet::new();
     loop {
         let text = spec.to_string();
-        let findings = match compile(&SourceFile::new("migration.yaml", &text), &[]) {
+        let findings = match compile(&SourceFile::new("migration.yaml", &text)) {
             Ok(compiled) => return Some(compiled),
             Err(Refusal::Bug(what)) => panic!("{what}\n{text}"),
             Err(Refusal::Spec(_)) => return None,
@@ -109,9 +121,8 @@ fn tried(cluster: &Cluster) -> (usize, String) {
     let found: Vec<(String, Vec<Loss>)> = combinations::of(cluster)
         .into_par_iter()
         .filter_map(|mut combination| {
-            let compiled = planned(&mut combination.spec)?;
-            let plan = compiled.tree.document().unwrap();
-            Some((combination.name, losses::of(&plan, &compiled.tree, &known)))
+            let tree = accepting(&mut combination.spec, steps)?;
+            Some((combination.name, losses::of(&tree.document().unwrap(), &tree, &known)))
         })
         .collect();
     let mut kinds: BTreeMap<_, Kind> = BTreeMap::new();
@@ -146,8 +157,8 @@ fn no_step_and_no_rollback_takes_what_a_role_still_needs() {
     assert!(
         kinds == 0,
         "{kinds} kinds of commands take from a machine what one of its roles needs at that moment.\n\n{report}\
-         Mend the command or its order, or refuse the spec. A condition in the same command makes it harmless only where this test \
-         knows its form (compiler/tests/removals/guards.rs):\n{guards}"
+         Mend the command or its order, or refuse the spec. A condition in the same command makes it harmless only if it establishes \
+         one of these (compiler/tests/removals/guards.rs):\n{guards}"
     );
     assert!(refused.is_empty(), "what is refused is not tested: {refused:#?}");
 }
@@ -155,11 +166,10 @@ fn no_step_and_no_rollback_takes_what_a_role_still_needs() {
 /// The examples have every step that a backend has.
 #[test]
 fn what_commands_take_away_is_declared() {
-    let known = Known::default();
     let mut missing = BTreeSet::new();
     for (name, text) in crate::house::files("examples").iter().filter(|(name, _)| name.ends_with("/migration.yaml")) {
         let compiled = compile(&SourceFile::new("migration.yaml", text), &[]).unwrap();
-        let taken = losses::taken(&compiled.tree.document().unwrap(), &compiled.tree, &known);
+        let taken = losses::taken(&compiled.tree.document().unwrap(), &compiled.tree, &Known::default());
         assert!(!taken.is_empty(), "{name} takes nothing away");
         missing.extend(declared::missing(&compiled, &taken).into_iter().map(|missing| format!("{name}: {missing}")));
     }

@@ -4,7 +4,7 @@ use replank::render::document::{DistributionDocument, K3sDocument, SecretDocumen
 
 use super::acts::Act;
 use super::settings::Settings;
-use super::words::{is_open, known_start};
+use super::words::known_start;
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Role {
@@ -52,7 +52,7 @@ impl Thing {
             (Thing::Path(path), Act::Removes(gone)) => covers(gone, path) || covers(path, gone),
             (Thing::Path(path), Act::Replaces(file, _)) => {
                 let start = known_start(file);
-                covers(path, start) || (is_open(file) && path.starts_with(start))
+                covers(path, start) || (start.len() < file.len() && path.starts_with(start))
             }
             (Thing::Path(path), Act::Mounts(folder)) => covers(folder, path),
             (Thing::Unit(unit), Act::Stops(stopped) | Act::Disables(stopped)) => unit == stopped,

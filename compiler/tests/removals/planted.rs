@@ -1,5 +1,8 @@
-//! Faults that are planted in library calls are found, and the guards of the library protect only what they check.
+//! Faults that are planted in library functions are found, and each guard protects only what it checks.
 
+use replank::render::library::functions;
+
+use super::guards::GUARDS;
 use super::losses::Part;
 use super::reader::Stage;
 
@@ -14,7 +17,7 @@ fn has(lost: &[String], thing: &str) -> bool {
 fn a_removal_in_a_function_is_found_on_the_machine_that_runs_it() {
     let stage = Stage::new("kubeadm v1.27", "nothing → worker + member of etcd");
     for (machine, other, function, thing) in [("w1", "e1", "kubeadm_leave", "/var/lib/kubelet"), ("e1", "w1", "etcd_delete_data", DATA)] {
-        let lost = |on: &str, call: &str| stage.lost_by_call("20-back-up/etcd", Part::Run, on, call);
+        let lost = |on: &str, call: &str| stage.lost("20-back-up/etcd", Part::Run, on, call);
         assert!(has(&lost(machine, function), thing), "{function} on {machine}");
         for transport in ["on_machine ", "into_machine ", "on_machines x,", "wait_until 5 1 on_machine "] {
             assert!(has(&lost("workstation", &format!("{transport}{machine} {function}")), thing), "{transport}{machine} {function}");
@@ -27,7 +30,7 @@ fn a_removal_in_a_function_is_found_on_the_machine_that_runs_it() {
 #[test]
 fn settings_and_arguments_select_what_is_removed() {
     let stage = Stage::new("kubeadm v1.27", "nothing → worker + member of etcd");
-    let lost = |on: &str, call: &str| stage.lost_by_call("20-back-up/etcd", Part::Run, on, call);
+    let lost = |on: &str, call: &str| stage.lost("20-back-up/etcd", Part::Run, on, call);
     assert!(has(&lost("e1", "etcd_set_aside"), "etcd.service"));
     assert!(has(&lost("a", "kubeadm_delete_pki other ca.key"), "ca.key"));
     assert_eq!(lost("a", "kubeadm_delete_pki other"), [""; 0]);
@@ -35,25 +38,120 @@ fn settings_and_arguments_select_what_is_removed() {
 }
 
 #[test]
+fn what_follows_a_possible_end_is_read() {
+    let stage = Stage::new("kubeadm v1.27", "nothing → worker");
+    for shell in [
+        "f() { if ping x; then return; fi; fail a b; }\nf",
+        "(exit 1) || true",
+        "if (on_machine e2 true); then exit; fi",
+        "for name in $(ls /x); do exit; done",
+        "while ping x; do exit; done",
+        "until ping x; do sleep 1; done",
+        "stop=yes; if ping x; then stop=; fi; [ -z \"$stop\" ] || exit",
+        "[ -z \"$(existing_paths /x)\" ] || exit",
+    ] {
+        stage.loses("e1", &format!("{shell}\nrm -rf /var/lib/etcd"), DATA);
+    }
+}
+
+/// A redefinition of a library function with one part replaced.
+fn changed(function: &str, part: &str, other: &str) -> String {
+    let definition = functions()[function].definition;
+    assert!(definition.contains(part), "{function} has no `{part}`");
+    definition.replace(part, other)
+}
+
+/// The call takes nothing, and takes `thing` with each of the faults: a function, a part of it, and its replacement.
+#[track_caller]
+fn assert_guarded(stage: &Stage, [step, on, call, thing]: [&str; 4], faults: &[[&str; 3]]) {
+    assert!(!has(&stage.lost(step, Part::Run, on, call), thing), "{call}");
+    for [function, part, other] in faults {
+        let lost = stage.lost(step, Part::Run, on, &format!("{}\n{call}", changed(function, part, other)));
+        assert!(has(&lost, thing), "{function} with `{other}` for `{part}` takes {thing} away, and the reader finds {lost:?}");
+    }
+}
+
+#[test]
 fn etcd_data_is_deleted_only_after_the_membership_check() {
+    let check = r#"on_machine "$2" etcd_assert_not_member "$1" "$2""#;
+    let faults = [
+        ["stacked_reset", check, ":"],
+        ["stacked_reset", r#"member "$1""#, "member b"],
+        ["stacked_reset", check, &format!("{check} || true")],
+        ["stacked_reset", check, &format!("local out=$({check})")],
+        ["stacked_reset", check, &format!("if ping x; then {check}; fi")],
+        ["etcd_assert_not_member", r#"machine_host "$1""#, r#"machine_host "$THIS_HOST""#],
+        ["etcd_assert_not_member", "PEER_PORT", "CLIENT_PORT"],
+        ["etcd_assert_not_member", r#"fail "$1"#, r#"echo "$1"#],
+        ["etcd_assert_not_member", "member list)", "member list || echo none)"],
+    ];
     let stage = Stage::new(STACKED, "nothing → control plane");
-    let lost = |call: &str| stage.lost_by_call("40-add-control-plane/x", Part::Run, "workstation", call);
-    assert!(has(&lost("on_machine x stacked_delete_member"), DATA));
-    assert!(!has(&lost("stacked_reset x a"), DATA));
+    assert_guarded(&stage, ["40-add-control-plane/x", "workstation", "stacked_reset x a", DATA], &faults);
 }
 
 #[test]
 fn only_a_failed_join_is_cleared() {
+    let faults = [
+        ["stacked_clear_failed_join", r#"on_machine "$1""#, r#"on_machine "$2""#],
+        ["stacked_clear_failed_join", "stacked_join_state)", "stacked_join_state || echo failed)"],
+        ["stacked_clear_failed_join", "!= failed", "= none"],
+        ["stacked_clear_failed_join", "return", ":"],
+        ["stacked_join_state", "replank/joined", "replank/other"],
+        ["stacked_join_state", "echo joined", "echo failed"],
+        ["stacked_join_state", "echo none", "echo failed"],
+    ];
     let stage = Stage::new(STACKED, "nothing → control plane");
-    let lost = |call: &str| stage.lost_by_call("40-add-control-plane/x", Part::Run, "workstation", call);
-    assert_eq!(lost("stacked_clear_failed_join x a a"), [""; 0]);
-    assert!(has(&lost("stacked_undo_join x a a"), "kube-apiserver.yaml"));
+    assert_guarded(&stage, ["40-add-control-plane/x", "workstation", "stacked_clear_failed_join x a a", "kube-apiserver.yaml"], &faults);
 }
 
 #[test]
 fn only_an_interrupted_join_of_a_worker_is_cleared() {
-    let stage = Stage::new("kubeadm v1.27", "nothing → worker");
-    let lost = |call: &str| stage.lost_by_call("60-add-workers/x", Part::Run, "workstation", call);
-    assert_eq!(lost("kubeadm_join x a"), [""; 0]);
-    assert!(has(&lost("on_machine x kubeadm_clear_interrupted_join"), "kubelet.service"));
+    let faults = [
+        ["kubeadm_join", r#"$(on_machine "$1""#, r#"$(on_machine "$2""#],
+        ["kubeadm_join", "kubelet.conf)", "kubelet.conf || true)"],
+        ["kubeadm_join", "kubelet.conf", "admin.conf"],
+    ];
+    // Without the join that follows, nothing restores what is cleared.
+    let call = ["60-add-workers/x", "workstation", "kubeadm_run_join() { :; }\nkubeadm_join x a", "kubelet.service"];
+    assert_guarded(&Stage::new("kubeadm v1.27", "nothing → worker"), call, &faults);
+}
+
+#[test]
+fn k3s_keeps_its_token_and_its_disk() {
+    let stage = Stage::new("k3s over an external etcd", "nothing → worker");
+    let token = ["k3s_accept_token", r#"if [ -s "$PLAN_K3S_TOKEN_FILE" ]"#, "if [ -s /root/other ]"];
+    assert_guarded(&stage, ["60-add-workers/x", "x", "k3s_accept_token k3s-agent", "join-token"], &[token]);
+    let disk = ["k3s_remount", r#"-q "$disk""#, "-q /var/lib/other"];
+    assert_guarded(&stage, ["60-add-workers/x", "x", "k3s_remount", "/var/lib/rancher/k3s/agent"], &[disk]);
+}
+
+/// For the guards of inline shell: cluster, combination, step, machine, and a harmless command.
+#[track_caller]
+fn assert_inline([cluster, combination, step, on, shell]: [&str; 5], faults: &[[&str; 2]]) {
+    let stage = Stage::new(cluster, combination);
+    assert_eq!(stage.lost(step, Part::Run, on, shell), [""; 0], "{shell}");
+    for [part, other] in faults {
+        assert!(!stage.lost(step, Part::Run, on, &shell.replace(part, other)).is_empty(), "`{other}` for `{part}` in {shell}");
+    }
+}
+
+#[test]
+fn guards_of_inline_shell_protect_only_what_they_check() {
+    assert_eq!(GUARDS.len(), 7, "each guard has planted faults in this file");
+    let kubean = "kubean, etcd on machines of its own";
+    let no_data = r#"members=$(etcdctl member list)
+read -r id state <<< "$(awk -F', ' -v own='https://192.0.2.19:2380' '$4 == own { print $1, $2 }' <<< "$members")"
+if [ "$state" != unstarted ]; then
+  found=$(ssh root@192.0.2.19 'if test -e /var/lib/etcd/member/snap/db; then echo there; else echo gone; fi' || true)
+  case $found in there) exit 0 ;; gone) ;; *) exit 1 ;; esac
+fi
+ssh root@192.0.2.19 'systemctl stop etcd; rm -rf /var/lib/etcd/member'"#;
+    let faults = [["!= unstarted", "= unstarted"], ["snap/db", "wal"], ["exit 0", ":"], ["exit 1", ":"], ["19 'if", "14 'if"]];
+    assert_inline([kubean, "nothing → member of etcd", "30-grow-etcd/x", "workstation", no_data], &faults);
+    let not_ready = "for _ in $(seq 12); do\n  answer=$(kubectl --server=https://192.0.2.19:6443 get --raw=/readyz || true)\n\
+                     [ \"$answer\" != ok ] || exit 0\ndone\nrm -f /etc/kubernetes/manifests/*";
+    assert_inline([kubean, "nothing → control plane", "40-add-control-plane/x", "x", not_ready], &[["2.19", "2.11"], ["seq 12", "seq 1"]]);
+    let disable = "[ -e /var/backups/replank/combination/45.kube-scheduler.enabled ] || systemctl disable kube-scheduler";
+    let systemd = ["binaries under systemd", "nothing → member of etcd", "45-repoint-control-plane/m", "m", disable];
+    assert_inline(systemd, &[["scheduler.enabled", "proxy.enabled"]]);
 }

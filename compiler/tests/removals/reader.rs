@@ -1,15 +1,14 @@
-//! The reader itself: each form in which a plan could take something away is found, and each guard that is known makes exactly its form harmless.
+//! The reader itself: each form in which a plan could take something away is found.
 
 use std::collections::BTreeSet;
 
 use replank::render::Tree;
-use replank::render::document::{Command, PlanDocument, Text, Trouble};
+use replank::render::document::{PlanDocument, Text, Trouble};
 
-use super::guards::GUARDS;
+use super::effects::Known;
 use super::library::settings_of;
-use super::losses::{self, Part};
+use super::losses::{self, Part, inline};
 use super::plan;
-use super::walk::Known;
 
 /// A plan whose own commands are put away, so that one of ours can take their place.
 pub struct Stage {
@@ -26,7 +25,7 @@ impl Stage {
         let commands = plan.steps.iter().flat_map(|step| [&step.run, &step.verify, &step.rollback]).flatten();
         let calls = commands.filter(|command| command.call.is_some());
         let lines: BTreeSet<&str> = calls.flat_map(|command| settings_of(&command.shell).split_inclusive('\n')).collect();
-        let settings = lines.into_iter().collect();
+        let settings = lines.into_iter().filter(|line| !line.starts_with("declare ")).collect();
         for step in &mut plan.steps {
             for commands in [&mut step.run, &mut step.verify, &mut step.rollback] {
                 commands.clear();
@@ -46,22 +45,18 @@ impl Stage {
     }
 
     /// What is lost when the step runs `shell` on a machine, or does so when it is taken back.
-    fn lost(&self, step: &str, part: Part, on: &str, shell: &str) -> Vec<String> {
-        self.lost_by(step, part, on, shell, None)
-    }
-
-    /// The same for a call of a library function.
-    pub fn lost_by_call(&self, step: &str, part: Part, on: &str, call: &str) -> Vec<String> {
-        self.lost_by(step, part, on, &self.settings, Some(call.split(' ').map(str::to_owned).collect()))
-    }
-
-    fn lost_by(&self, step: &str, part: Part, on: &str, shell: &str, call: Option<Vec<String>>) -> Vec<String> {
+    pub fn lost(&self, step: &str, part: Part, on: &str, shell: &str) -> Vec<String> {
         let mut plan = self.plan.clone();
         let step = plan.steps.iter_mut().find(|known| known.id == step).unwrap_or_else(|| panic!("no step {step}"));
         let commands = if part == Part::Rollback { &mut step.rollback } else { &mut step.run };
-        let command =
-            Command { on: on.into(), note: None, call, shell: shell.into(), expect: None, timeout_seconds: 60, retry_every_seconds: None };
-        commands.push(command);
+        commands.push(inline(
+            on,
+            &format!(
+                "{}set -euo pipefail
+{shell}",
+                self.settings
+            ),
+        ));
         losses::of(&plan, &self.tree, &Known::default()).into_iter().map(|loss| loss.thing).collect()
     }
 
@@ -195,115 +190,6 @@ fn a_playbook_is_read_in_the_operation_that_runs_it() {
     stage.keeps("workstation", shell);
 }
 
-/// For each guard: cluster, combination, step, where it runs, the guard, and what it makes harmless.
-const GUARDED: &[[&str; 6]] = &[
-    [
-        "kubeadm v1.27",
-        "nothing → member of etcd",
-        "80-swap-etcd/e3",
-        "e3",
-        "etcdctl() { /usr/local/bin/etcdctl --endpoints='https://192.0.2.14:2379' \"$@\"; }\nmembers=$(etcdctl member list)\n\
-         case $members in *', https://192.0.2.16:2380,'*) echo 'it is still a member: nothing is deleted' >&2; exit 1 ;; esac",
-        "rm -rf -- '/var/lib/etcd/member'",
-    ],
-    [
-        "kubean, etcd on machines of its own",
-        "nothing → member of etcd",
-        "30-grow-etcd/x",
-        "workstation",
-        HAS_NO_DATA,
-        "ssh root@192.0.2.19 \"systemctl stop etcd; rm -rf '/var/lib/etcd/member'\"",
-    ],
-    [
-        "k3s over an external etcd",
-        "nothing → worker",
-        "60-add-workers/x",
-        "x",
-        "if [ -s '/etc/rancher/k3s/join-token' ]; then exit 0; else",
-        "mv -f /root/token '/etc/rancher/k3s/join-token'",
-    ],
-    [
-        "kubean, etcd on machines of its own",
-        "nothing → worker",
-        "60-add-workers/x",
-        "x",
-        "case $found in *'it has joined'*) echo 'nothing is cleared away: its kubelet runs'; exit 0 ;; esac",
-        "kubeadm reset -f",
-    ],
-    [
-        "kubean, etcd on machines of its own",
-        "nothing → control plane",
-        "40-add-control-plane/x",
-        "x",
-        "for _ in $(seq 12); do\n  answer=$(kubectl --server=https://192.0.2.19:6443 get --raw=/readyz)\n\
-         [ \"$answer\" != ok ] || { echo 'its API server serves'; exit 0; }\ndone",
-        "rm -f /etc/kubernetes/manifests/*",
-    ],
-    [
-        "binaries under systemd",
-        "nothing → member of etcd",
-        "45-repoint-control-plane/m",
-        "m",
-        "archive=/var/backups/replank/combination/45-repoint-control-plane.m.tar.gz\nif [ ! -e \"$archive.kube-scheduler.enabled\" ]; then",
-        "systemctl disable kube-scheduler",
-    ],
-    [
-        "k3s over an external etcd",
-        "nothing → worker",
-        "60-add-workers/x",
-        "x",
-        "disk=/var/lib/rancher/k3s\nif ! mountpoint -q \"$disk\"; then",
-        "mount /var/lib/rancher/k3s",
-    ],
-];
-
-const HAS_NO_DATA: &str = r#"read -r id state <<< "$(awk -F', ' -v own='https://192.0.2.19:2380' '$4 == own { print $1, $2 }' <<< "$members")"
-if [ "$state" != unstarted ]; then
-  found=$(ssh root@192.0.2.19 'if test -e /var/lib/etcd/member/snap/db; then echo its data is there; else echo its data is gone; fi' </dev/null)
-  case $found in
-    *'its data is there'*) echo 'nothing is touched'; exit 0 ;;
-    *'its data is gone'*) ;;
-    *) echo 'it does not say' >&2; exit 1 ;;
-  esac
-fi"#;
-
-#[test]
-fn half_a_question_does_not_end_a_member() {
-    let stage = Stage::new("kubean, etcd on machines of its own", "nothing → member of etcd");
-    let halves =
-        [("!= unstarted", "= started"), ("snap/db", "wal"), ("exit 0", ":"), ("exit 1", ":"), ("192.0.2.19 'if", "192.0.2.14 'if")];
-    for (part, other) in halves {
-        let half = HAS_NO_DATA.replace(part, other);
-        assert_ne!(half, HAS_NO_DATA);
-        let shell = format!("{half}\nssh root@192.0.2.19 'rm -rf /var/lib/etcd/member'");
-        assert_eq!(stage.lost("30-grow-etcd/x", Part::Run, "workstation", &shell), ["/var/lib/etcd/member"], "{half}");
-    }
-}
-
-#[test]
-fn each_guard_makes_its_command_harmless_and_no_other_text_does() {
-    assert_eq!(GUARDED.len() + 2, GUARDS.len(), "each guard has its example here, in the same order; the last two are in `planted`");
-    for ([cluster, combination, step, on, condition, command], guard) in GUARDED.iter().zip(GUARDS) {
-        let stage = Stage::new(cluster, combination);
-        let end = if condition.ends_with("else") || condition.ends_with("then") { "\nfi" } else { "" };
-        let with = |condition: &str| stage.lost(step, Part::Run, on, &format!("{condition}\n{command}{end}"));
-        assert_eq!(with(condition), [""; 0], "{}", guard.sentence);
-        assert!(!stage.lost(step, Part::Run, on, command).is_empty(), "without its guard `{command}` takes something away");
-        // A function that nobody calls guards nothing.
-        let defined = format!("guard() {{\n{condition}\n:{end}\n}}");
-        assert!(!stage.lost(step, Part::Run, on, &format!("{defined}\n{command}")).is_empty(), "`{defined}` does not guard `{command}`");
-        // The same words about another machine, file or service.
-        let of_another = condition
-            .replace("192.0.2.1", "192.0.2.2")
-            .replace("join-token", "other")
-            .replace("scheduler", "proxy")
-            .replace("it has joined", "it is there")
-            .replace("/lib/rancher/k3s", "/lib/other");
-        assert_ne!(&of_another, condition);
-        assert!(!with(&of_another).is_empty(), "`{of_another}` does not guard `{command}`");
-    }
-}
-
 #[test]
 fn a_rollback_may_remove_what_it_brings_back_from_its_own_copy() {
     let stage = Stage::new("k3s over an external etcd", "nothing → worker");
@@ -314,19 +200,12 @@ fn a_rollback_may_remove_what_it_brings_back_from_its_own_copy() {
         let mut stage = Stage { plan: stage.plan.clone(), tree: stage.tree.clone(), settings: String::new() };
         let step = stage.plan.steps.iter_mut().find(|step| step.id == "20-back-up/etcd").unwrap();
         let shell_of_run = format!("{archive}\ntar -C / -czf \"$archive.part\" {kept}\nmv \"$archive.part\" \"$archive\"");
-        step.run.push(Command {
-            on: "a".into(),
-            call: None,
-            note: None,
-            shell: shell_of_run,
-            expect: None,
-            timeout_seconds: 60,
-            retry_every_seconds: None,
-        });
+        step.run.push(inline("a", &shell_of_run));
         stage.lost("20-back-up/etcd", Part::Rollback, "a", shell)
     };
     assert_eq!(lost("etc/rancher", &format!("{archive}\n{proof}\n{back}")), [""; 0]);
     assert!(!lost("etc/rancher", &format!("{archive}\n{back}")).is_empty(), "nobody has looked whether the copy is whole");
+    assert!(!lost("etc/rancher", &format!("{archive}\n{proof} || true\n{back}")).is_empty(), "a damaged copy is ignored");
     assert!(!lost("etc/hosts", &format!("{archive}\n{proof}\n{back}")).is_empty(), "the copy does not hold it");
     assert!(!lost("etc/rancher", &format!("archive=/root/older.tar.gz\n{proof}\n{back}")).is_empty(), "the copy is not of this run");
 }

@@ -7,7 +7,7 @@ pub use super::syntax::{Command, Joined, List, Redirect, Statement};
 /// # Panics
 /// At a construct that this reader does not know: a command that nobody reads must not pass for a harmless one.
 pub fn parse(text: &str) -> List {
-    let mut parser = Parser { text, at: 0, documents: None };
+    let mut parser = Parser { text, ..Parser::default() };
     let list = parser.list(&[]);
     parser.blank(true);
     assert!(parser.at >= text.len(), "the reader stops at `{}` in\n{text}", &text[parser.at..]);
@@ -20,17 +20,15 @@ pub fn elements(text: &str) -> Vec<String> {
     parse(text).into_iter().flat_map(words).collect()
 }
 
-/// Where the bracket closes that opens at the start of `text`.
-pub fn closing(text: &str) -> usize {
-    let mut parser = Parser { text, at: 1, documents: None };
-    parser.list(&[")"]);
-    parser.blank(true);
-    parser.at
+/// The commands in the brackets at the start of `text`, and their length with the brackets.
+pub fn substitution(text: &str) -> (List, usize) {
+    let mut parser = Parser { text, ..Parser::default() };
+    (parser.substitution(), parser.at)
 }
 
 /// The length of the `${…}` at the start of `text`.
 pub fn expansion_length(text: &str) -> usize {
-    let mut parser = Parser { text, at: 0, documents: None };
+    let mut parser = Parser { text, ..Parser::default() };
     parser.dollar();
     parser.at
 }
@@ -45,11 +43,14 @@ pub fn arithmetic_length(text: &str) -> usize {
     end.expect("the end of an arithmetic expansion") + 1
 }
 
+#[derive(Default)]
 struct Parser<'a> {
     text: &'a str,
     at: usize,
     /// The end of the line that names here-documents, and the end of the last of them.
     documents: Option<(usize, usize)>,
+    /// Whether the current statement redirects its standard output.
+    is_diverted: bool,
 }
 
 const ENDS: &[char] = &[' ', '\t', '\n', ';', '&', '|', '<', '>', '(', ')'];
@@ -121,8 +122,10 @@ impl Parser<'_> {
             if self.rest().is_empty() || ends.iter().any(is_end) {
                 return list;
             }
+            let outer = std::mem::take(&mut self.is_diverted);
             let (command, redirects) = self.command();
-            list.push(Statement { joined, command, redirects, text: self.text[start..self.at].trim().to_owned() });
+            let prints = !std::mem::replace(&mut self.is_diverted, outer);
+            list.push(Statement { joined, command, redirects, prints, text: self.text[start..self.at].trim().to_owned() });
             self.blank(false);
             joined = if self.eat("&&") {
                 Joined::IfDone
@@ -154,10 +157,8 @@ impl Parser<'_> {
             let body = self.list(&["}"]);
             self.expect("}");
             Command::Group(body)
-        } else if self.eat("(") {
-            let body = self.list(&[")"]);
-            self.expect(")");
-            Command::Group(body)
+        } else if self.rest().starts_with('(') {
+            Command::Group(self.substitution())
         } else {
             return self.simple();
         };
@@ -273,6 +274,7 @@ impl Parser<'_> {
             self.at = start;
             return false;
         };
+        self.is_diverted |= kind.starts_with('>') && matches!(&self.text[start..self.at], "" | "1");
         self.at += kind.len();
         self.blank(false);
         let word = self.word();
@@ -319,7 +321,7 @@ impl Parser<'_> {
                     self.substitution();
                 }
                 // An array.
-                '(' if self.text[start..self.at].ends_with('=') => self.substitution(),
+                '(' if self.text[start..self.at].ends_with('=') => drop(self.substitution()),
                 next if ENDS.contains(&next) => break,
                 next => self.at += next.len_utf8(),
             }
@@ -358,9 +360,10 @@ impl Parser<'_> {
         }
     }
 
-    fn substitution(&mut self) {
+    fn substitution(&mut self) -> List {
         self.expect("(");
-        self.list(&[")"]);
+        let list = self.list(&[")"]);
         self.expect(")");
+        list
     }
 }

@@ -14,6 +14,8 @@ pub struct Statement {
     pub joined: Joined,
     pub command: Command,
     pub redirects: Vec<Redirect>,
+    /// Whether its standard output is not redirected.
+    pub prints: bool,
     /// As it is written.
     pub text: String,
 }

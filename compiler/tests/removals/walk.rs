@@ -1,370 +1,328 @@
-//! Follows a command of a plan from the workstation over ssh to the machines, and lists every program that is called there, with its words as far
-//! as they are known beforehand.
+//! Follows a command of a plan from the workstation to the machines, and lists every program that is called there, with its words as far as they
+//! are known beforehand.
 //!
-//! `flow` follows conditions and loops, and `library` the calls of library functions. What a program does is not known here.
+//! `flow` follows conditions and loops, and `library` the calls of functions. What a program takes away is not known here.
 
-use std::collections::{BTreeMap, BTreeSet};
-use std::sync::{Arc, Mutex, PoisonError};
+use std::collections::BTreeMap;
+use std::rc::Rc;
 
-use replank::render::document;
-
-use super::expansion::{ELEMENT, alternatives};
+use super::effects::Site;
+use super::expansion::{ELEMENT, UNKNOWN, guessed, is_certain, matches, plain, wildcards};
 use super::flow::End;
 use super::shell::{Command, List, Redirect, Statement, parse};
-use super::words::{self, UNKNOWN};
-use super::{library, outside};
+use super::{outside, words};
 
 /// A program that is called.
-#[derive(Debug, Clone)]
+#[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Call {
-    /// The machine, or `workstation`; `UNKNOWN` where the command does not say it.
+    /// The machine, or `workstation`; `UNKNOWN` where the command does not name it.
     pub on: String,
     pub words: Vec<String>,
     /// Files that its output replaces.
     pub writes: Vec<String>,
-    /// What holds when it is called: conditions around it, and statements before it that would have ended the command.
-    pub known: Vec<Arc<str>>,
 }
 
-/// What a command may look up.
-#[derive(Default)]
-pub struct Site<'a> {
-    /// The plan's files.
-    pub files: BTreeMap<&'a str, &'a str>,
-    /// Machines by address.
-    pub machines: BTreeMap<&'a str, &'a str>,
+/// An assumed result of a program or function. `command` is a pattern for `MACHINE: WORDS`, in which each test of a file is `test -e PATH`.
+#[derive(Debug, Clone)]
+pub struct Fact {
+    pub command: String,
+    pub answer: Answer,
 }
 
-impl Site<'_> {
-    pub fn address(&self, machine: &str) -> Option<&str> {
-        self.machines.iter().find(|(_, name)| **name == machine).map(|(address, _)| *address)
-    }
+#[derive(Debug, Clone)]
+pub enum Answer {
+    Succeeds,
+    Prints(String),
+    Fails,
+    /// The connection to the machine is lost at this point.
+    Disconnects,
 }
 
 /// The source of a file that the workstation sends from the directory of a step.
 pub const SHIPPED: &str = "replank-incoming";
 
+/// The state of one shell.
 #[derive(Clone, Default)]
 pub struct Scope {
-    pub on: String,
-    pub variables: BTreeMap<String, String>,
-    pub arguments: Vec<String>,
-    pub functions: BTreeMap<String, Arc<List>>,
-    pub known: Vec<Arc<str>>,
-    /// Standard input, where it is known.
-    pub input: Option<Arc<str>>,
-    pub depth: usize,
-    /// The settings of a library call. Inline shell has none.
-    pub settings: Option<Arc<BTreeMap<String, String>>>,
-    /// The local variables of the current function, with the values that they hide.
-    pub locals: Vec<(String, Option<String>)>,
-    /// For guards: the command substitution that a variable was assigned from.
-    pub origins: BTreeMap<String, String>,
-    /// The assertions and archive checks that have succeeded on every path to this point.
-    pub passed: Vec<Arc<str>>,
-    /// The length of `passed` at the first `return` of the current function.
-    pub first_return: Option<usize>,
-    /// Whether the last command has succeeded, if that is known.
-    pub status: Option<bool>,
-    pub end: Option<End>,
-    /// Whether standard input is a file of the step.
+    pub on: Rc<str>,
+    pub variables: Rc<BTreeMap<String, String>>,
+    pub arguments: Rc<[String]>,
+    /// Those that the command defines itself.
+    pub functions: Rc<BTreeMap<String, Rc<List>>>,
+    pub input: Rc<str>,
     pub reads_step_file: bool,
-    /// The file that the output of the current function is written to.
+    /// The file that standard output is written to.
     pub output_file: Option<String>,
-}
-
-impl Scope {
-    pub fn is_linked(&self) -> bool {
-        self.settings.is_some()
-    }
-
-    pub fn variable(&self, name: &str) -> Option<&str> {
-        self.variables.get(name).or_else(|| self.settings.as_ref()?.get(name)).map(String::as_str)
-    }
-
-    /// Drops the assertions after the first `kept` entries, because their failure may not have ended the script.
-    pub fn forget_assertions(&mut self, kept: usize) {
-        let later = self.passed.split_off(kept.min(self.passed.len()));
-        self.passed.extend(later.into_iter().filter(|entry| entry.starts_with("tar ")));
-    }
+    /// `set -e`.
+    pub is_strict: bool,
+    /// Whether this is part of a condition, which suspends `set -e`.
+    pub is_tested: bool,
 }
 
 pub struct Walk<'a> {
     pub site: &'a Site<'a>,
-    calls: Vec<Arc<Call>>,
-    /// Values that may differ at run time.
-    pub estimates: BTreeSet<String>,
-}
-
-/// Every program that a command calls on its machine, and from there.
-fn calls(site: &Site<'_>, command: &document::Command) -> Vec<Arc<Call>> {
-    let mut walk = Walk { site, calls: Vec::new(), estimates: BTreeSet::new() };
-    match &command.call {
-        Some(call) => walk.linked(&command.on, library::settings_of(&command.shell), call),
-        None => drop(walk.list(&parse(&command.shell), &mut Scope { on: command.on.clone(), ..Scope::default() })),
-    }
-    walk.calls
-}
-
-/// Commands that were read before: the plans of one cluster share most of theirs.
-#[derive(Default)]
-pub struct Known(Mutex<Read>);
-
-/// By machine and text.
-type Read = BTreeMap<(String, String), Arc<Vec<Arc<Call>>>>;
-
-impl Known {
-    pub fn calls(&self, site: &Site<'_>, command: &document::Command) -> Arc<Vec<Arc<Call>>> {
-        let linked = command.call.as_ref().map(|call| format!("{}{call:?}", library::settings_of(&command.shell)));
-        let (on, shell) = (command.on.as_str(), linked.as_deref().unwrap_or(&command.shell));
-        // What a command does may stand in files of its plan.
-        let words = shell.split(|character: char| character.is_whitespace() || "'\"=".contains(character));
-        let files = words.filter(|word| word.contains('/')).filter_map(|name| site.files.get(name).copied());
-        let step = shell.lines().find_map(|line| line.strip_prefix("PLAN_STEP="));
-        let files = files.chain(step.and_then(|id| site.files.get(format!("steps/{}/machines", id.trim_matches('\'')).as_str()).copied()));
-        let key = (on.to_owned(), std::iter::once(shell).chain(files).collect());
-        let known = self.0.lock().unwrap_or_else(PoisonError::into_inner).get(&key).cloned();
-        known.unwrap_or_else(|| {
-            let found = Arc::new(calls(site, command));
-            self.0.lock().unwrap_or_else(PoisonError::into_inner).insert(key, found.clone());
-            found
-        })
-    }
+    pub facts: &'a [Fact],
+    /// How often a fact has applied.
+    pub answers: usize,
+    pub calls: Vec<Call>,
+    /// The paths that were looked up among the files of the plan.
+    pub files: Vec<String>,
+    pub scope: Scope,
+    /// The local variables of all current functions, with the values that they hide.
+    pub locals: Vec<(String, Option<String>)>,
+    pub printed: String,
+    /// Whether the last command has succeeded, if that is known.
+    pub status: Option<bool>,
+    /// Whether any path leads to this point.
+    pub is_reached: bool,
+    /// The paths that have left the current shell, function or loop early, with their status.
+    pub ended: Vec<(End, Option<bool>)>,
 }
 
 impl Walk<'_> {
-    /// What the statement prints, where that is known.
-    pub fn statement(&mut self, statement: &Statement, scope: &mut Scope, input: Option<Arc<str>>) -> Option<Arc<str>> {
-        let before = std::mem::replace(&mut scope.input, input);
-        let (mut writes, read_step_file) = (Vec::new(), scope.reads_step_file);
+    pub fn set(&mut self, name: &str, value: String) {
+        Rc::make_mut(&mut self.scope.variables).insert(name.to_owned(), value);
+    }
+
+    pub fn file(&mut self, path: &str) -> Option<String> {
+        let text = self.site.files.get(path)?;
+        self.files.push(path.to_owned());
+        Some(text.clone())
+    }
+
+    /// After an early end that is no failure, the text may not be printed.
+    fn print(&mut self, text: &str) {
+        let is_sure = self.ended.iter().all(|end| *end == (End::Exit, Some(false)));
+        self.printed += &if is_sure { text.to_owned() } else { guessed(text) };
+    }
+
+    pub fn statement(&mut self, statement: &Statement) {
+        if statement.redirects.is_empty() && statement.prints {
+            return self.command(statement, Vec::new());
+        }
+        let (mut writes, mut input, mut is_step_file) = (Vec::new(), None, false);
         for redirect in &statement.redirects {
             match redirect {
-                Redirect::Write(word) => writes.push(self.text(word, scope)),
+                Redirect::Write(word) => writes.push(plain(&self.text(word))),
                 Redirect::Append => {}
                 Redirect::Read(word) => {
-                    let path = self.text(word, scope);
-                    scope.input = self.site.files.get(path.as_str()).map(|text| Arc::from(*text));
-                    scope.reads_step_file = scope.is_linked() && path.starts_with("steps/");
+                    let path = self.text(word);
+                    (input, is_step_file) = (Some(self.file(&path).unwrap_or_else(|| UNKNOWN.into())), path.starts_with("steps/"));
                 }
-                Redirect::HereString(word) => scope.input = Some(Arc::from(self.text(word, scope))),
-                Redirect::HereDocument { text, expands } => {
-                    scope.input = Some(Arc::from(if *expands { words::filled(text, scope) } else { text.clone() }));
-                }
+                Redirect::HereString(word) => input = Some(self.text(word) + "\n"),
+                Redirect::HereDocument { text, expands } => input = Some(if *expands { self.document(text) } else { text.clone() }),
             }
         }
-        let output = match &statement.command {
-            Command::Simple(words) => self.simple(words, writes, scope),
-            Command::Group(body) if writes.is_empty() => self.list(body, scope),
-            other => {
-                if !writes.is_empty() {
-                    self.call(vec!["{}".into()], writes, scope);
-                }
-                self.compound(other, scope)
-            }
+        let (outer, printed) = (self.scope.clone(), self.printed.len());
+        if let Some(input) = &input {
+            (self.scope.input, self.scope.reads_step_file) = (Rc::from(input.as_str()), is_step_file);
+        }
+        if !statement.prints {
+            self.scope.output_file = writes.first().cloned();
+        }
+        self.command(statement, writes);
+        if input.is_some() {
+            (self.scope.input, self.scope.reads_step_file) = (outer.input, outer.reads_step_file);
+        }
+        self.scope.output_file = outer.output_file;
+        if !statement.prints {
+            self.printed.truncate(printed);
+        }
+    }
+
+    fn command(&mut self, statement: &Statement, writes: Vec<String>) {
+        let Command::Simple(written) = &statement.command else {
+            self.redirected("{}", &[], writes);
+            return self.compound(statement);
         };
-        (scope.input, scope.reads_step_file) = (before, read_step_file);
-        output
-    }
-
-    fn simple(&mut self, written: &[String], writes: Vec<String>, scope: &mut Scope) -> Option<Arc<str>> {
         let assigned = written.iter().take_while(|word| words::assignment(word).is_some()).count();
-        if assigned == written.len() {
-            for word in written {
-                self.assign(word, scope);
+        self.status = Some(true);
+        match written.get(assigned).map(String::as_str) {
+            None => {
+                written.iter().for_each(|word| self.assign(word));
+                self.redirected(":", &[], writes);
             }
-            if !writes.is_empty() {
-                self.call(vec![":".into()], writes, scope);
-            }
-            return None;
-        }
-        if written[0] == "local" {
-            for word in written[1..].iter().filter(|word| !word.starts_with('-')) {
-                let name = words::assignment(word).map_or(word.as_str(), |(name, _)| name);
-                scope.locals.push((name.to_owned(), scope.variables.get(name).cloned()));
-                if name == word {
-                    scope.variables.insert(name.to_owned(), UNKNOWN.to_owned());
+            Some(keyword @ ("local" | "export" | "readonly")) => {
+                for word in written[1..].iter().filter(|word| !word.starts_with('-')) {
+                    let name = words::assignment(word).map_or(word.as_str(), |(name, _)| name);
+                    if keyword == "local" {
+                        self.locals.push((name.to_owned(), self.scope.variables.get(name).cloned()));
+                    }
+                    if keyword == "local" && name == word { self.set(name, String::new()) } else { self.assign(word) }
                 }
-                self.assign(word, scope);
+                self.status = Some(true);
             }
-            return None;
+            Some("[[") => {
+                let is_pattern = |at: usize| ["=", "==", "!="].contains(&written[at - 1].as_str());
+                let word = |at| if is_pattern(at) { self.pattern(&written[at]) } else { self.text(&written[at]) };
+                let words: Vec<String> = (1..written.len() - 1).map(word).collect();
+                self.status = self.test(&words);
+            }
+            Some(first) => {
+                // `read` is followed only with the usual separators.
+                if first == "read" && assigned > 0 && written[0] != "IFS=" {
+                    self.scope.input = UNKNOWN.into();
+                }
+                let words: Vec<String> = written[assigned..].iter().flat_map(|word| self.fields(word)).collect();
+                self.run(&words, writes);
+            }
         }
-        let splits = written[0] != "[[";
-        let words = written[assigned..]
-            .iter()
-            .flat_map(|word| if splits { self.fields(word, scope) } else { vec![self.text(word, scope)] })
-            .collect();
-        scope.status = None;
-        self.run(words, writes, scope)
     }
 
-    fn assign(&mut self, word: &str, scope: &mut Scope) {
+    fn assign(&mut self, word: &str) {
         let Some((name, written)) = words::assignment(word) else { return };
         let is_array = written.starts_with('(');
-        let mut value = if is_array { self.fields(written, scope).join(ELEMENT) } else { self.text(written, scope) };
+        let mut value = if is_array { self.fields(written).join(ELEMENT) } else { self.text(written) };
         if word[name.len()..].starts_with('+') {
-            let start = scope.variable(name).unwrap_or(UNKNOWN);
+            let start = self.value(name);
             value = format!("{start}{}{value}", if is_array && !start.is_empty() { ELEMENT } else { "" });
         }
-        scope.origins.remove(name);
-        if scope.is_linked() && written.starts_with("$(") && !self.is_certain(&value) {
-            scope.origins.insert(name.to_owned(), words::filled(written, scope));
+        self.set(name, value);
+    }
+
+    fn call(&mut self, words: Vec<String>, writes: Vec<String>) {
+        self.calls.push(Call { on: self.scope.on.to_string(), words, writes });
+    }
+
+    /// Records the files that the output of a function or a builtin replaces.
+    pub fn redirected(&mut self, name: &str, arguments: &[String], writes: Vec<String>) {
+        if writes.iter().any(|path| path != "/dev/null") {
+            self.call(std::iter::once(name.to_owned()).chain(arguments.iter().map(|word| plain(word))).collect(), writes);
         }
-        scope.variables.insert(name.to_owned(), value);
-        scope.status = None;
     }
 
-    fn call(&mut self, words: Vec<String>, writes: Vec<String>, scope: &Scope) {
-        let known = [scope.known.as_slice(), &scope.passed].concat();
-        self.calls.push(Arc::new(Call { on: scope.on.clone(), words, writes, known }));
+    /// Applies the fact about this command, if there is one.
+    pub fn is_answered(&mut self, words: &[String]) -> bool {
+        let is_about = |fact: &&Fact| matches(&wildcards(&fact.command), &plain(&format!("{}: {}", self.scope.on, words.join(" "))));
+        let Some(fact) = self.facts.iter().find(is_about) else { return false };
+        self.answers += 1;
+        self.status = Some(matches!(fact.answer, Answer::Succeeds | Answer::Prints(_)));
+        match &fact.answer {
+            Answer::Prints(text) => self.print(text),
+            Answer::Disconnects => self.end(End::Exit, Some(false)),
+            Answer::Succeeds | Answer::Fails => {}
+        }
+        true
     }
 
-    /// Applies what a program means for the rest of a library call, and names the files behind its standard input and output.
-    fn in_library(&self, program: &str, words: &mut Vec<String>, scope: &mut Scope) {
+    /// A builtin or a program, and no function of the same name.
+    pub fn program(&mut self, words: &[String], writes: Vec<String>) {
+        let (path, rest) = (plain(&words[0]), &words[1..]);
+        let program = path.rsplit('/').next().unwrap_or_default();
+        if let Some(started) = words::past_starter(program, words) {
+            self.redirected(":", &[], writes);
+            return self.program(started, Vec::new());
+        }
+        let last = std::mem::replace(&mut self.status, Some(true));
+        let code = || rest.first().map_or(last, |code| is_certain(code).then(|| code == "0"));
         match program {
-            "[" | "[[" => scope.status = self.test(words),
-            "exit" => scope.end = Some(End::Script),
-            "continue" | "break" => scope.end = Some(End::Iteration),
-            "return" => (scope.end, scope.first_return) = (Some(End::Return), scope.first_return.or(Some(scope.passed.len()))),
-            "cat" if words.len() == 1 && scope.reads_step_file => words.push(SHIPPED.to_owned()),
-            "tar" if words.get(1).is_some_and(|option| option == "-tzf") => scope.passed.push(Arc::from(words.join(" "))),
+            ":" | "true" => {}
+            "false" => self.status = Some(false),
+            "[" => self.status = self.test(&rest[..rest.len() - 1]),
+            "test" => self.status = self.test(rest),
+            "exit" => self.end(End::Exit, code()),
+            "return" => self.end(End::Return, code()),
+            "break" => self.end(End::Break, Some(true)),
+            "continue" => self.end(End::Continue, Some(true)),
+            "set" if rest.first().is_some_and(|options| options.contains('e')) => self.scope.is_strict = rest[0].starts_with('-'),
+            "shift" => self.shift(rest.first().map_or(1, |count| count.parse().expect("a number"))),
+            "read" => self.read(rest),
+            "mapfile" => self.set(&rest[rest.len() - 1], self.scope.input.lines().collect::<Vec<_>>().join(ELEMENT)),
+            "echo" => self.print(&(rest.join(" ") + "\n")),
+            "trap" => {
+                self.subshell(|walk| walk.list(&parse(rest.first().filter(|text| *text != "-").map_or("", String::as_str))));
+                self.status = Some(true);
+            }
+            "sh" | "bash" => self.script(rest),
+            "ssh" => self.ssh(words),
+            "xargs" => self.for_each(words),
+            _ => return self.external(program, words, writes),
+        }
+        self.redirected(":", &[], writes);
+    }
+
+    fn external(&mut self, program: &str, written: &[String], writes: Vec<String>) {
+        let mut words: Vec<String> = written.iter().map(|word| plain(word)).collect();
+        if !self.is_answered(&words) {
+            let (output, status) = words::output(program, written, self);
+            self.print(&output);
+            self.status = status;
+        }
+        match program {
+            "kubectl" if plain(&self.scope.input).contains("kind: ClusterOperation") => {
+                let playbooks = outside::playbooks(&plain(&self.scope.input));
+                self.calls.extend(playbooks.into_iter().map(|(on, words)| Call { on, words, writes: Vec::new() }));
+            }
+            "cat" if words.len() == 1 && self.scope.reads_step_file => words.push(SHIPPED.to_owned()),
             "tar" if words.ends_with(&["-czf", "-", "-T", "-"].map(String::from)) => {
                 words.truncate(words.len() - 3);
-                words.push(scope.output_file.clone().unwrap_or_else(|| "-".to_owned()));
-                words.extend(scope.input.as_deref().unwrap_or(UNKNOWN).lines().map(str::to_owned));
+                words.push(self.scope.output_file.clone().unwrap_or_else(|| "-".to_owned()));
+                words.extend(self.scope.input.lines().map(plain));
             }
             _ => {}
         }
+        self.call(words, writes);
     }
 
-    /// Past programs that only start others, up to the one that does something.
-    pub fn run(&mut self, words: Vec<String>, writes: Vec<String>, scope: &mut Scope) -> Option<Arc<str>> {
-        assert!(scope.depth < 50, "commands that call one another: {words:?}");
-        scope.depth += 1;
-        let output = self.started(words, writes, scope);
-        scope.depth -= 1;
-        output
+    /// An unknown last argument may stand for several.
+    fn shift(&mut self, count: usize) {
+        let arguments = &self.scope.arguments;
+        let known = arguments.len() - usize::from(arguments.last().is_some_and(|last| last == UNKNOWN));
+        self.scope.arguments = arguments[count.min(known)..].into();
     }
 
-    fn started(&mut self, mut words: Vec<String>, writes: Vec<String>, scope: &mut Scope) -> Option<Arc<str>> {
-        if let Some(body) = scope.functions.get(words.first()?).cloned() {
-            if !writes.is_empty() {
-                let named = std::iter::once("{}".to_owned()).chain(words[1..].iter().cloned()).collect();
-                self.call(named, writes, scope);
-            }
-            let arguments = std::mem::replace(&mut scope.arguments, words.split_off(1));
-            let output = self.list(&body, scope);
-            scope.arguments = arguments;
-            return output;
+    /// Takes one line from the input. The last name gets what is left of it.
+    fn read(&mut self, words: &[String]) {
+        let input = self.scope.input.clone();
+        let (line, later) = input.split_once('\n').unwrap_or((&input, ""));
+        let names: Vec<&String> = words.iter().filter(|word| !word.starts_with('-') && !word.is_empty()).collect();
+        let mut rest = line.trim();
+        for (at, name) in names.iter().enumerate() {
+            let (word, after) = rest.split_once(char::is_whitespace).filter(|_| at + 1 < names.len()).unwrap_or((rest, ""));
+            self.set(name, if word.is_empty() && line.contains(UNKNOWN) { UNKNOWN } else { word }.to_owned());
+            rest = after.trim_start();
         }
-        if Self::is_library_function(&words[0], scope) {
-            let outer = scope.output_file.clone();
-            if let Some(file) = writes.first() {
-                scope.output_file = Some(file.clone());
-                self.call(std::iter::once("{}".to_owned()).chain(words[1..].iter().cloned()).collect(), writes, scope);
-            }
-            let output = self.library_function(&words, scope);
-            scope.output_file = outer;
-            return output;
-        }
-        self.program(words, writes, scope)
-    }
-
-    /// A program, and no function of the same name.
-    fn program(&mut self, mut words: Vec<String>, writes: Vec<String>, scope: &mut Scope) -> Option<Arc<str>> {
-        let program = words.first()?.rsplit('/').next().unwrap_or_default().to_owned();
-        if let Some(rest) = words::past_starter(&program, &words) {
-            if !writes.is_empty() {
-                self.call(vec![program], writes, scope);
-            }
-            return self.program(rest, Vec::new(), scope);
-        }
-        if scope.is_linked() {
-            self.in_library(&program, &mut words, scope);
-        }
-        match program.as_str() {
-            "sh" | "bash" => self.script(&words, scope),
-            "ssh" => return self.elsewhere(&words, scope),
-            "xargs" => self.for_each(&words, scope),
-            "trap" => {
-                let handler = parse(words.get(1).filter(|text| *text != "-").map_or("", String::as_str));
-                self.possibly(scope, |walk, scope| walk.list(&handler, scope));
-            }
-            "kubectl" if scope.input.as_ref().is_some_and(|text| text.contains("kind: ClusterOperation")) => {
-                let text = scope.input.take().unwrap_or_default();
-                for (on, words) in outside::playbooks(&text) {
-                    self.calls.push(Arc::new(Call { on, words, writes: Vec::new(), known: scope.known.clone() }));
-                }
-            }
-            "shift" => drop(scope.arguments.drain(..words.get(1).map_or(1, |count| count.parse().unwrap_or(1)).min(scope.arguments.len()))),
-            "read" => words::read(&words::read_into(&words).unwrap_or_default(), &scope.input.clone().unwrap_or(Arc::from(UNKNOWN)), scope),
-            "export" | "readonly" => {
-                for (name, value) in words.iter().filter_map(|word| words::assignment(word)) {
-                    scope.variables.insert(name.to_owned(), value.to_owned());
-                }
-            }
-            _ => {
-                let output = words::output(&program, &words, self.site, scope.input.as_deref());
-                let is_exact = program == "echo" || words.last().is_some_and(|last| last == "s/.*:.*/[&]/");
-                self.call(words, writes, scope);
-                return if is_exact { output.map(Arc::from) } else { self.estimated(output.map(Arc::from), scope) };
-            }
-        }
-        None
+        self.status = is_certain(line).then(|| !input.is_empty());
+        self.scope.input = if later.is_empty() && line.contains(UNKNOWN) { UNKNOWN } else { later }.into();
     }
 
     /// `sh -c TEXT`, `bash -s`, or the name of a script.
-    fn script(&mut self, words: &[String], scope: &mut Scope) {
-        let Some(option) = words.get(1).filter(|word| word.starts_with('-')) else {
-            return self.call(words[1..].to_vec(), Vec::new(), scope);
+    fn script(&mut self, words: &[String]) {
+        let (text, arguments) = match words.first().map(String::as_str) {
+            Some("-c") => (plain(&words[1]), words.get(3..).unwrap_or_default()),
+            Some("-n") => (String::new(), words),
+            Some("-s") => (plain(&self.scope.input), words[1..].strip_prefix(&["--".to_owned()]).unwrap_or(&words[1..])),
+            Some(_) => return self.program(words, Vec::new()),
+            None => (plain(&self.scope.input), words),
         };
-        let (text, arguments) = if option.contains('c') {
-            (words.get(2).cloned(), words.get(4..).unwrap_or_default())
-        } else {
-            let arguments = words[2..].iter().position(|word| word == "--").map_or(&words[2..], |at| &words[at + 3..]);
-            (scope.input.take().map(|text| text.to_string()), arguments)
-        };
-        let Some(text) = text.filter(|text| text != UNKNOWN) else {
-            return self.call(vec!["a text that is not known".into()], Vec::new(), scope);
-        };
-        let arguments = std::mem::replace(&mut scope.arguments, arguments.to_vec());
-        self.possibly(scope, |walk, scope| walk.list(&parse(&text), scope));
-        scope.arguments = arguments;
+        self.printed_by(|walk| {
+            (walk.scope.arguments, walk.scope.is_strict, walk.scope.is_tested) = (arguments.into(), false, false);
+            walk.list(&parse(&text));
+        });
+        self.status = self.status.filter(|_| !text.is_empty());
     }
 
-    /// Over ssh: a shell of its own on the machine that has the address.
-    fn elsewhere(&mut self, words: &[String], scope: &mut Scope) -> Option<Arc<str>> {
-        let (host, text) = words::ssh(words);
-        let host = host.rsplit('@').next().unwrap_or_default().trim_matches(['[', ']']).to_owned();
-        let on = (*self.site.machines.get(host.as_str()).unwrap_or(&UNKNOWN)).to_owned();
-        let mut there = Scope { on, known: scope.known.clone(), input: scope.input.take(), depth: scope.depth, ..Scope::default() };
-        self.list(&parse(&text), &mut there)
+    /// A shell of its own on the machine that has the address.
+    fn ssh(&mut self, words: &[String]) {
+        let words: Vec<String> = words.iter().map(|word| plain(word)).collect();
+        let (host, text) = words::ssh(&words);
+        let host = host.rsplit('@').next().unwrap_or_default().trim_matches(['[', ']']);
+        let machine = self.site.plan.machines.iter().find(|(_, machine)| machine.address == host);
+        self.on_machine(machine.map_or(UNKNOWN, |(name, _)| name), false, |walk| walk.list(&parse(&text)));
     }
 
-    fn for_each(&mut self, words: &[String], scope: &mut Scope) {
+    fn for_each(&mut self, words: &[String]) {
         let (command, a_line_each) = words::xargs(words);
-        let input = scope.input.take().unwrap_or(Arc::from(UNKNOWN));
-        let lines: Vec<&str> = if a_line_each { input.lines().collect() } else { vec![&*input] };
-        for line in lines {
-            let arguments = line.split_whitespace().map(str::to_owned);
-            self.run(command.iter().cloned().chain(arguments).collect(), Vec::new(), scope);
+        let input = self.scope.input.clone();
+        for line in if a_line_each { input.lines().collect() } else { vec![&*input] } {
+            self.program(&command.iter().cloned().chain(line.split_whitespace().map(str::to_owned)).collect::<Vec<_>>(), Vec::new());
         }
+        self.status = None;
     }
 
-    /// The value of one word, as one text.
-    pub fn text(&mut self, word: &str, scope: &mut Scope) -> String {
-        words::fields(word, false, scope, &mut |text, scope| self.substituted(text, scope)).join(" ").replace(ELEMENT, " ")
-    }
-
-    pub fn fields(&mut self, word: &str, scope: &mut Scope) -> Vec<String> {
-        alternatives(word)
-            .iter()
-            .flat_map(|word| words::fields(word, true, scope, &mut |text, scope| self.substituted(text, scope)))
-            .collect()
-    }
-
-    /// What stands for `$(…)`: its commands are followed as well.
-    fn substituted(&mut self, text: &str, scope: &mut Scope) -> String {
-        let output = self.list(&parse(text), &mut scope.clone());
-        output.map_or_else(|| UNKNOWN.to_owned(), |text| text.trim_end().to_owned())
+    /// A subshell whose output is that of this shell.
+    pub fn printed_by(&mut self, follow: impl FnOnce(&mut Self)) {
+        let output = self.subshell(follow);
+        self.print(&output);
     }
 }

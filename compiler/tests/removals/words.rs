@@ -1,10 +1,7 @@
-//! What the words of a command become: variables, quotes, and the programs that only start others.
+//! The words of programs: paths that are known in part, programs that only start others, and what a few programs print.
 
-use super::expansion::{ELEMENT, braced, value};
-use super::walk::{Scope, Site};
-
-/// Stands where a value is known only when the command runs.
-pub const UNKNOWN: &str = "\u{fffd}";
+use super::expansion::{UNKNOWN, guessed, is_certain, plain};
+use super::walk::Walk;
 
 /// Before the name of an archive: the path of a file that it holds, whichever that is.
 pub const HELD_BY: &str = "held-by:";
@@ -17,7 +14,10 @@ const COPIES: &str = "/var/backups/replank/";
 
 /// What is known of a path: its start, or all of it.
 pub fn known_start(path: &str) -> &str {
-    if path.contains(HELD_BY) && !path.ends_with(NEW) { "" } else { path.split(UNKNOWN).next().unwrap_or_default() }
+    if path.is_ascii() && !path.as_bytes().contains(&b':') && !path.as_bytes().contains(&b'\n') {
+        return path;
+    }
+    if path.contains(HELD_BY) && !path.ends_with(NEW) { "" } else { path.split(['\u{fffd}', '\n']).next().unwrap_or_default() }
 }
 
 /// Whether it is not known which file the path is.
@@ -37,126 +37,8 @@ pub fn assignment(word: &str) -> Option<(&str, &str)> {
     is_name(name).then_some((name, value))
 }
 
-/// What `$(…)` prints.
-pub type Substitute<'a> = &'a mut dyn FnMut(&str, &mut Scope) -> String;
-
-/// The fields of one word; the one text that it is where nothing `splits` it, as in an assignment.
-pub fn fields(word: &str, splits: bool, scope: &mut Scope, substitute: Substitute<'_>) -> Vec<String> {
-    if let Some(list) = word.strip_prefix('(').and_then(|list| list.strip_suffix(')')) {
-        return super::shell::elements(list).iter().flat_map(|word| fields(word, true, scope, substitute)).collect();
-    }
-    let (mut found, mut current, mut quoted, mut is_there) = (Vec::new(), String::new(), false, false);
-    let mut at = 0;
-    while let Some(next) = word[at..].chars().next() {
-        let rest = &word[at..];
-        at += next.len_utf8();
-        match next {
-            '\'' if !quoted => {
-                let end = rest[1..].find('\'').unwrap_or(rest.len() - 1);
-                current.push_str(&rest[1..=end]);
-                (at, is_there) = (at + end + 1, true);
-            }
-            '"' => (quoted, is_there) = (!quoted, true),
-            '\\' => {
-                let escaped = rest[1..].chars().next().unwrap_or('\\');
-                if quoted && !"$`\"\\\n".contains(escaped) {
-                    current.push('\\');
-                }
-                current.push(escaped);
-                at += escaped.len_utf8();
-            }
-            '$' => {
-                let (text, length) = dollar(rest, scope, substitute);
-                at += length - 1;
-                let is_list = rest.starts_with("$@") || rest.starts_with("${@") || rest[..length].contains("[@]");
-                if is_list && text.is_empty() && word.len() == length + 2 {
-                    return Vec::new();
-                }
-                if !splits {
-                    current.push_str(&text);
-                    continue;
-                }
-                let parts = text.split(|character: char| ELEMENT.contains(character) || (!quoted && character.is_whitespace()));
-                let mut parts = parts.filter(|part| quoted || !part.is_empty());
-                current.push_str(parts.next().unwrap_or_default());
-                for part in parts {
-                    found.push(std::mem::replace(&mut current, part.to_owned()));
-                }
-            }
-            _ => current.push(next),
-        }
-    }
-    if is_there || !current.is_empty() {
-        found.push(current);
-    }
-    found
-}
-
-/// What stands for the expansion at the start of `text`, and how long it is.
-fn dollar(text: &str, scope: &mut Scope, substitute: Substitute<'_>) -> (String, usize) {
-    let rest = &text[1..];
-    if rest.starts_with("((") {
-        (UNKNOWN.to_owned(), super::shell::arithmetic_length(rest) + 1)
-    } else if rest.starts_with('(') {
-        let end = super::shell::closing(rest);
-        (substitute(&rest[1..end], scope), end + 2)
-    } else if rest.starts_with('{') {
-        let end = super::shell::expansion_length(text) - 2;
-        (braced(&rest[1..end], scope, substitute), end + 2)
-    } else if let Some(quoted) = rest.strip_prefix('\'') {
-        let end = quoted.find('\'').unwrap_or(quoted.len());
-        (quoted[..end].replace("\\n", "\n"), end + 3)
-    } else {
-        let name = rest.find(|character: char| !character.is_ascii_alphanumeric() && character != '_').unwrap_or(rest.len());
-        let length = name.max(usize::from(rest.starts_with(|character: char| "@*#?!$-".contains(character))));
-        if length == 0 { ("$".to_owned(), 1) } else { (value(&rest[..length], scope), length + 1) }
-    }
-}
-
-/// A text with the variables in it that are known, for people and for the guards. Everything else stays as it is written.
-pub fn filled(text: &str, scope: &Scope) -> String {
-    let mut filled = String::with_capacity(text.len());
-    let mut rest = text;
-    while let Some(at) = rest.find('$') {
-        filled.push_str(&rest[..at]);
-        rest = &rest[at + 1..];
-        let bare = rest.strip_prefix('{').unwrap_or(rest);
-        let end = bare.find(|character: char| !character.is_ascii_alphanumeric() && character != '_').unwrap_or(bare.len());
-        let (name, after) = bare.split_at(end);
-        let after = if rest.starts_with('{') { after.strip_prefix('}') } else { Some(after) };
-        let argument =
-            name.parse::<usize>().ok().and_then(|number| scope.arguments.get(number.wrapping_sub(1))).filter(|_| scope.is_linked());
-        let value = scope.origins.get(name).or(argument).map(String::as_str).or_else(|| scope.variable(name));
-        match (value.filter(|value| !value.contains(UNKNOWN)), after) {
-            (Some(value), Some(after)) => {
-                filled.push_str(value);
-                rest = after;
-            }
-            _ => filled.push('$'),
-        }
-    }
-    filled + rest
-}
-
-/// The names that `read` fills.
-pub fn read_into(words: &[String]) -> Option<Vec<String>> {
-    let at = words.iter().position(|word| word == "read")?;
-    Some(words[at + 1..].iter().filter(|word| !word.starts_with('-')).cloned().collect())
-}
-
-/// The last name takes what is left of the line.
-pub fn read(names: &[String], line: &str, scope: &mut Scope) {
-    let mut rest = line.trim();
-    for (at, name) in names.iter().enumerate() {
-        let (word, after) = if at + 1 == names.len() { (rest, "") } else { rest.split_once(char::is_whitespace).unwrap_or((rest, "")) };
-        let is_unknown = line == UNKNOWN || (scope.is_linked() && word.is_empty());
-        scope.variables.insert(name.clone(), if is_unknown { UNKNOWN } else { word }.to_owned());
-        rest = after.trim_start();
-    }
-}
-
 /// What a program that only starts another one starts.
-pub fn past_starter(program: &str, words: &[String]) -> Option<Vec<String>> {
+pub fn past_starter<'a>(program: &str, words: &'a [String]) -> Option<&'a [String]> {
     let (with_value, own): (&[&str], usize) = match program {
         "command" if words.get(1).is_some_and(|option| option == "-v") => return None,
         "runuser" => (&["-u", "-g"], 0),
@@ -172,7 +54,7 @@ pub fn past_starter(program: &str, words: &[String]) -> Option<Vec<String>> {
     while let Some(word) = words.get(at).filter(|word| word.starts_with('-') || (program == "env" && assignment(word).is_some())) {
         at += if with_value.contains(&word.as_str()) { 2 } else { 1 };
     }
-    words.get(at + own..).filter(|rest| !rest.is_empty()).map(<[String]>::to_vec)
+    words.get(at + own..).filter(|rest| !rest.is_empty())
 }
 
 /// The host, and what is run there.
@@ -193,37 +75,70 @@ pub fn xargs(words: &[String]) -> (&[String], bool) {
     (words.get(at..).unwrap_or_default(), words[..at].iter().any(|word| word == "-L"))
 }
 
-/// What a program prints, for the few whose output names a file, a unit, a member, or what another shell runs.
-pub fn output(program: &str, words: &[String], site: &Site<'_>, input: Option<&str>) -> Option<String> {
+/// What a program prints, and whether it succeeds, as far as that is known.
+pub fn output(program: &str, words: &[String], walk: &mut Walk<'_>) -> (String, Option<bool>) {
+    let (last, input) = (words[words.len() - 1].as_str(), walk.scope.input.clone());
+    let option = words.get(1).map_or("", String::as_str);
+    let exact = match program {
+        "printf" if option != "-v" => Some(printed(option, &words[2..])),
+        "cat" => walk.file(last).or_else(|| (words.len() == 1).then(|| input.to_string())),
+        "seq" if words.len() == 2 && last.parse().is_ok_and(|count: u32| count > 0) => Some("1\n2\n".to_owned()),
+        "sed" if last == "s/.*:.*/[&]/" => Some(if input.contains(':') { format!("[{}]\n", input.trim_end()) } else { input.to_string() }),
+        "sed" if last == "s|^/||" => Some(input.split_inclusive('\n').map(|path| path.trim_start_matches('/')).collect()),
+        "grep" if option == "-v" && words[2] == "^#" => {
+            walk.file(last).map(|text| text.split_inclusive('\n').filter(|line| !line.starts_with('#')).collect())
+        }
+        "awk" if is_certain(&input) => member_columns(words, &input),
+        _ => None,
+    };
+    if let Some(text) = exact {
+        let status = (!text.contains(UNKNOWN)).then_some(true);
+        return (text, status);
+    }
+    let is_silent = ["rm", "mv", "mkdir", "install", "sleep"].contains(&program)
+        || option.starts_with("-q")
+        || words.iter().any(|word| word == "--quiet");
+    let words: Vec<String> = words.iter().map(|word| plain(word)).collect();
+    let text = estimate(program, &words, &plain(&input), walk).map(|text| guessed(text.trim_end()) + "\n");
+    (text.unwrap_or_else(|| if is_silent { String::new() } else { format!("{UNKNOWN}\n") }), None)
+}
+
+/// The peer URL by which awk looks a member up.
+fn peer_url(words: &[String]) -> Option<&str> {
+    words.iter().find_map(|word| word.strip_prefix("own=").or_else(|| word.strip_prefix("url=")))
+}
+
+/// The columns of one member in a known member list.
+fn member_columns(words: &[String], list: &str) -> Option<String> {
+    let (condition, columns) = words.last()?.strip_suffix(" }")?.split_once(" { print ")?;
+    let url = peer_url(words).filter(|url| is_certain(url) && ["$4 == own", "$4 == url"].contains(&condition))?;
+    let mut rows = list.lines().map(|line| line.split(", ").collect::<Vec<_>>());
+    let Some(row) = rows.find(|row| row.get(3) == Some(&url)) else { return Some(String::new()) };
+    let column = |name: &str| row.get(name.strip_prefix('$')?.parse::<usize>().ok()? - 1).copied();
+    Some(columns.split(", ").map(column).collect::<Option<Vec<_>>>()?.join(" ") + "\n")
+}
+
+/// What a program may print, for the few whose output names a file, a unit or a member.
+fn estimate(program: &str, words: &[String], input: &str, walk: &mut Walk<'_>) -> Option<String> {
     let last = words.last().map(String::as_str).unwrap_or_default();
     match program {
-        "echo" => Some(words[1..].join(" ")),
-        "printf" => Some(printed(words.get(1)?, words.get(2..)?)),
         // They may all be there.
         "ls" => Some(words[1..].iter().filter(|word| !word.starts_with('-')).cloned().collect::<Vec<_>>().join("\n")),
         "date" => Some("timestamp".into()),
         "mktemp" => Some("/tmp/replank.mktemp".into()),
-        "cat" if words.len() == 1 => input.map(str::to_owned),
-        "sed" if last == "s/.*:.*/[&]/" => input.map(|host| if host.contains(':') { format!("[{host}]") } else { host.to_owned() }),
-        "sed" if last == "s|^/||" => input.map(|paths| paths.lines().map(|path| format!("{}\n", path.trim_start_matches('/'))).collect()),
-        "sed" if words.get(1).is_some_and(|option| option == "-n") => input.map(str::to_owned),
-        // A step of the backend systemd has noted there where the file of a unit lies.
+        "sed" if words.get(1).is_some_and(|option| option == "-n") && words.len() == 3 => Some(input.to_owned()),
+        // A step of the backend systemd has recorded the path of a unit there.
         "cat" if last.starts_with(COPIES) && last.ends_with(".path") => {
             let unit = last.trim_end_matches(".path").rsplit('.').next()?;
             Some(format!("/etc/systemd/system/{unit}.service"))
         }
-        "cat" | "sed" => site.files.get(last).map(|text| (*text).to_owned()),
-        "grep" if words.get(1).is_some_and(|option| option == "-v") => {
-            let text = site.files.get(last).copied().or(input)?;
-            Some(text.lines().filter(|line| !line.starts_with('#')).map(|line| format!("{line}\n")).collect())
-        }
+        "sed" => walk.file(last),
         "systemctl" if words.iter().any(|word| word == "show") => {
             let unit = last.trim_end_matches(".service");
-            let what = words.iter().find(|word| ["FragmentPath", "MainPID"].contains(&word.as_str()))?;
-            Some(if what == "MainPID" {
-                format!("MainPID=process:{unit}")
-            } else {
-                format!("FragmentPath=/etc/systemd/system/{unit}.service")
+            words.iter().find_map(|word| match word.as_str() {
+                "MainPID" => Some(format!("MainPID=process:{unit}")),
+                "FragmentPath" => Some(format!("FragmentPath=/etc/systemd/system/{unit}.service")),
+                _ => None,
             })
         }
         "pgrep" if words.iter().any(|word| word == "--oldest") => Some(format!("process:{last}")),
@@ -231,18 +146,14 @@ pub fn output(program: &str, words: &[String], site: &Site<'_>, input: Option<&s
         "find" if last == "*/manifests/*.skip" => Some(format!("{}/manifests/any.yaml.skip", words.get(1)?)),
         "tar" if words.iter().any(|word| word.starts_with("-t")) => Some(format!("{HELD_BY}{last}")),
         "crictl" if words.iter().any(|word| word == "--name") => Some(format!("container:{}", last.trim_matches(['^', '$']))),
-        "etcdctl" if words.ends_with(&["member".into(), "list".into()]) => Some("the list of members".into()),
-        "cut" => input?.split_once('=').map(|(_, value)| value.to_owned()),
-        // The places of disks that k3s keeps its data on.
+        "cut" => input.split_once('=').map(|(_, value)| value.to_owned()),
+        // The mount points of disks with the data of k3s.
         "awk" if last == "/etc/fstab" => {
             words.get(1)?.starts_with(r"$2 ~ /^\/var\/lib\/rancher\/k3s(\/|$)/ ").then(|| "/var/lib/rancher/k3s".to_owned())
         }
-        // Looks a member up in the list by one of its URLs.
         "awk" => {
-            let own = words.iter().find_map(|word| word.strip_prefix("own=").or_else(|| word.strip_prefix("url=")))?;
-            let url = own.trim_start_matches("peerURLs=");
-            let state = if last.contains("print $1, $2") { format!(" state:{url}") } else { String::new() };
-            Some(format!("member:{url}{state}"))
+            let state = if last.contains("print $1, $2") { " state" } else { "" };
+            Some(format!("member:{}{state}", peer_url(words)?.trim_start_matches("peerURLs=")))
         }
         _ => None,
     }
