@@ -150,9 +150,10 @@ k3s_assert_selinux_like() {
 
 # k3s_load_images ARCHIVE...: with docker, k3s does not read agent/images.
 k3s_load_images() {
-  local archive
+  local archive target
   for archive in "$@"; do
-    if [ -n "$PLAN_K3S_DOCKER" ]; then docker load -i "$archive"; else install -D -m 0644 "$archive" "/var/lib/rancher/k3s/agent/images/${archive##*/}"; fi
+    target=/var/lib/rancher/k3s/agent/images/${archive##*/}
+    if [ -n "$PLAN_K3S_DOCKER" ]; then docker load -i "$archive"; elif [ ! "$archive" -ef "$target" ]; then install -D -m 0644 "$archive" "$target"; fi
   done
 }
 
