@@ -76,7 +76,8 @@ pub fn wrapped(words: &[String]) -> String {
     for word in words {
         let length = word.chars().count();
         if column > 0 {
-            let is_broken = column + 1 + length > LINE && (length + 2 <= LINE || column > LINE / 2);
+            let first = word.split_inclusive(' ').next().map_or(0, |piece| piece.chars().count());
+            let is_broken = column + 1 + length > LINE && (length + 2 <= LINE || column > LINE / 2 || column + 1 + first > LINE);
             text.push_str(if is_broken { " \\\n  " } else { " " });
             column = if is_broken { 2 } else { column + 1 };
         }
