@@ -24,6 +24,12 @@ assert_reaches_machines() {
   done
 }
 
+# pod_network_interfaces: prints those that network plugins and kube-proxy create.
+pod_network_interfaces() {
+  ip -o link show | awk -F '[:@] *' '
+    $2 ~ /^(cni0|flannel[.]1|flannel-(v6[.]1|wg|wg-v6)|vxlan(-v6)?[.]calico|cilium_(host|vxlan)|weave|kube-(bridge|dummy-if|ipvs0))$/ { print $2 }'
+}
+
 # resolve_name NAME: prints its addresses, or nothing.
 resolve_name() { { getent ahosts "$1" || true; } | awk '{ print $1 }' | sort -u; }
 

@@ -1,15 +1,6 @@
 # shellcheck shell=bash
 # Installs, restarts and removes k3s. UNIT is `k3s` on a server, and `k3s-agent` on an agent.
 
-# k3s_assert_unknown_node NAME: on the workstation. No node has its name or its address.
-k3s_assert_unknown_node() {
-  local found
-  node_assert_absent "$1"
-  found=$(kube get nodes --no-headers -o 'custom-columns=NAME:.metadata.name,IP:.status.addresses[*].address' |
-    awk -v own=",$(machine_address "$1")," 'index("," $2 ",", own) { print $1 }')
-  [ -z "$found" ] || fail "no node with the address of $1" "$found"
-}
-
 # k3s_assert_cluster_version: on the workstation.
 k3s_assert_cluster_version() {
   local found

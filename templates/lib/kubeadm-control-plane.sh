@@ -174,9 +174,3 @@ control_plane_stop() {
 
 # kubeadm_write_cluster_status: on the workstation. Releases before v1.22 list the control planes in kubeadm-config.
 kubeadm_write_cluster_status() { configmap_set kube-system kubeadm-config ClusterStatus < "steps/$PLAN_STEP/cluster-status.yaml"; }
-
-# configmap_set NAMESPACE NAME KEY: on the workstation. Sets one key to standard input.
-configmap_set() {
-  kube -n "$1" create configmap "$2" --dry-run=client -o json --from-file="$3=/dev/stdin" |
-    kube -n "$1" patch configmap "$2" --type merge --patch-file /dev/stdin
-}

@@ -6,12 +6,6 @@ kubeadm_assert_version() {
   [ "$(kubeadm version -o short)" = "$PLAN_KUBEADM_VERSION" ] || fail "kubeadm $PLAN_KUBEADM_VERSION" "$(kubeadm version -o short || echo none)"
 }
 
-# pod_network_interfaces: prints those that network plugins and kube-proxy create.
-pod_network_interfaces() {
-  ip -o link show | awk -F '[:@] *' '
-    $2 ~ /^(cni0|flannel[.]1|flannel-(v6[.]1|wg|wg-v6)|vxlan(-v6)?[.]calico|cilium_(host|vxlan)|weave|kube-(bridge|dummy-if|ipvs0))$/ { print $2 }'
-}
-
 # kubeadm_assert_no_cluster [PATH]...
 kubeadm_assert_no_cluster() {
   local found

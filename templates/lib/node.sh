@@ -11,6 +11,15 @@ node_assert_absent() {
   if grep -qxF "$1" <<< "$names"; then fail "no Node object called $1" 'one'; fi
 }
 
+# node_assert_unknown NAME: no node has its name or its address.
+node_assert_unknown() {
+  local found
+  node_assert_absent "$1"
+  found=$(kube get nodes --no-headers -o 'custom-columns=NAME:.metadata.name,IP:.status.addresses[*].address' |
+    awk -v own=",$(machine_address "$1")," 'index("," $2 ",", own) { print $1 }')
+  [ -z "$found" ] || fail "no node with the address of $1" "$found"
+}
+
 # node_assert_stays_absent NAME: a kubelet that still runs registers its node again within ten seconds.
 node_assert_stays_absent() { sleep 10; node_assert_absent "$1"; }
 
