@@ -3,7 +3,7 @@
 use indexmap::IndexMap;
 
 use super::moment::Moment;
-use super::{k3s, kubeadm, shared};
+use super::{k3s, kubeadm, kubean, shared};
 use crate::model::{Distribution, EtcdApi, EtcdProcess, SecretReference, StaticPod};
 
 /// Names of bash variables, and their values. The empty string stands for false, and for a part that the cluster does not have.
@@ -32,7 +32,8 @@ pub fn of(moment: &Moment<'_>) -> IndexMap<String, String> {
     let own = match &migration.cluster.distribution {
         Distribution::K3s(distribution) => k3s::settings(distribution),
         Distribution::Kubeadm(distribution) => kubeadm::settings(moment, distribution),
-        Distribution::Kubean(_) | Distribution::Systemd(_) => Vec::new(),
+        Distribution::Kubean(distribution) => kubean::settings(distribution),
+        Distribution::Systemd(_) => Vec::new(),
     };
     let all = [general, etcd(moment), keepalived(moment), balancer(moment), own];
     all.into_iter().flatten().map(|(name, value)| (name.to_owned(), value)).collect()

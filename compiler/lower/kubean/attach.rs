@@ -12,8 +12,7 @@ use crate::lower::sheet::Sheet;
 use crate::model::{Kubean, MachineName};
 
 /// The machines as they are listed from this step on.
-pub fn with_list(mut sheet: Sheet, moment: &Moment<'_>, kubean: &Kubean, list: &Inventory) -> Sheet {
-    sheet.context.insert("hosts_conf_file".into(), json!(inventory::HOSTS_FILE));
+pub fn with_list(sheet: Sheet, moment: &Moment<'_>, kubean: &Kubean, list: &Inventory) -> Sheet {
     sheet.with(inventory::hosts_conf(moment.migration, kubean, list))
 }
 

@@ -23,10 +23,11 @@ use serde_json::{Map, Value, json};
 
 use crate::ir::{Action, Inventory, MachineRole, Step};
 use crate::lower::moment::Moment;
+use crate::lower::settings::Settings;
 use crate::lower::shared;
 use crate::lower::sheet::Sheet;
 use crate::model::{
-    Around, EtcdDeployment, EtcdJoin, ImportTool, Kubean, Machine, MachineName, MachineState, OperatingSystem, PlaybookMoment,
+    Around, EtcdDeployment, EtcdJoin, ImportTool, JoinAddress, Kubean, Machine, MachineName, MachineState, OperatingSystem, PlaybookMoment,
 };
 
 pub use examine::examine;
@@ -42,16 +43,16 @@ pub fn lower(moment: &Moment<'_>, kubean: &Kubean) -> Option<Sheet> {
         Action::PrepareInstaller => prepare_installer(moment, kubean),
         Action::ImportPackages { os } => import_packages(moment, kubean, os),
         Action::PrepareMachine { machine } => prepare_machine(moment, kubean, machine),
-        Action::BackUpEtcd { member } => asked("kubean/back-up-etcd", moment, member),
+        Action::BackUpEtcd { .. } => Sheet::new("kubean/back-up-etcd", context(moment)),
         Action::BackUpControlPlane { .. } => back_up_control_plane(moment),
         Action::JoinCluster { machine, roles, join: how } => join(moment, kubean, machine, roles, *how),
         Action::LeaveCluster { machine, leader_to, unlisted, .. } => leave(moment, kubean, machine, leader_to.as_ref(), unlisted),
-        Action::ReinstallMachine { machine, os } => reinstall(moment, kubean, machine, os),
+        Action::ReinstallMachine { machine, os } => reinstall(moment, machine, os),
         Action::ReorderInventory { control_plane, etcd } => reorder(moment, kubean, control_plane, etcd),
         Action::AwaitLoadBalancer { upstreams } => shared::unmanaged_balancer::awaited(moment, upstreams, |machine| machine.address),
         Action::ApplyInventory => apply(moment, kubean),
         Action::RepointBootstrap { to } => repoint_bootstrap(moment, to),
-        Action::ProveEtcd { member } => asked("kubean/prove-etcd", moment, member),
+        Action::ProveEtcd { member } => shared::etcd::prove(moment, member),
         Action::CleanUp { machine } => clean_up(moment, kubean, machine),
         Action::RepointWorkstation { join } => shared::workstation::repoint(moment, join),
         Action::RunHook { hook } => shared::hook::run(moment, hook),
@@ -94,14 +95,13 @@ fn prepare_workstation(moment: &Moment<'_>) -> Sheet {
 /// The inventory as it is, and the variables with the version pinned.
 fn prepare_installer(moment: &Moment<'_>, kubean: &Kubean) -> Sheet {
     let mut context = context(moment);
-    context.insert("vars_conf_file".into(), json!(inventory::VARIABLES_FILE));
     context.insert("rewritten_dns".into(), json!(rewritten::dns(moment, kubean)));
     let machines = rewritten::containerd(moment, kubean);
     context.insert("rewrites_containerd".into(), json!(!machines.is_empty()));
     context.insert("at_once".into(), json!(shared::workstation::ASKED_AT_ONCE));
     let sheet = with_list(Sheet::new("kubean/prepare-installer", context), moment, kubean, &moment.step.standing.inventory);
     let sheet = sheet.with(inventory::vars_conf(kubean));
-    if machines.is_empty() { sheet } else { sheet.with(machine_list(machines)) }
+    if machines.is_empty() { sheet } else { sheet.with(shared::workstation::machines(machines)) }
 }
 
 fn import_packages(moment: &Moment<'_>, kubean: &Kubean, os: &OperatingSystem) -> Sheet {
@@ -114,9 +114,7 @@ fn import_packages(moment: &Moment<'_>, kubean: &Kubean, os: &OperatingSystem) -
                 ImportTool::Dce5Installer => "dce5Installer",
                 ImportTool::KubeanScripts => "kubeanScripts",
             };
-            let directory = import.os_packages.as_str().rsplit_once('/').map_or("", |(directory, _)| directory);
-            let directory = if directory.is_empty() { "/" } else { directory };
-            json!({ "tool": tool, "os_packages": import.os_packages, "iso": import.iso, "directory": directory })
+            json!({ "tool": tool, "os_packages": import.os_packages, "iso": import.iso })
         });
         context.insert("import".into(), json!(import));
         context.insert("lines".into(), json!(packages::lines(&offline.repository, os)));
@@ -141,20 +139,9 @@ fn target_system(moment: &Moment<'_>, machine: &MachineName) -> Value {
     os.map_or(Value::Null, shared::machine::system)
 }
 
-/// Words about etcd that run on one of its members.
-fn asked(words: &'static str, moment: &Moment<'_>, member: &MachineName) -> Sheet {
-    let mut context = context(moment);
-    context.insert("member".into(), moment.member(member));
-    context.insert("member_ctl".into(), json!(moment.etcdctl(member.as_str())));
-    Sheet::new(words, context)
-}
-
 fn back_up_control_plane(moment: &Moment<'_>) -> Sheet {
     let mut context = context(moment);
-    context.insert(
-        "balancer_ready".into(),
-        json!(moment.load_balancer().map(|_| moment.ready(&moment.join_url(&crate::model::JoinAddress::LoadBalancer)))),
-    );
+    context.insert("balancer_url".into(), json!(moment.load_balancer().map(|_| moment.join_url(&JoinAddress::LoadBalancer))));
     Sheet::new("kubean/back-up-control-plane", context)
 }
 
@@ -164,13 +151,13 @@ fn join(moment: &Moment<'_>, kubean: &Kubean, machine: &MachineName, roles: &[Ma
     let is_voter_at_once = roles.contains(&MachineRole::EtcdMember) && how == EtcdJoin::Voter;
     context.insert("is_voter_at_once".into(), json!(is_voter_at_once));
     context.insert("stops_etcd".into(), json!(is_voter_at_once && moment.step.standing.etcd.len() == 1));
+    let is_stacked = roles.contains(&MachineRole::EtcdMember) && kubean.etcd_deployment == EtcdDeployment::Kubeadm;
+    context.insert("is_stacked".into(), json!(is_stacked));
+    context.insert("is_service".into(), json!(roles.contains(&MachineRole::EtcdMember) && !is_stacked));
     let after = joined(moment, machine, roles);
     context.insert("after".into(), moment.members(after.iter()));
-    context.insert("member".into(), moment.member(machine));
-    context.insert("member_ctl".into(), json!(moment.etcdctl(machine.as_str())));
     context.insert("own_url".into(), json!(moment.api_url(machine)));
     context.insert("comes_back".into(), json!(moment.migration.is_rebuilt(machine) && is_node(roles)));
-    context.insert("is_listed".into(), json!(moment.step.standing.inventory.lists(machine)));
     context.insert("repo_lines".into(), repository_lines(moment, kubean, machine));
     // Workers are many, and their words do not ask.
     let before = if roles.contains(&MachineRole::ControlPlane) { moment.before } else { &[] };
@@ -217,9 +204,7 @@ fn leave(moment: &Moment<'_>, kubean: &Kubean, machine: &MachineName, leader_to:
     roles_of(&mut context, &roles);
     let rest: Vec<MachineName> = source.etcd.iter().filter(|name| *name != machine).cloned().collect();
     context.insert("after".into(), moment.members(rest.iter()));
-    context.insert("member".into(), moment.member(machine));
-    context.insert("heir".into(), leader_to.map_or(Value::Null, |name| moment.member(name)));
-    context.insert("heir_ctl".into(), leader_to.map_or(Value::Null, |name| json!(moment.etcdctl(name.as_str()))));
+    context.insert("heir".into(), json!(leader_to));
     context.insert("comes_back".into(), json!(moment.migration.is_rebuilt(machine)));
     context.insert("keeps_labels".into(), json!(moment.migration.is_rebuilt(machine) && is_node(&roles)));
     context.insert("unlisted".into(), json!(unlisted));
@@ -243,7 +228,7 @@ fn leave(moment: &Moment<'_>, kubean: &Kubean, machine: &MachineName, leader_to:
     let has_playbook_before = kubean.hooks.iter().any(|hook| hook.around == Around::Remove && hook.moment == PlaybookMoment::Before);
     context.insert("drains_before_operation".into(), json!(drains && !has_playbook_before));
     context.insert("at_once".into(), json!(shared::workstation::ASKED_AT_ONCE));
-    let sheet = Sheet::new("kubean/leave", context).with(machine_list(listed(moment)));
+    let sheet = Sheet::new("kubean/leave", context).with(shared::workstation::machines(listed(moment)));
     with_operation(sheet, moment, kubean)
 }
 
@@ -257,10 +242,8 @@ fn advice(context: &mut Map<String, Value>, moment: &Moment<'_>, kubean: &Kubean
     context.insert("looks_for_gone_member".into(), json!(kubean.looks_for_gone_member()));
 }
 
-fn reinstall(moment: &Moment<'_>, kubean: &Kubean, machine: &MachineName, os: &OperatingSystem) -> Sheet {
-    let mut context = context(moment);
-    context.insert("repo_lines".into(), repository_lines(moment, kubean, machine));
-    shared::machine::reinstall(moment, machine, os, &[]).join(Sheet::new("kubean/reinstall", context))
+fn reinstall(moment: &Moment<'_>, machine: &MachineName, os: &OperatingSystem) -> Sheet {
+    shared::machine::reinstall(moment, machine, os, &[]).join(Sheet::new("kubean/reinstall", context(moment)))
 }
 
 fn repository_lines(moment: &Moment<'_>, kubean: &Kubean, machine: &MachineName) -> Value {
@@ -281,8 +264,8 @@ fn apply(moment: &Moment<'_>, kubean: &Kubean) -> Sheet {
 fn repoint_bootstrap(moment: &Moment<'_>, to: &MachineName) -> Sheet {
     let mut context = context(moment);
     context.insert("to".into(), moment.machine(to));
-    context.insert("machines".into(), moment.machines(moment.migration.machines.keys()));
-    Sheet::new("kubean/repoint-bootstrap", context)
+    let others = moment.migration.machines.values().filter(|machine| Some(machine.address) != moment.address(to));
+    Sheet::new("kubean/repoint-bootstrap", context).with(shared::workstation::machines(others))
 }
 
 fn clean_up(moment: &Moment<'_>, kubean: &Kubean, machine: &MachineName) -> Sheet {
@@ -324,24 +307,26 @@ fn listed<'a>(moment: &'a Moment<'_>) -> impl Iterator<Item = &'a Machine> {
 pub fn surroundings(kubean: &Kubean) -> Map<String, Value> {
     let value = json!({
         "management": format!("kubectl --kubeconfig={} --request-timeout=20s", kubean.management_kubeconfig),
-        "namespace": kubean.namespace, "resource": kubean.resource, "hosts_conf": kubean.hosts_conf, "vars_conf": kubean.vars_conf,
+        "resource": kubean.resource, "hosts_conf": kubean.hosts_conf,
         "ssh_auth": kubean.ssh_auth, "image": kubean.image.as_str(), "operator": kubean.operator.value.to_string(),
-        "kubespray": kubean.kubespray.value.to_string(), "kube_version": kubean.kube_version.to_string(),
         // As a kubelet reports it.
         "kube_release": kubean.kube_version.release.to_string(),
         "etcd_is_host": kubean.etcd_deployment == EtcdDeployment::Host,
-        "takes_pods": kubean.control_plane_takes_pods, "max_pods": kubean.kubelet_max_pods,
         "operations_limit": kubean.operations_limit.value,
         "repository": kubean.offline.as_ref().map(|offline| offline.repository.as_str()),
     });
     [("kubean".to_owned(), value)].into_iter().collect()
 }
 
-/// One line for each machine: its name, its address, and the ssh command that reaches it.
-fn machine_list<'a>(machines: impl IntoIterator<Item = &'a crate::model::Machine>) -> super::artifact::Artifact {
-    let line = |machine: &crate::model::Machine| format!("{} {} {}", machine.name, machine.address, super::moment::ssh(machine));
-    let lines: Vec<String> = machines.into_iter().map(line).collect();
-    shared::workstation::list("machines", super::artifact::ArtifactKind::MachineList, &lines)
+/// The values that the functions for kubean read.
+pub fn settings(kubean: &Kubean) -> Settings {
+    vec![
+        ("PLAN_KUBEAN_KUBECONFIG", kubean.management_kubeconfig.to_string()),
+        ("PLAN_KUBEAN_NAMESPACE", kubean.namespace.to_string()),
+        ("PLAN_KUBEAN_CLUSTER", kubean.resource.to_string()),
+        ("PLAN_KUBEAN_HOSTS_CONF", kubean.hosts_conf.to_string()),
+        ("PLAN_KUBEAN_VARS_CONF", kubean.vars_conf.to_string()),
+    ]
 }
 
 #[cfg(test)]

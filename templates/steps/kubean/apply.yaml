@@ -9,87 +9,51 @@ risk:
 preconditions:
   - note: {en: "No other operation is running, and the inventory is unchanged since the plan wrote it", zh: "没有其他操作正在执行，主机清单自计划写入后未被改动"}
     on: workstation
-    shell: |
-      set -euo pipefail
-      {{ installer.nothing_under_way(kubean, operation, migration, step, operation.changes_inventory_before) }}
-    expect: no other operation is under way
+    call: kubean_assert_idle {{ operation.name }}{% if operation.changes_inventory_before %} own{% endif %}
     timeoutSeconds: 60
     retryEverySeconds: 5
   - note: {en: "The API is available", zh: "API 可用"}
     on: workstation
-    shell: |
-      set -euo pipefail
-      {{ api.kubectl }} get --raw=/readyz
-    expect: ^ok
+    call: api_assert_ready {{ api.url }}
     timeoutSeconds: 60
     retryEverySeconds: 5
   - note: {en: "All etcd members are healthy voters", zh: "所有 etcd 成员均为投票成员且健康"}
     on: "{{ etcd.witness.name }}"
-    shell: |
-      set -euo pipefail
-      etcdctl() { {{ etcd.ctl }} --endpoints='{{ etcd.voters.endpoints }}' "$@"; }
-      {{ shell.voting(etcd.voters, '', etcd.failed) }}
-      etcdctl endpoint health
-    expect: members, all voting and started
+    call: etcd_assert_healthy {{ etcd.voters | names }}{% if etcd.failed.count %} {{ etcd.failed | names }}{% endif %}
     timeoutSeconds: 60
     retryEverySeconds: 5
 run:
   - when: operation.changes_inventory_before
     note: {en: "Apply the inventory of this step", zh: "应用本步骤的主机清单"}
     on: workstation
-    shell: |
-      set -euo pipefail
-      {{ installer.put_inventory(kubean, migration, step) }}
-    expect: the operator works with the inventory of this step
+    call: kubean_apply hosts.yml
     timeoutSeconds: 120
   - {when: operation.cordons, include: kubean/undo-cordon}
   - note: {en: "Run the operation, and wait until it finishes", zh: "由 operator 执行操作，并等待其完成"}
     on: workstation
-    shell: |
-      set -euo pipefail
-      {{ installer.operate(kubean, operation, step, 7200 + 60 * count_of_listed) }}
-    expect: has succeeded
+    call: kubean_operate {{ operation.name }} {{ 7200 + 60 * count_of_listed }} {{ operation.config_maps | join(' ') }}
     timeout: "{{ 7320 + 60 * count_of_listed }}"
 verify:
   - note: {en: "All nodes are Ready", zh: "所有节点就绪"}
     on: workstation
-    shell: |
-      set -euo pipefail
-      nodes=$({{ api.kubectl }} get nodes --no-headers)
-      awk '$2 !~ /^Ready(,|$)/ { bad = 1; print $1 " is " $2 } { n++ } END { print n + 0, "nodes" (bad ? "" : ", all ready"); exit bad }' <<< "$nodes"
-    expect: nodes, all ready
+    call: kubespray_assert_nodes_ready
     timeoutSeconds: 300
     retryEverySeconds: 10
-  - note: {en: "Every API server is available", zh: "每个 API server 均可用"}
+  - each: api_servers
+    note: {en: "The API server at {{ item }} is available", zh: "{{ item }} 上的 API server 可用"}
     on: workstation
-    shell: |
-      set -euo pipefail
-      for server in {{ api_servers | join(' ') }}; do
-        answer=$(kubectl --server="$server" --request-timeout=20s get --raw=/readyz) || answer=
-        [ "$answer" = ok ] || { echo "$server does not serve: $answer" >&2; exit 1; }
-      done
-      echo 'ok, every API server serves'
-    expect: ^ok
+    call: api_assert_ready {{ item }}
     timeoutSeconds: 180
     retryEverySeconds: 5
   - when: kubean.etcd_is_host
     note: {en: "No API server uses an etcd endpoint that is not a member", zh: "没有 API server 仍在使用已不是成员的 etcd 地址"}
     on: workstation
-    shell: |
-      set -euo pipefail
-      {{ installer.no_stranger(api, etcd.voters) }}
-      echo 'every API server asks members alone'
-    expect: asks members alone
+    call: kubespray_assert_only_members_used {{ etcd.voters | names }}
     timeoutSeconds: 300
     retryEverySeconds: 10
   - note: {en: "All etcd members are healthy voters", zh: "所有 etcd 成员均为投票成员且健康"}
     on: "{{ etcd.witness.name }}"
-    shell: |
-      set -euo pipefail
-      etcdctl() { {{ etcd.ctl }} --endpoints='{{ etcd.voters.endpoints }}' "$@"; }
-      {{ shell.voting(etcd.voters, '', etcd.failed) }}
-      etcdctl endpoint health
-    expect: members, all voting and started
+    call: etcd_assert_healthy {{ etcd.voters | names }}{% if etcd.failed.count %} {{ etcd.failed | names }}{% endif %}
     timeoutSeconds: 120
     retryEverySeconds: 5
 noWayBack:
@@ -97,7 +61,7 @@ noWayBack:
   zh: "机器按当前的主机清单配置，没有可撤销的内容。若要应用另一份主机清单，需另外执行一次操作。"
 trouble:
   - when: kubean.etcd_is_host
-    symptom: {en: "An API server still uses an etcd endpoint that is not a member (`… still names …`)", zh: "某个 API server 仍在使用已不是成员的 etcd 地址（`… still names …`）"}
+    symptom: {en: "An API server still uses an etcd endpoint that is not a member (`expected only etcd members in --etcd-servers`)", zh: "某个 API server 仍在使用已不是成员的 etcd 地址（`expected only etcd members in --etcd-servers`）"}
     action: {en: "Some releases of kubespray do not update `--etcd-servers` on control planes that already run. Do as its docs/operations/nodes.md describes, on one control plane after the other: edit that line in /etc/kubernetes/manifests/kube-apiserver.yaml by hand so that it lists the members, and wait until its /readyz returns ok. Edit the ConfigMap kubeadm-config in kube-system in the same way. Then run the verification again.", zh: "kubespray 的部分版本不会更新已在运行的控制平面节点上的 `--etcd-servers`。请按其 docs/operations/nodes.md 所述逐台处理：手动编辑 /etc/kubernetes/manifests/kube-apiserver.yaml 中的该行，使其只列出现有成员，等该节点的 /readyz 返回 ok 后再处理下一台。kube-system 中的 ConfigMap kubeadm-config 也作同样修改。随后重新执行验证。"}
   - symptom: {en: "Names of other domains no longer resolve, or images cannot be pulled", zh: "其他域名无法解析，或无法拉取镜像"}
     action: {en: "kubespray has rewritten the configuration of DNS and containerd from its variables. The configuration from before the plan is in ~/replank-backups/{{ migration }}/kubean (`coredns.Corefile`, `nodelocaldns.Corefile`) and on each machine in /var/backups/replank/{{ migration }}/containerd.tar.gz. Restore what is missing, and add it to `variables` in the spec; otherwise the next operation removes it again.", zh: "kubespray 已按其变量重写 DNS 与 containerd 的配置。执行计划之前的配置保存在 ~/replank-backups/{{ migration }}/kubean（`coredns.Corefile`、`nodelocaldns.Corefile`）以及各机器的 /var/backups/replank/{{ migration }}/containerd.tar.gz。请恢复缺失的部分，并写入 spec 的 `variables`，否则下一次操作会再次将其移除。"}

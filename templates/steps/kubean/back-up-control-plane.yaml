@@ -6,73 +6,36 @@ why:
 preconditions:
   - note: {en: "The CA key is where kubespray stores it", zh: "CA 私钥位于 kubespray 的默认路径"}
     on: "{{ here.name }}"
-    shell: |
-      set -euo pipefail
-      {{ shell.here(here) }}
-      for file in /etc/kubernetes/ssl/ca.key /etc/kubernetes/admin.conf{% if kubean.etcd_is_host %} /etc/ssl/etcd/ssl/ca.pem{% endif %}; do
-        test -s "$file" || { echo "missing: $file" >&2; exit 1; }
-      done
-      echo 'the authority is there'
-    expect: the authority is there
-  - when: balancer_ready
+    call: assert_files /etc/kubernetes/ssl/ca.key /etc/kubernetes/admin.conf{% if kubean.etcd_is_host %} /etc/ssl/etcd/ssl/ca.pem{% endif %}
+  - when: balancer_url
     note: {en: "The API is available through the load balancer, and the certificate of the API servers includes its address", zh: "可通过负载均衡访问 API，且 API server 的证书包含其地址"}
     on: workstation
-    shell: |
-      set -euo pipefail
-      {{ balancer_ready }}
-    expect: ^ok
+    call: api_assert_ready {{ balancer_url }}
     timeoutSeconds: 60
     retryEverySeconds: 5
 run:
   - note: {en: "Copy the control plane's files to the workstation", zh: "将控制平面节点的文件复制到操作机"}
     on: workstation
-    shell: |
-      set -euo pipefail
-      umask 077
-      mkdir -p "${REPLANK_RECORD:-$HOME/replank-backups}/{{ migration }}"
-      file="${REPLANK_RECORD:-$HOME/replank-backups}/{{ migration }}/{{ here.name }}.tar.gz"
-      {{ here.ssh }} "{{ here.sudo }}tar -C / -czf - etc/kubernetes{% if kubean.etcd_is_host %} etc/ssl/etcd \$(cd / && ls -d etc/etcd.env 2>/dev/null){% endif %}" </dev/null > "$file.part"
-      mv "$file.part" "$file"
+    call: kubean_back_up_control_plane {{ here.name }} /etc/kubernetes{% if kubean.etcd_is_host %} /etc/ssl/etcd /etc/etcd.env{% endif %}
     timeoutSeconds: 300
   - note: {en: "Back up the operator's objects", zh: "备份 operator 的各个对象"}
     on: workstation
-    shell: |
-      set -euo pipefail
-      umask 077
-      file="${REPLANK_RECORD:-$HOME/replank-backups}/{{ migration }}/kubean.yaml"
-      {
-        {{ kubean.management }} get clusters.kubean.io '{{ kubean.resource }}' -o yaml
-        echo ---
-        {{ kubean.management }} get clusteroperations.kubean.io -o yaml
-        for name in '{{ kubean.hosts_conf }}' '{{ kubean.vars_conf }}'; do
-          echo ---
-          {{ kubean.management }} -n {{ kubean.namespace }} get configmap "$name" -o yaml
-        done
-      } > "$file.part"
-      mv "$file.part" "$file"
+    call: kubean_back_up_objects
     timeoutSeconds: 120
 verify:
   - note: {en: "Both copies contain what a restore needs", zh: "两份备份均包含恢复所需的内容"}
     on: workstation
-    shell: |
-      set -euo pipefail
-      listed=$(tar -tzf "${REPLANK_RECORD:-$HOME/replank-backups}/{{ migration }}/{{ here.name }}.tar.gz")
-      grep -xE 'etc/kubernetes/(ssl|pki)/ca\.key' <<< "$listed"
-      grep -c '^kind: ' "${REPLANK_RECORD:-$HOME/replank-backups}/{{ migration }}/kubean.yaml"
-      echo 'both copies are there'
-    expect: both copies are there
+    call: kubean_assert_backups {{ here.name }}
 rollback:
   - note: {en: "The cluster was not changed; the copies may stay", zh: "集群未做任何变更；备份可以保留"}
     on: workstation
-    shell: |
-      set -euo pipefail
-      echo 'nothing to undo'
+    call: nothing_to_undo
 leaves:
   - "~/replank-backups/{{ migration }}"
 trouble:
-  - symptom: {en: "A file is missing (`missing: …`)", zh: "缺少文件（`missing: …`）"}
+  - symptom: {en: "A file is missing (`expected the file …`)", zh: "缺少文件（`expected the file …`）"}
     action: {en: "This cluster was set up with other paths (`kube_config_dir`, `etcd_cert_dir`), and the plan relies on kubespray's defaults. Do not continue; nothing has been changed.", zh: "该集群使用了其他路径（`kube_config_dir`、`etcd_cert_dir`），而计划依赖 kubespray 的默认路径。请勿继续；尚未变更任何内容。"}
-  - when: balancer_ready
+  - when: balancer_url
     symptom: {en: "`x509: certificate is valid for …, not` the load balancer's address", zh: "`x509: certificate is valid for …, not` 负载均衡的地址"}
     action: {en: "The address under `loadBalancer` of the spec is not the one that this cluster was set up with (`loadbalancer_apiserver` of kubespray). Correct the spec, and compile the plan again.", zh: "spec 中 `loadBalancer` 的地址与部署该集群时使用的地址（kubespray 的 `loadbalancer_apiserver`）不一致。请更正 spec，并重新生成计划。"}
 pause: {en: "Yes.", zh: "可以。"}

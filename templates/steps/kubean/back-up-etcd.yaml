@@ -5,66 +5,34 @@ why:
   zh: "在首次变更 etcd 成员之前，必须有一份可恢复的快照。快照取自单个成员，校验后复制到操作机，因为保存它的机器正是即将变更的机器。"
 preconditions:
   - note: {en: "The members are those of the spec, and all are healthy voters", zh: "成员与 spec 一致，均为投票成员且健康"}
-    on: "{{ member.machine.name }}"
-    shell: |
-      set -euo pipefail
-      {{ shell.here(here) }}
-      etcdctl() { {{ member_ctl }} --endpoints='{{ etcd.voters.endpoints }}' "$@"; }
-      {{ shell.voting(etcd.voters, '', etcd.failed) }}
-      etcdctl endpoint health
-    expect: members, all voting and started
+    on: "{{ here.name }}"
+    call: etcd_assert_healthy {{ etcd.voters | names }}{% if etcd.failed.count %} {{ etcd.failed | names }}{% endif %}
     timeoutSeconds: 60
     retryEverySeconds: 5
 run:
   - note: {en: "Take the snapshot and verify it", zh: "创建快照并校验"}
-    on: "{{ member.machine.name }}"
-    shell: |
-      set -euo pipefail
-      {{ shell.here(here) }}
-      install -d -m 0700 /var/backups/replank/{{ migration }}
-      file=/var/backups/replank/{{ migration }}/etcd-$(date -u +%Y%m%dT%H%M%SZ).db
-      {{ member_ctl | replace('--command-timeout=10s', '--command-timeout=300s') }} --endpoints='{{ member.client_url }}' snapshot save "$file"
-      chmod 0600 "$file"
-      if [ -x {{ etcd.bin }}/etcdutl ]; then
-        {{ etcd.bin }}/etcdutl snapshot status "$file" -w table
-      else
-        ETCDCTL_API=3 {{ etcd.bin }}/etcdctl snapshot status "$file" -w table
-      fi
-      ln -sfn "$file" /var/backups/replank/{{ migration }}/etcd-latest.db
+    on: "{{ here.name }}"
+    call: etcd_back_up
     timeoutSeconds: 600
-    expect: TOTAL KEYS
   - note: {en: "Copy it to the workstation", zh: "将快照复制到操作机"}
     on: workstation
-    shell: |
-      set -euo pipefail
-      umask 077
-      mkdir -p "${REPLANK_RECORD:-$HOME/replank-backups}/{{ migration }}"
-      {{ here.ssh }} '{{ here.sudo }}cat /var/backups/replank/{{ migration }}/etcd-latest.db' </dev/null > "${REPLANK_RECORD:-$HOME/replank-backups}/{{ migration }}/etcd-latest.db.part"
-      mv "${REPLANK_RECORD:-$HOME/replank-backups}/{{ migration }}/etcd-latest.db.part" "${REPLANK_RECORD:-$HOME/replank-backups}/{{ migration }}/etcd-latest.db"
+    call: etcd_fetch_snapshot {{ here.name }}
     timeoutSeconds: 600
 verify:
   - note: {en: "Both copies are identical", zh: "两份快照一致"}
     on: workstation
-    shell: |
-      set -euo pipefail
-      theirs=$({{ here.ssh }} '{{ here.sudo }}sha256sum /var/backups/replank/{{ migration }}/etcd-latest.db' </dev/null | cut -d ' ' -f 1)
-      ours=$(sha256sum < "${REPLANK_RECORD:-$HOME/replank-backups}/{{ migration }}/etcd-latest.db" | cut -d ' ' -f 1)
-      [ "$theirs" = "$ours" ]
-      echo "both copies: $ours"
+    call: etcd_assert_snapshot_fetched {{ here.name }}
     timeoutSeconds: 300
-    expect: "both copies: [0-9a-f]{64}"
 rollback:
   - note: {en: "The cluster was not changed; the copies may stay", zh: "集群未做任何变更；备份可以保留"}
     on: workstation
-    shell: |
-      set -euo pipefail
-      echo 'nothing to undo'
+    call: nothing_to_undo
 leaves:
   - "/var/backups/replank/{{ migration }}"
   - "~/replank-backups/{{ migration }}"
 trouble:
-  - symptom: {en: "`the spec knows no such member`", zh: "`the spec knows no such member`"}
-    action: {en: "etcd has a member that the plan does not know, and that counts for quorum. Find out what it is. If nothing uses it, remove it by its ID; otherwise add it to `source` and compile again.", zh: "etcd 中有计划未考虑的成员，它计入法定人数（quorum）。请查明其来历：若已无人使用，按 ID 移除；否则写入 spec 的 `source`，重新生成计划。"}
+  - symptom: {en: "`found the unknown member`", zh: "`found the unknown member`"}
+    action: {en: "etcd has a member that is not in the spec, and that counts for quorum. Find out what it is. If nothing uses it, remove it by its ID; otherwise add it to `source` and compile again.", zh: "etcd 中有计划未考虑的成员，它计入法定人数（quorum）。请查明其来历：若已无人使用，按 ID 移除；否则写入 spec 的 `source`，重新生成计划。"}
   - symptom: {en: "`snapshot status` reports a hash mismatch, or the disk is full", zh: "`snapshot status` 报告哈希不匹配，或磁盘已满"}
     action: {en: "Free some disk space and run this step again. Do not continue without a verified snapshot.", zh: "腾出空间后重新执行本步骤。没有通过校验的快照，不得继续。"}
 pause: {en: "Yes, for as long as you like. Take the snapshot again if more than an hour passes.", zh: "可以，时间不限。若暂停超过一小时，请重新创建快照。"}

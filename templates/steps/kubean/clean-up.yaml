@@ -6,79 +6,36 @@ why:
 preconditions:
   - note: {en: "The Node object is gone", zh: "集群中已没有该节点"}
     on: workstation
-    shell: |
-      set -euo pipefail
-      {{ shell.nodes_called(api.kubectl, here.name) }}
-      echo "nodes called {{ here.name }}: $found"
-      [ "$found" = 0 ]
-    expect: "nodes called {{ here.name }}: 0"
+    call: node_assert_absent {{ here.name }}
     timeoutSeconds: 60
     retryEverySeconds: 5
 run:
   - when: "!has_failed"
     note: {en: "Stop the services and processes that were left running", zh: "停止遗留的服务与进程"}
     on: "{{ here.name }}"
-    shell: |
-      set -euo pipefail
-      {{ shell.here(here) }}
-      for service in kubelet etcd; do
-        if systemctl cat "$service" >/dev/null 2>&1; then systemctl disable --now "$service"; fi
-      done
-      # Static pods whose kubelet was stopped run on, and nobody looks after them.
-      for process in /proc/[0-9]*; do
-        if grep -qs kubepods "$process/cgroup"; then kill -9 "${process##*/}" 2>/dev/null || true; fi
-      done
-      # kubespray deletes the interfaces of flannel, Calico, Cilium and kube-router, and only if it has installed that plugin (roles/network_plugin).
-      {{ shell.delete_pod_network_interfaces() }}
-      echo 'nothing of a pod runs here'
-    expect: nothing of a pod runs here
+    call: kubespray_stop_leftovers
   - when: "etcd_backups"
     note: {en: "Delete the snapshots that kubespray has taken of this etcd member: they contain all Secrets", zh: "删除 kubespray 为此 etcd 成员生成的快照：其中含有全部 Secret"}
     on: "{{ here.name }}"
-    shell: |
-      set -euo pipefail
-      {{ shell.here(here) }}
-      # kubespray takes one before each restart of etcd (roles/etcd/handlers/backup.yml), and its reset leaves them.
-      for backup in {{ etcd_backups | quoted }}/etcd-????-??-??_??:??:??; do
-        [ -d "$backup" ] || continue
-        case $(stat -f -c %T "$backup") in
-          ext2/ext3 | xfs | btrfs | zfs | overlayfs | tmpfs) rm -rf -- "$backup"; echo "deleted $backup" ;;
-          *) echo "$backup is kept: it is not on a local disk, and may belong to another member" ;;
-        esac
-      done
+    call: kubespray_delete_snapshots {{ etcd_backups | quoted }}
   - {when: "!has_failed", include: node/remove-kubeconfigs}
   - {when: "!has_failed", include: machine/move-backups}
   - when: has_failed
-    note: {en: "It is still off", zh: "它仍处于关机状态"}
+    note: {en: "It is still off; wipe its disk before it is used again", zh: "它仍处于关机状态；再次使用前请清空其磁盘"}
     on: workstation
-    shell: |
-      set -euo pipefail
-      {{ shell.silent(here) }}
-      echo '{{ here.name }} is off; wipe its disk before it is used again'
+    call: fence_assert_silent {{ here.name }}
     timeoutSeconds: 120
-    expect: is off
 verify:
   - when: "!has_failed"
     note: {en: "Nothing of the cluster is left on it", zh: "该机器上没有集群的残留"}
     on: "{{ here.name }}"
-    shell: |
-      set -euo pipefail
-      {{ shell.here(here) }}
-      {{ installer.no_remains() }}
-      if systemctl is-enabled --quiet kubelet 2>/dev/null; then echo 'the kubelet would start again' >&2; exit 1; fi
-      echo 'nothing of the cluster is left'
-    expect: nothing of the cluster is left
+    call: kubespray_assert_clean
     timeoutSeconds: 60
     retryEverySeconds: 5
   - when: has_failed
     note: {en: "The cluster has no node of this name", zh: "集群中没有同名节点"}
     on: workstation
-    shell: |
-      set -euo pipefail
-      {{ shell.nodes_called(api.kubectl, here.name) }}
-      echo "nodes called {{ here.name }}: $found"
-      [ "$found" = 0 ]
-    expect: "nodes called {{ here.name }}: 0"
+    call: node_assert_absent {{ here.name }}
     timeoutSeconds: 60
     retryEverySeconds: 5
 noWayBack:
@@ -89,6 +46,6 @@ trouble:
     symptom: {en: "{{ here.name }} responds again", zh: "{{ here.name }} 恢复响应"}
     action: {en: "Disconnect it from the network and wipe its disk: its kubelet and its etcd still have the configuration of the cluster.", zh: "将其断网并清空磁盘：其 kubelet 与 etcd 仍带有本集群的配置。"}
   - when: "!has_failed"
-    symptom: {en: "Leftovers of the cluster were found (`an older cluster has left this here`)", zh: "存在集群的残留（`an older cluster has left this here`）"}
+    symptom: {en: "Leftovers of the cluster were found (`expected no files of an older cluster`)", zh: "存在集群的残留（`expected no files of an older cluster`）"}
     action: {en: "kubespray has not wiped these. Make sure that the machine belongs to no cluster any more; then wipe its disk, or delete what the message lists.", zh: "kubespray 未清除这些内容。确认该机器不再属于任何集群后，清空磁盘或删除提示中列出的内容。"}
 pause: {en: "Yes.", zh: "可以。"}

@@ -9,245 +9,108 @@ risk:
 preconditions:
   - note: {en: "No other operation is running, and the inventory is unchanged since the plan wrote it", zh: "没有其他操作正在执行，主机清单自计划写入后未被改动"}
     on: workstation
-    shell: |
-      set -euo pipefail
-      {{ installer.nothing_under_way(kubean, operation, migration, step, operation.changes_inventory_before) }}
-    expect: no other operation is under way
+    call: kubean_assert_idle {{ operation.name }}{% if operation.changes_inventory_before %} own{% endif %}
     timeoutSeconds: 60
     retryEverySeconds: 5
   - note: {en: "The machine is not yet registered in the cluster or in etcd", zh: "该机器尚未在集群与 etcd 中注册"}
     on: workstation
-    shell: |
-      set -euo pipefail
-      {{ installer.asked(kubean, operation.name) }}
-      if [ "$last" -gt 0 ]; then echo "nobody asks: this step was begun before, attempt $last, ${status:-not taken up yet}"; exit 0; fi
-      {{ shell.nodes_called(api.kubectl, here.name) }}
-      [ "$found" = 0 ] || { echo 'a node of this name is there; one that is not ready counts as well' >&2; exit 1; }
-      same=$({{ api.kubectl }} get nodes --no-headers -o custom-columns=NAME:.metadata.name,IP:.status.addresses[*].address | awk -v own='{{ here.address }}' '{ n = split($2, list, ","); for (i = 1; i <= n; i++) if (list[i] == own) print $1 }')
-      [ -z "$same" ] || { echo "{{ here.address }} is a node already, called $same" >&2; exit 1; }
-      members=$({{ etcd.witness.ssh }} "{{ etcd.witness.sudo }}{{ etcd.ctl }} --endpoints='{{ etcd.voters.endpoints }}' member list" </dev/null)
-      case $members in *', {{ member.peer_url }},'*) echo '{{ member.peer_url }} is registered as a member: remove that member by its ID first' >&2; exit 1 ;; esac
-      echo 'nobody knows it'
-    expect: nobody (asks|knows it)
+    call: kubespray_assert_unregistered {{ operation.name }} {{ here.name }} {{ etcd.witness.name }} {{ etcd.voters | names }}
     timeoutSeconds: 60
     retryEverySeconds: 5
   - note: {en: "All other etcd members are healthy voters", zh: "其余 etcd 成员均为投票成员且健康"}
     on: "{{ etcd.witness.name }}"
-    shell: |
-      set -euo pipefail
-      etcdctl() { {{ etcd.ctl }} --endpoints='{{ etcd.voters.endpoints }}' "$@"; }
-      {{ shell.voting(etcd.voters, member.peer_url, etcd.failed) }}
-      etcdctl endpoint health
-    expect: members, all voting and started
+    call: etcd_assert_healthy {{ etcd.voters | names }} {{ ([here] + etcd.failed.list) | names }}
     timeoutSeconds: 60
     retryEverySeconds: 5
   - note: {en: "The API is available", zh: "API 可用"}
     on: workstation
-    shell: |
-      set -euo pipefail
-      {{ api.kubectl }} get --raw=/readyz
-    expect: ^ok
+    call: api_assert_ready {{ api.url }}
     timeoutSeconds: 60
     retryEverySeconds: 5
-  - note: {en: "It responds, and is the machine of the plan", zh: "它可以响应，且正是计划中的机器"}
+  - note: {en: "It responds, is the machine of the plan, and has Python", zh: "它可以响应，正是计划中的机器，且装有 Python"}
     on: "{{ here.name }}"
-    shell: |
-      set -euo pipefail
-      {{ shell.here(here) }}
-      command -v python3 || command -v python || ls /usr/libexec/platform-python
-      echo 'this is {{ here.name }}'
-    expect: this is {{ here.name }}
+    call: kubespray_assert_python
     timeoutSeconds: 60
 run:
+  - when: is_member
+    note: {en: "Take a snapshot of etcd before the change", zh: "变更前创建 etcd 快照"}
+    on: "{{ etcd.witness.name }}"
+    call: etcd_snapshot
+    timeoutSeconds: 600
+    retryEverySeconds: 10
   - note: {en: "Remove the leftovers of a failed join: because of them, kubespray would treat the machine as joined", zh: "清除上一次未成功的加入在该机器上的残留：否则 kubespray 会误认为它已加入"}
     on: workstation
-    shell: |
-      set -euo pipefail
-      {{ installer.only_after_failure(kubean, operation) }}
-      # The manifest alone counts as well: there kubespray would run `kubeadm reset` (roles/kubernetes/control-plane/tasks/kubeadm-secondary.yml).
-      found=$({{ here.ssh }} '{{ here.sudo }}bash -c "ls /var/lib/kubelet/config.yaml /etc/kubernetes/manifests/kube-apiserver.yaml 2>/dev/null || true"' </dev/null)
-      case $found in *config.yaml* | *kube-apiserver.yaml*) ;; *) echo 'nothing is left of an earlier attempt'; exit 0 ;; esac
-      {% if is_control_plane %}
-      # An API server that is only starting gets a minute.
-      for _ in $(seq 12); do
-        answer=$(kubectl --server={{ own_url }} --request-timeout=5s get --raw=/readyz 2>/dev/null || true)
-        [ "$answer" != ok ] || { echo 'nothing is cleared away: its API server serves'; exit 0; }
-        sleep 5
-      done
-      {% else %}
-      found=$({{ here.ssh }} '{{ here.sudo }}bash -c "if test -e /etc/kubernetes/kubelet.conf && systemctl is-active --quiet kubelet; then echo it has joined; fi"' </dev/null)
-      case $found in *'it has joined'*) echo 'nothing is cleared away: its kubelet runs'; exit 0 ;; esac
-      {% endif %}
-      {% if is_member and not kubean.etcd_is_host %}
-      # Its member is a pod of this join, and ends with it: it leaves etcd first, or it would go on counting for the quorum.
-      {{ installer.own_member(etcd, member, '_') }}
-      if [ -n "$id" ]; then {{ etcd.witness.ssh }} "{{ etcd.witness.sudo }}{{ etcd.ctl }} --endpoints='{{ etcd.voters.endpoints }}' member remove $id" </dev/null; fi
-      {% endif %}
-      {{ here.ssh }} '{{ here.sudo }}bash -s' <<'HALF_JOINED'
-      set -euo pipefail
-      {{ shell.full_path() }}
-      {{ shell.here(here) }}
-      {{ installer.join_undone(api) }}
-      {% if is_member and not kubean.etcd_is_host %}
-      rm -rf '{{ etcd.data_dir }}/member'
-      {% endif %}
-      HALF_JOINED
-      echo 'half a join is cleared away'
-    expect: nothing is (left|touched|cleared away)|half a join is cleared away
+    call: |-
+      {% if is_stacked %}kubespray_clear_failed_stacked_join{% else %}kubespray_clear_failed_join{% endif %} {{ operation.name }} {{ here.name }} {% if is_control_plane %}{{ own_url }}{% elif is_stacked %}''{% endif %}{% if is_stacked %} {{ etcd.witness.name }} {{ etcd.voters | names }}{% endif %}
     timeoutSeconds: 600
   - when: is_member
     note: {en: "Remove the etcd member of a failed join, if it has never started or has lost its data", zh: "从 etcd 中移除上一次未成功的加入留下的成员（已注册但未启动，或数据已丢失）"}
     on: workstation
-    shell: |
-      set -euo pipefail
-      {{ installer.only_after_failure(kubean, operation) }}
-      {{ installer.own_member(etcd, member, 'state') }}
-      if [ -z "$id" ]; then echo 'nothing is left of an earlier attempt'; exit 0; fi
-      if [ "$state" != unstarted ]; then
-        found=$({{ here.ssh }} '{{ here.sudo }}bash -c "if test -e {{ etcd.data_dir }}/member/snap/db; then echo its data is there; else echo its data is gone; fi"' </dev/null)
-        case $found in
-          *'its data is there'*) echo 'nothing is touched: it is a member, and goes on'; exit 0 ;;
-          *'its data is gone'*) ;;
-          *) echo '{{ here.name }} does not say whether its member has its data' >&2; exit 1 ;;
-        esac
-      fi
-      # What it has on disk belongs to that member, whose number never comes back.
-      {{ here.ssh }} '{{ here.sudo }}bash -s' <<'NEVER_STARTED'
-      set -euo pipefail
-      {{ shell.full_path() }}
-      {{ shell.here(here) }}
-      systemctl stop etcd 2>/dev/null || true
-      rm -rf '{{ etcd.data_dir }}/member'
-      NEVER_STARTED
-      {{ etcd.witness.ssh }} "{{ etcd.witness.sudo }}{{ etcd.ctl }} --endpoints='{{ etcd.voters.endpoints }}' member remove $id" </dev/null
-      echo "member $id is taken out"
-    expect: nothing is (left|touched)|is taken out
+    call: kubespray_clear_failed_member {{ operation.name }} {{ here.name }} {{ etcd.witness.name }} {{ etcd.voters | names }}
     timeoutSeconds: 180
   - when: operation.changes_inventory_before
     note: {en: "Add the machine to the inventory", zh: "将该机器写入主机清单"}
     on: workstation
-    shell: |
-      set -euo pipefail
-      {{ installer.put_inventory(kubean, migration, step) }}
-    expect: the operator works with the inventory of this step
+    call: kubean_apply hosts.yml
     timeoutSeconds: 120
   - {when: operation.cordons, include: kubean/undo-cordon}
   - note: {en: "Run the operation that adds it, and wait until it finishes", zh: "由 operator 执行加入操作，并等待其完成"}
     on: workstation
-    shell: |
-      set -euo pipefail
-      {{ installer.operate(kubean, operation, step, 7200 if is_control_plane or is_member else 5400) }}
-    expect: has succeeded
+    call: kubean_operate {{ operation.name }} {{ 7200 if is_control_plane or is_member else 5400 }} {{ operation.config_maps | join(' ') }}
     timeout: "{% if is_control_plane or is_member %}7320{% else %}5520{% endif %}"
   - when: comes_back
     note: {en: "Restore its labels and taints (annotations are not restored: set those yourself)", zh: "恢复原有的标签与污点（注解不会恢复，请自行设置）"}
     on: workstation
-    shell: |
-      set -euo pipefail
-      {{ installer.lacking(api, migration, here) }}
-      while read -r label; do
-        [ -z "$label" ] || {{ api.kubectl }} label node '{{ here.name }}' "$label" </dev/null
-      done <<< "$labels"
-      while read -r taint; do
-        [ -z "$taint" ] || {{ api.kubectl }} taint node '{{ here.name }}' "$taint" --overwrite </dev/null
-      done <<< "$taints"
-      echo 'it has its labels and taints again'
-    expect: it has its labels and taints again
+    call: kubespray_restore_labels {{ here.name }}
     timeoutSeconds: 300
   - {when: self_reliant, include: kubean/use-own-api-server}
 verify:
   - when: is_node
     note: {en: "The node is Ready and schedulable, and runs the cluster's Kubernetes release", zh: "节点就绪、可调度，且 Kubernetes 版本与集群一致"}
     on: workstation
-    shell: |
-      set -euo pipefail
-      {{ api.kubectl | replace('--request-timeout=20s', '--request-timeout=0') }} wait --for=condition=Ready 'node/{{ here.name }}' --timeout=240s
-      found=$({{ api.kubectl }} get node '{{ here.name }}' -o jsonpath='{.status.nodeInfo.kubeletVersion}/{.spec.unschedulable}')
-      case $found in
-        '{{ kubean.kube_release }}/' | '{{ kubean.kube_release }}+'*/) ;;
-        */true) echo 'it is ready, and takes no pods: kubectl uncordon it when nobody has a reason' >&2; exit 1 ;;
-        *) echo "its kubelet is ${found%/*}, and the cluster runs {{ kubean.kube_release }}" >&2; exit 1 ;;
-      esac
-      # What the node says of its system is what the machine itself says: no kubelet of a former life answers.
-      theirs=$({{ api.kubectl }} get node '{{ here.name }}' -o jsonpath='{.status.nodeInfo.osImage}')
-      ours=$({{ here.ssh }} '. /etc/os-release; echo "$PRETTY_NAME"' </dev/null | tail -n 1)
-      [ "$theirs" = "$ours" ] || { echo "the node reports $theirs, and the machine runs $ours" >&2; exit 1; }
-      echo "{{ here.name }} is ready, on $ours"
+    call: kubespray_assert_node {{ here.name }} {{ kubean.kube_release }}
     timeoutSeconds: 300
-    expect: "{{ here.name }} is ready, on"
     retryEverySeconds: 5
   - when: comes_back
     note: {en: "It has all the labels and taints that it had before", zh: "原有的标签与污点齐全"}
     on: workstation
-    shell: |
-      set -euo pipefail
-      {{ installer.lacking(api, migration, here) }}
-      [ -z "$labels$taints" ] || { printf 'it had these, and lacks them now:\n%s\n%s\n' "$labels" "$taints" >&2; exit 1; }
-      echo 'no label and no taint is missing'
-    expect: no label and no taint is missing
+    call: kubespray_assert_labels {{ here.name }}
     timeoutSeconds: 120
     retryEverySeconds: 5
   - when: is_node
     note: {en: "The node's pods of DaemonSets in kube-system are ready", zh: "该节点上 kube-system 中 DaemonSet 的 Pod 均就绪"}
     on: workstation
-    shell: |
-      set -euo pipefail
-      pods=$({{ api.kubectl }} -n kube-system get pods --field-selector=spec.nodeName={{ here.name }} -o jsonpath='{range .items[*]}{.metadata.ownerReferences[0].kind} {.metadata.name} {.status.conditions[?(@.type=="Ready")].status}{"\n"}{end}')
-      awk '$1 == "DaemonSet" { n++; if ($3 != "True") { bad = 1; print $2 " is not ready" } } END { print n + 0, "pods of DaemonSets" (bad ? "" : ", all ready"); exit bad }' <<< "$pods"
-    expect: pods of DaemonSets, all ready
+    call: kubespray_assert_daemonsets {{ here.name }}
     timeoutSeconds: 900
     retryEverySeconds: 15
   - {when: is_node, include: node/joined}
   - when: is_member
-    note: {en: "All etcd members are healthy voters, including the new one", zh: "包括新成员在内，所有 etcd 成员均为投票成员且健康"}
+    note: {en: "All etcd members, including the new one, are healthy voters and accept writes", zh: "包括新成员在内，所有 etcd 成员均为健康的投票成员，且可写入"}
     on: "{{ etcd.witness.name }}"
-    shell: |
-      set -euo pipefail
-      etcdctl() { {{ etcd.ctl }} --endpoints='{{ after.endpoints }}' "$@"; }
-      {{ shell.voting(after, '', etcd.failed) }}
-      etcdctl endpoint health
-      etcdctl endpoint status -w fields |
-        awk -F' : ' '/^"ClusterID"/ { seen[$2] = 1 } END { for (id in seen) n++; if (n != 1) print n + 0, "clusters"; exit n != 1 }'
-    expect: "{{ after.count }} members, all voting and started"
+    call: etcd_assert_writable {{ after | names }}{% if etcd.failed.count %} {{ etcd.failed | names }}{% endif %}
     timeoutSeconds: 180
     retryEverySeconds: 5
   - when: is_member
     note: {en: "The data of its etcd member is on disk, so the member can restart", zh: "其 etcd 成员的数据在磁盘上，重启后仍可运行"}
     on: "{{ here.name }}"
-    shell: |
-      set -euo pipefail
-      {{ shell.here(here) }}
-      # A member whose files were deleted answers as before, until it is started again.
-      test -e '{{ etcd.data_dir }}/member/snap/db' || { echo 'the data of its member is gone from {{ etcd.data_dir }}' >&2; exit 1; }
-      echo 'its data is there'
-    expect: its data is there
+    call: kubespray_assert_member_data
     timeoutSeconds: 60
   - when: is_control_plane
     note: {en: "Its own API server is available", zh: "该机器自身的 API server 可用"}
     on: workstation
-    shell: |
-      set -euo pipefail
-      kubectl --server={{ own_url }} --request-timeout=20s get --raw=/readyz
-    expect: ^ok
+    call: api_assert_ready {{ own_url }}
     timeoutSeconds: 180
     retryEverySeconds: 5
-  - when: is_member
-    note: {en: "{% if kubean.etcd_is_host %}Every API server is configured with all etcd members, and reaches etcd{% else %}Every API server reaches etcd{% endif %}", zh: "{% if kubean.etcd_is_host %}每个 API server 都配置了全部 etcd 成员，且可访问 etcd{% else %}每个 API server 都可访问 etcd{% endif %}"}
+  - when: is_service
+    note: {en: "Every API server is configured with all etcd members", zh: "每个 API server 都配置了全部 etcd 成员"}
     on: workstation
-    shell: |
-      set -euo pipefail
-      {% if kubean.etcd_is_host %}
-      servers=$({{ api.kubectl }} -n kube-system get pods -l component=kube-apiserver -o jsonpath='{range .items[*]}{.spec.nodeName} {.spec.containers[0].command}{"\n"}{end}')
-      [ -n "$servers" ] || { echo 'no API server is found' >&2; exit 1; }
-      missing=$(awk '{% for m in after.list %} index($0, "{{ m.client_url }}") == 0 { print $1 " does not know {{ m.client_url }}" }{% endfor %}' <<< "$servers")
-      [ -z "$missing" ] || { echo "$missing" >&2; exit 1; }
-      {% endif %}
-      for server in {% for s in api_servers %}{{ s }} {% endfor %}{% if is_control_plane %}{{ own_url }}{% endif %}; do
-        answer=$(kubectl --server="$server" --request-timeout=20s get --raw=/readyz/etcd) || answer=
-        [ "$answer" = ok ] || { echo "$server does not reach etcd: $answer" >&2; exit 1; }
-      done
-      echo 'ok, every API server reaches etcd'
-    expect: ^ok
+    call: kubespray_assert_all_members_used {{ after | names }}
+    timeoutSeconds: 300
+    retryEverySeconds: 10
+  - when: is_member
+    note: {en: "Every API server reaches etcd", zh: "每个 API server 都可访问 etcd"}
+    on: workstation
+    call: kubespray_assert_etcd_reached {{ api_servers | join(' ') }}{% if is_control_plane %} {{ own_url }}{% endif %}
     timeoutSeconds: 300
     retryEverySeconds: 10
 noWayBack:
@@ -267,11 +130,11 @@ trouble:
     symptom: {en: "etcd on {{ here.name }} does not start: `member count is unequal`", zh: "{{ here.name }} 上的 etcd 无法启动：`member count is unequal`"}
     action: {en: "The new member is registered and counts for quorum: do not touch any other member. Two members have the same name, which happens when `etcd_member_name` is set for machines. Remove that variable, remove the member that has not started by its ID, and run this step again.", zh: "新成员已注册并计入法定人数（quorum）：不要操作其他成员。原因是两个成员同名，通常是因为给机器设置了 `etcd_member_name`。请删除该变量，按 ID 移除未启动的成员，再重新执行本步骤。"}
   - when: is_member
-    symptom: {en: "`the data of its member is gone`", zh: "提示 `the data of its member is gone`"}
+    symptom: {en: "`expected the data of the etcd member`", zh: "提示 `expected the data of the etcd member`"}
     action: {en: "kubespray from June 2026 on, which the image of kubean v0.37.0 contains, runs `kubeadm reset` after a failed join. That deletes the data of a member that is running. The member responds until its next restart, so remove it now: on {{ etcd.witness.name }}, find its ID with `member list` and remove it with `member remove`; on {{ here.name }}, stop etcd and delete {{ etcd.data_dir }}/member. Then continue as for “The operation succeeded, but the verification fails”.", zh: "2026 年 6 月起的 kubespray（kubean v0.37.0 的镜像即包含它）在加入失败后会执行 `kubeadm reset`，从而删除正在运行的成员的数据。该成员在下次重启之前仍会响应，因此请立即移除：在 {{ etcd.witness.name }} 上用 `member list` 查出其 ID，并用 `member remove` 移除；在 {{ here.name }} 上停止 etcd 并删除 {{ etcd.data_dir }}/member。随后按“操作成功，但验证失败”处理。"}
   - when: is_control_plane
     symptom: {en: "`kubeadm join` waits for an address that does not respond", zh: "`kubeadm join` 一直等待无响应的地址"}
-    action: {en: "`cluster-info` in kube-public or `kubeadm-config` in kube-system names a machine that has been removed. {% if bootstrap_step %}`{{ bootstrap_step }}` has repointed them: run its verification again.{% else %}Look at both: `{{ api.kubectl }} -n kube-public get configmap cluster-info -o yaml` (`server`) and `{{ api.kubectl }} -n kube-system get configmap kubeadm-config -o yaml` (`controlPlaneEndpoint`). If one of them contains an address that does not respond, replace it with `kubectl edit` by one that does, and run this step again.{% endif %}", zh: "kube-public 中的 `cluster-info` 或 kube-system 中的 `kubeadm-config` 仍指向已移除的机器。{% if bootstrap_step %}`{{ bootstrap_step }}` 已修正二者：请重新执行该步骤的验证。{% else %}请查看二者：`{{ api.kubectl }} -n kube-public get configmap cluster-info -o yaml`（`server`）与 `{{ api.kubectl }} -n kube-system get configmap kubeadm-config -o yaml`（`controlPlaneEndpoint`）。若其中的地址无响应，请用 `kubectl edit` 改为有响应的地址，再重新执行本步骤。{% endif %}"}
+    action: {en: "`cluster-info` in kube-public or `kubeadm-config` in kube-system names a machine that has been removed. {% if bootstrap_step %}`{{ bootstrap_step }}` has repointed them: run its verification again.{% else %}Look at both: `kubectl -n kube-public get configmap cluster-info -o yaml` (`server`) and `kubectl -n kube-system get configmap kubeadm-config -o yaml` (`controlPlaneEndpoint`). If one of them contains an address that does not respond, replace it with `kubectl edit` by one that does, and run this step again.{% endif %}", zh: "kube-public 中的 `cluster-info` 或 kube-system 中的 `kubeadm-config` 仍指向已移除的机器。{% if bootstrap_step %}`{{ bootstrap_step }}` 已修正二者：请重新执行该步骤的验证。{% else %}请查看二者：`kubectl -n kube-public get configmap cluster-info -o yaml`（`server`）与 `kubectl -n kube-system get configmap kubeadm-config -o yaml`（`controlPlaneEndpoint`）。若其中的地址无响应，请用 `kubectl edit` 改为有响应的地址，再重新执行本步骤。{% endif %}"}
   - when: repo_lines
     symptom: {en: "Packages cannot be found", zh: "找不到软件包"}
     action: {en: "The machine installs its packages from {{ kubean.repository }}. With apt, the source list is written once and not changed afterwards: if /etc/apt/sources.list.d/extension.list on {{ here.name }} is wrong, delete it and run this step again.", zh: "该机器从 {{ kubean.repository }} 安装软件包。使用 apt 时，源列表只写入一次，之后不再改动：若 {{ here.name }} 上的 /etc/apt/sources.list.d/extension.list 内容有误，请将其删除后重新执行本步骤。"}

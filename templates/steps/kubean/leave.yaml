@@ -9,259 +9,133 @@ risk:
 preconditions:
   - note: {en: "No other operation is running, and the inventory is unchanged since the plan wrote it", zh: "没有其他操作正在执行，主机清单自计划写入后未被改动"}
     on: workstation
-    shell: |
-      set -euo pipefail
-      {{ installer.nothing_under_way(kubean, operation, migration, step, operation.changes_inventory_after) }}
-    expect: no other operation is under way
+    call: kubean_assert_idle {{ operation.name }}{% if operation.changes_inventory_after %} own{% endif %}
     timeoutSeconds: 60
     retryEverySeconds: 5
   - note: {en: "The API is available without it", zh: "没有该节点时 API 仍可用"}
     on: workstation
-    shell: |
-      set -euo pipefail
-      {{ api.kubectl }} get --raw=/readyz
-    expect: ^ok
+    call: api_assert_ready {{ api.url }}
     timeoutSeconds: 60
     retryEverySeconds: 5
   - note: {en: "All other etcd members are healthy voters", zh: "其余 etcd 成员均为投票成员且健康"}
     on: "{{ etcd.witness.name }}"
-    shell: |
-      set -euo pipefail
-      etcdctl() { {{ etcd.ctl }} --endpoints='{{ etcd.others.endpoints }}' "$@"; }
-      {{ shell.voting(etcd.others, member.peer_url, etcd.failed) }}
-      etcdctl endpoint health
-    expect: members, all voting and started
+    call: etcd_assert_healthy {{ etcd.others | names }} {{ ([here] + etcd.failed.list) | names }}
     timeoutSeconds: 60
     retryEverySeconds: 5
-  - note: {en: "There is a backup from the last 24 hours", zh: "已有 24 小时内的备份"}
-    on: workstation
-    shell: |
-      set -euo pipefail
-      {{ installer.backed_up(migration, etcd) }}
-    expect: there is a backup
+  - {include: kubean/recent-backup}
   - when: os
     note: {en: "It still runs the operating system that is to be replaced", zh: "它仍在运行待更换的操作系统"}
     on: "{{ here.name }}"
-    shell: |
-      set -euo pipefail
-      {{ shell.here(here) }}
-      {{ shell.is_system(os) }}
-      . /etc/os-release
-      if is_system "${ID:-}" "${VERSION_ID:-}"; then echo 'it runs {{ os.name }} already: it has been rebuilt already' >&2; exit 1; fi
-      echo "it runs ${PRETTY_NAME:-another system}"
-    expect: it runs
+    call: kubespray_assert_system is-not {{ os.id }} {{ os.version }}
     timeoutSeconds: 60
   - note: {en: "Every machine of the inventory responds: one that does not would stop every playbook", zh: "主机清单中每台机器均可响应：任何一台无响应都会使 playbook 中止"}
     on: workstation
-    shell: |
-      set -euo pipefail
-      one() { name=$1; shift 2; "$@" true || { echo "no answer from $name" >&2; return 1; }; }
-      export -f one
-      list='steps/{{ step }}/machines'
-      grep -v '^#' "$list" | xargs -P {{ at_once }} -L 1 bash -c 'one "$@"' one
-      echo "all $(grep -vc '^#' "$list") listed machines answer"
-    expect: all {{ count_of_listed }} listed machines answer
+    call: workstation_assert_machines
     timeout: "{{ 300 + count_of_listed // at_once }}"
     retryEverySeconds: 10
   - when: is_node
     note: {en: "No more pods are Pending than before the first removal", zh: "处于 Pending 状态的 Pod 不多于首次移除之前"}
     on: workstation
-    shell: |
-      set -euo pipefail
-      {{ installer.notes(migration) }}
-      pending=$({{ api.kubectl }} get pods -A --field-selector=status.phase=Pending --no-headers -o custom-columns=NAMESPACE:.metadata.namespace,NAME:.metadata.name)
-      count=$(awk 'NF { n++ } END { print n + 0 }' <<< "$pending")
-      before=$count
-      if [ -e "$notes/pending" ]; then before=$(cat "$notes/pending"); fi
-      [ "$count" -le "$before" ] || { printf '%s pods wait for a place, and %s did before the first removal:\n%s\n' "$count" "$before" "$pending" >&2; exit 1; }
-      echo "$count pods wait for a place, no more than before"
-    expect: no more than before
+    call: kubespray_assert_no_more_pending_pods
     timeoutSeconds: 900
     retryEverySeconds: 15
   - when: has_failed
     note: {en: "It is off: nothing responds at its address, and its node is not Ready", zh: "它已关机：其地址无任何响应，节点未就绪"}
     on: workstation
-    shell: |
-      set -euo pipefail
-      {{ shell.silent(here) }}
-      ready=$({{ api.kubectl }} get node '{{ here.name }}' --ignore-not-found -o jsonpath='{.status.conditions[?(@.type=="Ready")].status}')
-      [ "$ready" != True ] || { echo 'its node is ready: the machine runs, and the spec says that it has failed' >&2; exit 1; }
-      echo '{{ here.name }} is off'
-    expect: is off$
+    call: kubespray_assert_off {{ here.name }}
     timeoutSeconds: 120
     retryEverySeconds: 5
   - when: drains
     note: {en: "The other nodes have room for its pods", zh: "其余节点可容纳它的 Pod"}
     on: workstation
-    shell: |
-      set -euo pipefail
-      {{ node.room(api.kubectl, here, [here.name]) }}
-    expect: pods move, and find room
+    call: node_assert_capacity {{ here.name }} {{ here.name }}
     timeoutSeconds: 60
     retryEverySeconds: 5
   - when: drains
     note: {en: "It runs no bare pods (pods without a controller): kubespray would delete them for good", zh: "该节点上没有裸 Pod（不受控制器管理）：kubespray 会将其永久删除"}
     on: workstation
-    shell: |
-      set -euo pipefail
-      pods=$({{ api.kubectl }} get pods -A --field-selector=spec.nodeName={{ here.name }} --no-headers -o custom-columns=KIND:.metadata.ownerReferences[0].kind,PHASE:.status.phase,NAMESPACE:.metadata.namespace,NAME:.metadata.name)
-      bare=$(awk '$1 == "<none>" && $2 != "Succeeded" && $2 != "Failed" { print $3 "/" $4 }' <<< "$pods")
-      if [ -n "$bare" ]; then printf 'kubespray drains with --force, which deletes these pods for ever:\n%s\n' "$bare" >&2; exit 1; fi
-      echo 'every pod has somebody who makes it anew'
-    expect: every pod has somebody who makes it anew
+    call: kubespray_assert_no_bare_pods {{ here.name }}
     timeoutSeconds: 60
     retryEverySeconds: 5
   - when: is_node
     note: {en: "No volume is bound to it", zh: "没有绑定到该节点的卷"}
     on: workstation
-    shell: |
-      set -euo pipefail
-      {% if recovered_later %}
-      {{ volume.none_but(api.kubectl, here, recovered_later) }}
-      {% else %}
-      bound=$({{ api.kubectl }} get pv -o jsonpath='{range .items[*]}{.metadata.name}{" "}{.spec.nodeAffinity.required.nodeSelectorTerms[*].matchExpressions[*].values[*]}{"\n"}{end}' |
-        awk '{ for (i = 2; i <= NF; i++) if ($i == "{{ here.name }}") print $1 }')
-      {% endif %}
-      if [ -n "$bound" ]; then printf 'these volumes lie on {{ here.name }} and would be lost:\n%s\n' "$bound" >&2; exit 1; fi
-      echo 'no volume is bound to it'
-    expect: no volume is bound to it
+    call: node_assert_no_volumes {{ here.name }}{% if recovered_later %} {{ recovered_later | names }}{% endif %}
     timeoutSeconds: 60
     retryEverySeconds: 5
   - when: "!has_failed"
     note: {en: "It runs no containers outside Kubernetes and no nginx service: the reset would delete them", zh: "该机器上没有 Kubernetes 以外的容器，也没有 nginx 服务：reset 会将其删除"}
     on: "{{ here.name }}"
-    shell: |
-      set -euo pipefail
-      {{ shell.here(here) }}
-      {{ installer.nothing_beside() }}
-      echo 'nobody else loses anything here'
-    expect: nobody else loses anything here
+    call: kubespray_assert_can_reset
     timeoutSeconds: 60
 run:
   - {when: self_reliant, include: kubean/use-own-api-server}
   - when: is_node
-    note: {en: "Record how many pods are Pending before the first removal", zh: "记录首次移除之前处于 Pending 状态的 Pod 数"}
+    note: {en: "Record which pods are Pending before the first removal", zh: "记录首次移除之前处于 Pending 状态的 Pod"}
     on: workstation
-    shell: |
-      set -euo pipefail
-      {{ installer.notes(migration) }}
-      umask 077
-      mkdir -p "$notes"
-      if [ ! -e "$notes/pending" ]; then
-        pending=$({{ api.kubectl }} get pods -A --field-selector=status.phase=Pending --no-headers -o custom-columns=NAME:.metadata.name)
-        awk 'NF { n++ } END { print n + 0 }' <<< "$pending" > "$notes/pending.part"
-        mv "$notes/pending.part" "$notes/pending"
-      fi
-      echo "before the first removal: $(cat "$notes/pending")"
-    expect: before the first removal
+    call: kubespray_save_pending_pods
     timeoutSeconds: 60
   - when: keeps_labels
     note: {en: "Save its labels and taints (annotations are not saved: write down those that you need)", zh: "保存其标签与污点（不含注解：需要的注解请自行记录）"}
     on: workstation
-    shell: |
-      set -euo pipefail
-      {{ installer.notes(migration) }}
-      umask 077
-      mkdir -p "$notes"
-      {{ shell.nodes_called(api.kubectl, here.name) }}
-      if [ "$found" = 0 ]; then echo 'its labels and taints are as they were kept: the node is gone'; exit 0; fi
-      {{ installer.given(api, here) }}
-      printf '%s\n' "$labels" > "$notes/{{ here.name }}.labels.part"
-      printf '%s\n' "$taints" > "$notes/{{ here.name }}.taints.part"
-      mv "$notes/{{ here.name }}.labels.part" "$notes/{{ here.name }}.labels"
-      mv "$notes/{{ here.name }}.taints.part" "$notes/{{ here.name }}.taints"
-      echo 'its labels and taints are kept'
-    expect: its labels and taints are
+    call: kubespray_save_labels {{ here.name }}
     timeoutSeconds: 60
   - {when: drains_before_operation, include: node/drain}
+  - when: is_member
+    note: {en: "Take a snapshot of etcd before the change", zh: "变更前创建 etcd 快照"}
+    on: "{{ etcd.witness.name }}"
+    call: etcd_snapshot
+    timeoutSeconds: 600
+    retryEverySeconds: 10
   - when: heir
     note: {en: "If it is the etcd leader, move the leader to a member that stays", zh: "若它是 etcd 的 leader，则将 leader 移交给保留的成员"}
     on: "{{ etcd.witness.name }}"
-    shell: |
-      set -euo pipefail
-      etcdctl() { {{ etcd.ctl }} --endpoints='{{ etcd.others.endpoints }}' "$@"; }
-      for _ in $(seq 6); do
-        leader=$({ {{ etcd.ctl }} --endpoints='{{ etcd.voters.endpoints }}' endpoint status -w fields 2>/dev/null || true; } |
-          awk -F' : ' '/^"MemberID"/ { member = $2 } /^"Leader"/ { leader = $2 } /^"Endpoint"/ { gsub(/"/, "", $2); if (member == leader) print $2 }')
-        if [ -n "$leader" ] && [ "$leader" != '{{ member.client_url }}' ]; then echo "the leader is $leader"; exit 0; fi
-        heir=$(etcdctl member list | awk -F', ' -v url='{{ heir.peer_url }}' '$4 == url { print $1 }')
-        if [ -n "$leader" ]; then {{ etcd.ctl }} --endpoints='{{ member.client_url }}' move-leader "$heir" || true; fi
-        sleep 2
-      done
-      echo '{{ here.name }} still leads' >&2
-      exit 1
+    call: etcd_move_leader {{ here.name }} {{ etcd.others | names }} {{ heir }}
     timeoutSeconds: 240
-    expect: the leader is
   - note: {en: "Run the operation that removes it, and wait until it finishes", zh: "由 operator 执行移除操作，并等待其完成"}
     on: workstation
-    shell: |
-      set -euo pipefail
-      {{ installer.operate(kubean, operation, step, 7200 if is_control_plane or is_member else 5400) }}
-    expect: has succeeded
+    call: kubean_operate {{ operation.name }} {{ 7200 if is_control_plane or is_member else 5400 }} {{ operation.config_maps | join(' ') }}
     timeout: "{% if is_control_plane or is_member %}7320{% else %}5520{% endif %}"
   - when: operation.changes_inventory_after
     note: {en: "Remove {{ unlisted | join(', ') }} from the inventory", zh: "将 {{ unlisted | join('、') }} 从主机清单中移除"}
     on: workstation
-    shell: |
-      set -euo pipefail
-      {{ installer.put_inventory(kubean, migration, step) }}
-    expect: the operator works with the inventory of this step
+    call: kubean_apply hosts.yml
     timeoutSeconds: 120
 verify:
   - when: is_node
     note: {en: "The Node object is gone and does not come back", zh: "节点已删除且不再出现"}
     on: workstation
-    shell: |
-      set -euo pipefail
-      sleep 10
-      {{ shell.nodes_called(api.kubectl, here.name) }}
-      echo "nodes called {{ here.name }}: $found"
-      [ "$found" = 0 ]
-    expect: "nodes called {{ here.name }}: 0"
+    call: node_assert_stays_absent {{ here.name }}
     timeoutSeconds: 60
     retryEverySeconds: 5
   - when: is_member
-    note: {en: "The other machines are the only etcd members, and are healthy", zh: "etcd 成员只剩其余机器，且运行正常"}
+    note: {en: "It is not an etcd member any more", zh: "它已不是 etcd 成员"}
     on: "{{ etcd.witness.name }}"
-    shell: |
-      set -euo pipefail
-      etcdctl() { {{ etcd.ctl }} --endpoints='{{ after.endpoints }}' "$@"; }
-      members=$(etcdctl member list)
-      case $members in *', {{ member.peer_url }},'*) echo '{{ here.name }} is still a member' >&2; exit 1 ;; esac
-      {{ shell.voting(after, '', etcd.failed) }}
-      etcdctl endpoint health
-    expect: "{{ after.count }} members, all voting and started"
+    call: etcd_assert_not_member {{ here.name }} {{ after | names }}
+    timeoutSeconds: 120
+    retryEverySeconds: 5
+  - when: is_member
+    note: {en: "The other etcd members are healthy voters and accept writes", zh: "其余 etcd 成员均为健康的投票成员，且可写入"}
+    on: "{{ etcd.witness.name }}"
+    call: etcd_assert_writable {{ after | names }}{% if etcd.failed.count %} {{ etcd.failed | names }}{% endif %}
     timeoutSeconds: 120
     retryEverySeconds: 5
   - when: "!has_failed"
     note: {en: "No component of the cluster runs on it any more", zh: "该机器上不再运行集群组件"}
     on: "{{ here.name }}"
-    shell: |
-      set -euo pipefail
-      {{ shell.here(here) }}
-      if systemctl is-active --quiet kubelet; then echo 'the kubelet still runs' >&2; exit 1; fi
-      ports='{% if is_control_plane %}{{ api.port }} {% endif %}{% if is_member %}{{ etcd.client_port }} {{ etcd.peer_port }} {% endif %}10250'
-      for port in $ports; do
-        taken=$(ss -ltnp "sport = :$port" | sed 1d)
-        [ -z "$taken" ] || { echo "something still listens on port $port: $taken" >&2; exit 1; }
-      done
-      echo 'nothing of the cluster runs here'
-    expect: nothing of the cluster runs here
+    call: kubespray_assert_stopped {% if is_control_plane %}{{ api.port }} {% endif %}{% if is_member %}{{ etcd.client_port }} {{ etcd.peer_port }} {% endif %}10250
     timeoutSeconds: 60
     retryEverySeconds: 5
   - when: is_control_plane
-    note: {en: "The API is available, and the endpoints of the `kubernetes` Service do not include this machine", zh: "API 可用，且 `kubernetes` Service 的 Endpoints 中不再包含该机器"}
+    note: {en: "The API is available", zh: "API 可用"}
     on: workstation
-    shell: |
-      set -euo pipefail
-      {{ api.kubectl }} get --raw=/readyz
-      published=$({{ api.kubectl }} get endpoints kubernetes -n default -o jsonpath='{.subsets[*].addresses[*].ip}' 2>/dev/null)
-      case " $published " in
-        *' {{ here.address }} '*) echo "the endpoints are $published" >&2; exit 1 ;;
-        '  ') echo 'the Service has no endpoints' >&2; exit 1 ;;
-      esac
-      echo "the endpoints are $published"
-    expect: the endpoints
+    call: api_assert_ready {{ api.url }}
+    timeoutSeconds: 180
+    retryEverySeconds: 5
+  - when: is_control_plane
+    note: {en: "The endpoints of the `kubernetes` Service do not include this machine", zh: "`kubernetes` Service 的 Endpoints 中不再包含该机器"}
+    on: workstation
+    call: api_assert_endpoint {{ here.address }} absent
     timeoutSeconds: 180
     retryEverySeconds: 5
 noWayBack:
@@ -269,14 +143,14 @@ noWayBack:
   zh: "{% if is_member %}被移除的 etcd 成员，其身份与数据不可再用。{% endif %}{% if comes_back %}{{ here.name }} 会通过后续步骤作为新机器重新加入。{% else %}若要恢复 {{ here.name }}，需作为新机器加入：请用包含它的 target 重新生成计划。{% endif %}"
 trouble:
   - symptom: {en: "The operation failed", zh: "操作失败"}
-    action: {en: "Read its log from the first `fatal:` on and fix the cause.{% if drains %} If a PodDisruptionBudget blocks the drain, the drain fails after three attempts of six minutes each: solve this for the pod that the log names.{% endif %} Then run this step again from its preconditions.{% if is_member and looks_for_gone_member and (is_node or not has_failed) %} kubespray v2.27 to v2.30 fails when it looks for an etcd member that has already been removed. If `etcdctl member list` no longer lists {{ here.name }} and the rest is not done yet, finish by hand{% if is_node and not has_failed %} (not earlier: `kubeadm reset` deletes the data of a member that still votes){% endif %}: {% if is_node %}{% if not has_failed %}on {{ here.name }}, run `kubeadm reset -f` and `systemctl disable --now kubelet{% if kubean.etcd_is_host %} etcd{% endif %}`; then {% endif %}run `{{ api.kubectl }} delete node {{ here.name }}`{% else %}on {{ here.name }}, run `systemctl disable --now etcd`, then `rm -rf {{ etcd.data_dir }} /etc/etcd.env`{% endif %}. Then run the verification of this step.{% endif %}", zh: "从第一处 `fatal:` 开始查看日志并修复原因。{% if drains %}若排空受 PodDisruptionBudget 阻挡，会在尝试三次（每次六分钟）后失败：请针对日志中的 Pod 处理。{% endif %}随后从前置检查开始重新执行本步骤。{% if is_member and looks_for_gone_member and (is_node or not has_failed) %}kubespray v2.27 至 v2.30 在查找已移除的 etcd 成员时会失败。若 `etcdctl member list` 中已没有 {{ here.name }} 而其余工作尚未完成，请手动完成{% if is_node and not has_failed %}（在此之前不可执行：`kubeadm reset` 会删除仍在投票的成员的数据）{% endif %}：{% if is_node %}{% if not has_failed %}在 {{ here.name }} 上执行 `kubeadm reset -f` 与 `systemctl disable --now kubelet{% if kubean.etcd_is_host %} etcd{% endif %}`，再{% endif %}执行 `{{ api.kubectl }} delete node {{ here.name }}`{% else %}在 {{ here.name }} 上执行 `systemctl disable --now etcd`，再执行 `rm -rf {{ etcd.data_dir }} /etc/etcd.env`{% endif %}。然后执行本步骤的验证。{% endif %}"}
+    action: {en: "Read its log from the first `fatal:` on and fix the cause.{% if drains %} If a PodDisruptionBudget blocks the drain, the drain fails after three attempts of six minutes each: solve this for the pod that the log names.{% endif %} Then run this step again from its preconditions.{% if is_member and looks_for_gone_member and (is_node or not has_failed) %} kubespray v2.27 to v2.30 fails when it looks for an etcd member that has already been removed. If `etcdctl member list` no longer lists {{ here.name }} and the rest is not done yet, finish by hand{% if is_node and not has_failed %} (not earlier: `kubeadm reset` deletes the data of a member that still votes){% endif %}: {% if is_node %}{% if not has_failed %}on {{ here.name }}, run `kubeadm reset -f` and `systemctl disable --now kubelet{% if kubean.etcd_is_host %} etcd{% endif %}`; then {% endif %}run `kubectl delete node {{ here.name }}`{% else %}on {{ here.name }}, run `systemctl disable --now etcd`, then `rm -rf {{ etcd.data_dir }} /etc/etcd.env`{% endif %}. Then run the verification of this step.{% endif %}", zh: "从第一处 `fatal:` 开始查看日志并修复原因。{% if drains %}若排空受 PodDisruptionBudget 阻挡，会在尝试三次（每次六分钟）后失败：请针对日志中的 Pod 处理。{% endif %}随后从前置检查开始重新执行本步骤。{% if is_member and looks_for_gone_member and (is_node or not has_failed) %}kubespray v2.27 至 v2.30 在查找已移除的 etcd 成员时会失败。若 `etcdctl member list` 中已没有 {{ here.name }} 而其余工作尚未完成，请手动完成{% if is_node and not has_failed %}（在此之前不可执行：`kubeadm reset` 会删除仍在投票的成员的数据）{% endif %}：{% if is_node %}{% if not has_failed %}在 {{ here.name }} 上执行 `kubeadm reset -f` 与 `systemctl disable --now kubelet{% if kubean.etcd_is_host %} etcd{% endif %}`，再{% endif %}执行 `kubectl delete node {{ here.name }}`{% else %}在 {{ here.name }} 上执行 `systemctl disable --now etcd`，再执行 `rm -rf {{ etcd.data_dir }} /etc/etcd.env`{% endif %}。然后执行本步骤的验证。{% endif %}"}
   - symptom: {en: "The step was interrupted", zh: "步骤中途中断"}
     action: {en: "The operation continues without the workstation. Run this step again: it waits for the operation that is running and does not start another one.", zh: "操作不依赖操作机，会继续执行。重新执行本步骤即可：它会等待正在执行的操作，不会重复发起。"}
   - when: is_node
     symptom: {en: "The operation succeeded, but the node still exists", zh: "操作成功，但节点仍然存在"}
     action: {en: "The operation is left over from an earlier run, or its inventory did not list the machine. Compare the operation's inventory with that of the plan, delete the operation by its name, and run this step again.", zh: "该操作可能是以前留下的，或其主机清单中没有这台机器。请核对该操作的主机清单与计划是否一致，按名称删除该操作后重新执行本步骤。"}
   - when: is_node
-    symptom: {en: "Volumes are bound to the node (`these volumes lie on …`), or a bare pod runs on it (`kubespray drains with --force …`)", zh: "有卷绑定在该节点上（`these volumes lie on …`），或该节点上有裸 Pod（`kubespray drains with --force …`）"}
+    symptom: {en: "Volumes are bound to the node (`expected no local PersistentVolume`), or a bare pod runs on it (`expected no pods without a controller`)", zh: "有卷绑定在该节点上（`expected no local PersistentVolume`），或该节点上有裸 Pod（`expected no pods without a controller`）"}
     action: {en: "{% if has_failed %}The data is on a machine that does not respond. Restore it elsewhere from its own backup. If the data is not needed any more, delete its PVC and PV and run this step again.{% else %}A drain does not move them. Move the data with the application's own tools, or delete the pod yourself if it is not needed any more, and run this step again.{% endif %}", zh: "{% if has_failed %}数据位于无响应的机器上。请从其自身的备份恢复到别处；若数据已不再需要，删除对应的 PVC 与 PV 后重新执行本步骤。{% else %}排空节点不会迁移它们。请用应用自身的工具迁移数据，或在确认 Pod 不再需要后自行删除，再重新执行本步骤。{% endif %}"}
   - when: "!has_failed"
     symptom: {en: "Containers outside Kubernetes, or an nginx service, run on {{ here.name }}", zh: "{{ here.name }} 上运行着 Kubernetes 以外的容器，或 nginx 服务"}

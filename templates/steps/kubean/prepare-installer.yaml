@@ -6,202 +6,69 @@ why:
 preconditions:
   - note: {en: "No operation is running", zh: "没有正在执行的操作"}
     on: workstation
-    shell: |
-      set -euo pipefail
-      {{ installer.asked(kubean, '') }}
-      echo 'no operation is under way'
-    expect: no operation is under way
+    call: kubean_find_attempt ''
     timeoutSeconds: 60
     retryEverySeconds: 5
   - note: {en: "The operator's inventory contains no passwords", zh: "operator 的主机清单中没有密码"}
     on: workstation
-    shell: |
-      set -euo pipefail
-      {{ installer.readers(kubean) }}
-      found=$(live '{{ kubean.hosts_conf }}' 'hosts\.yml')
-      secret=$(grep -oE '(ansible_password|ansible_ssh_pass|ansible_become_pass(word)?|ansible_sudo_pass)["'"'"']? *:' <<< "$found" | tr -d "\"' :" | sort | uniq -c || true)
-      if [ -n "$secret" ]; then
-        printf 'passwords of machines are in {{ kubean.hosts_conf }} (how often, which):\n%s\n' "$secret" >&2
-        exit 1
-      fi
-      echo 'no passwords'
-    expect: no passwords
+    call: kubean_assert_no_passwords
     timeoutSeconds: 60
   - note: {en: "No setting that the operator has today gets lost", zh: "operator 现有的设置不会丢失"}
     on: workstation
-    shell: |
-      set -euo pipefail
-      export LC_ALL=C
-      {{ installer.readers(kubean) }}
-      {{ installer.flatten() }}
-      # What may be a secret is compared, and not shown.
-      shown() { sed -E "s/^/$1/; s/^([^=]*(pass|secret|token|key|auth)[^=]*= ).*/\1(not shown)/I"; }
-      compare() {
-        local theirs ours lost
-        theirs=$(flatten "$3" <<< "$1") || { echo "the $3 that the operator has cannot be compared: write that line in block style, and begin this step again" >&2; exit 1; }
-        ours=$(flatten "$3" <<< "$2") || { echo "the $3 of the plan cannot be compared" >&2; exit 1; }
-        # Groups have to be the same; what else the plan has may be more. Names of members are left to kubespray, which counts them by their
-        # place in the list: fixed ones collide when the order changes (roles/etcd/tasks/join_etcd_member.yml, v2.23.0 to v2.31.0).
-        lost=$(comm -23 <(printf '%s\n' "$theirs") <(printf '%s\n' "$ours") | grep -vE '^kube_version = |^all\.hosts\..*\.etcd_member_name = ' || true)
-        more=$(comm -13 <(printf '%s\n' "$theirs") <(printf '%s\n' "$ours"))
-        printf '%s, new with this plan:\n%s\n' "$3" "$(shown '' <<< "${more:-nothing}")"
-        more=$(grep '^all\.children\.' <<< "$more" || true)
-        if [ -n "$lost$more" ]; then printf '%s: < the operator has and the plan has not, > the other way round\n' "$3" >&2; fi
-        if [ -n "$lost" ]; then shown '< ' <<< "$lost" >&2; fi
-        if [ -n "$more" ]; then shown '> ' <<< "$more" >&2; fi
-        [ -z "$lost$more" ] || different=yes
-      }
-      different=
-      hosts=$(live '{{ kubean.hosts_conf }}' 'hosts\.yml')
-      variables=$(live '{{ kubean.vars_conf }}' 'group_vars\.yml')
-      hosts_of_plan=$(planned 'steps/{{ step }}/hosts-conf.yaml' 'hosts\.yml')
-      variables_of_plan=$(planned 'steps/{{ step }}/vars-conf.yaml' 'group_vars\.yml')
-      compare "$hosts" "$hosts_of_plan" hosts.yml
-      compare "$variables" "$variables_of_plan" group_vars.yml
-      [ -z "$different" ] || exit 1
-      echo 'nothing gets lost'
-    expect: nothing gets lost
+    call: kubean_assert_settings_kept
     timeoutSeconds: 120
   - when: rewritten_dns
     note: {en: "The cluster's DNS was not changed by hand: kubespray would revert the changes", zh: "集群 DNS 未被手工修改：否则 kubespray 会覆盖这些修改"}
     on: workstation
-    shell: |
-      set -euo pipefail
-      corefile() { {{ api.kubectl }} -n kube-system get configmap "$1" --ignore-not-found -o jsonpath="$2"; }
-      changed=
-      for name in {{ rewritten_dns | join(' ') }}; do
-        found=$(corefile "$name" '{.data.Corefile}')
-        if [ -z "$found" ]; then continue; fi
-        # `kubectl apply`, by which kubespray writes it, leaves there what it applied.
-        applied=$(corefile "$name" '{.metadata.annotations.kubectl\.kubernetes\.io/last-applied-configuration}')
-        if [ -n "$applied" ]; then applied=$({{ api.kubectl }} create --dry-run=client -o jsonpath='{.data.Corefile}' -f - <<< "$applied"); fi
-        if difference=$(diff -bB <(printf '%s\n' "$applied") <(printf '%s\n' "$found")); then continue; fi
-        printf 'ConfigMap %s in kube-system (< as it was applied, > as it is):\n%s\n' "$name" "$difference" >&2
-        changed="$changed $name"
-      done
-      [ -z "$changed" ] || exit 1
-      echo 'the DNS is as it was applied'
-    expect: the DNS is as it was applied
+    call: dns_assert_as_applied {{ rewritten_dns | join(' ') }}
     timeoutSeconds: 120
     retryEverySeconds: 5
   - when: rewrites_containerd
     note: {en: "No registry and no runtime configured in containerd gets lost ({{ at_once }} machines at a time)", zh: "containerd 的镜像仓库与运行时配置不会丢失（同时 {{ at_once }} 台）"}
     on: workstation
-    shell: |
-      set -euo pipefail
-      {{ installer.readers(kubean) }}
-      variables=$(planned 'steps/{{ step }}/vars-conf.yaml' 'group_vars\.yml')
-      there=$(cat <<'THERE'
-      set -euo pipefail
-      {{ shell.full_path() }}
-      {{ installer.named_to_containerd() }}
-      THERE
-      )
-      {{ installer.on_each(step, at_once) }}
-      said=$(on_each)
-      # What kubespray writes by itself; names are compared without their ports.
-      lost=
-      while read -r name machine; do
-        case $name in '' | docker.io | registry-1.docker.io | runc | kata-qemu | runsc) continue ;; esac
-        grep -qF -- "$name" <<< "$variables" || lost="$lost$name on $machine"$'\n'
-      done <<< "$said"
-      if [ -n "$lost" ]; then
-        printf 'in the configuration of containerd, and not in the variables of the plan:\n%s' "$lost" >&2
-        # What a variable is made of is not computed here.
-        awk '/^[^ #-]/ { on = /^containerd_/ } on && /[{][{]/ { found = 1 } END { exit !found }' <<< "$variables" || exit 1
-        echo 'the variables of containerd are made of others: compare these by hand' >&2
-      fi
-      echo 'containerd loses nothing'
-    expect: containerd loses nothing
+    call: containerd_assert_settings_kept
     timeoutSeconds: 1800
 run:
   - when: rewritten_dns
     note: {en: "Back up the configuration of the cluster's DNS", zh: "备份集群 DNS 的配置"}
     on: workstation
-    shell: |
-      set -euo pipefail
-      {{ installer.notes(migration) }}
-      umask 077
-      mkdir -p "$notes"
-      for name in {{ rewritten_dns | join(' ') }}; do
-        if [ -e "$notes/$name.Corefile" ]; then continue; fi
-        {{ api.kubectl }} -n kube-system get configmap "$name" --ignore-not-found -o jsonpath='{.data.Corefile}' > "$notes/$name.Corefile.part"
-        mv "$notes/$name.Corefile.part" "$notes/$name.Corefile"
-      done
-      echo 'the configuration of the DNS is kept'
-    expect: the configuration of the DNS is kept
+    call: dns_back_up {{ rewritten_dns | join(' ') }}
     timeoutSeconds: 120
   - when: rewrites_containerd
     note: {en: "Back up containerd's configuration on each machine ({{ at_once }} at a time)", zh: "在每台机器上备份 containerd 的配置（同时 {{ at_once }} 台）"}
     on: workstation
-    shell: |
-      set -euo pipefail
-      there=$(cat <<'THERE'
-      set -euo pipefail
-      {{ shell.full_path() }}
-      umask 077
-      archive='/var/backups/replank/{{ migration }}/containerd.tar.gz'
-      if [ -e /etc/containerd ] && [ ! -e "$archive" ]; then
-        tar -C / -czf "$archive.part" etc/containerd
-        mv "$archive.part" "$archive"
-      fi
-      THERE
-      )
-      {{ installer.on_each(step, at_once) }}
-      on_each
-      echo 'the configuration of containerd is kept'
-    expect: the configuration of containerd is kept
+    call: containerd_back_up
     timeoutSeconds: 1800
   - note: {en: "Back up the operator's inventory and variables, then replace them with those of the plan", zh: "先备份 operator 现有的主机清单与变量，再替换为本计划的版本"}
     on: workstation
-    shell: |
-      set -euo pipefail
-      {{ installer.readers(kubean) }}
-      {{ installer.notes(migration) }}
-      umask 077
-      mkdir -p "$notes"
-      {{ installer.put(kubean, 'steps/' ~ step ~ '/vars-conf.yaml', kubean.vars_conf, 'group_vars\\.yml', 'group_vars.yml', 'before.group_vars.yml') }}
-      {{ installer.put(kubean, 'steps/' ~ step ~ '/hosts-conf.yaml', kubean.hosts_conf, 'hosts\\.yml', 'hosts.yml', 'before.hosts.yml') }}
-      echo 'the operator works with the inventory and variables of this plan'
-    expect: the operator works with
+    call: kubean_apply group_vars.yml hosts.yml
     timeoutSeconds: 180
 verify:
   - note: {en: "The operator has the reviewed inventory and variables", zh: "operator 的主机清单与变量正是经过评审的版本"}
     on: workstation
-    shell: |
-      set -euo pipefail
-      {{ installer.untouched(kubean, migration, step, false) }}
-      echo 'it reads what was reviewed'
-    expect: it reads what was reviewed
+    call: kubean_assert_unchanged
     timeoutSeconds: 60
     retryEverySeconds: 5
 rollback:
   - note: {en: "Restore the operator's previous inventory and variables", zh: "恢复 operator 原有的主机清单与变量"}
     on: workstation
-    shell: |
-      set -euo pipefail
-      {{ installer.readers(kubean) }}
-      {{ installer.notes(migration) }}
-      umask 077
-      {{ installer.put_back(kubean, kubean.vars_conf, 'group_vars.yml', 'group_vars.yml', 'before.group_vars.yml') }}
-      {{ installer.put_back(kubean, kubean.hosts_conf, 'hosts.yml', 'hosts.yml', 'before.hosts.yml') }}
-      rm -f "$notes/group_vars.yml" "$notes/hosts.yml"
+    call: kubean_restore_originals
     timeoutSeconds: 180
 leaves:
   - "~/replank-backups/{{ migration }}"
   - "/var/backups/replank/{{ migration }}"
 trouble:
   - when: rewritten_dns
-    symptom: {en: "The cluster's DNS was changed by hand (`ConfigMap … (< as it was applied, > as it is)`)", zh: "集群 DNS 曾被手工修改（`ConfigMap … (< as it was applied, > as it is)`）"}
+    symptom: {en: "The cluster's DNS was changed by hand (`expected the DNS configuration as it was applied`)", zh: "集群 DNS 曾被手工修改（`expected the DNS configuration as it was applied`）"}
     action: {en: "Nothing has been changed yet. `cluster.yml` rewrites this configuration, and names of other domains would no longer resolve. Put the changes into `variables` in the spec, under kubespray's names: `coredns_external_zones` and `nodelocaldns_external_zones` for domains with their own name servers, `upstream_dns_servers`, `dns_etchosts`, and for anything else `coredns_additional_configs` (since v2.22) and `nodelocaldns_additional_configs` (since v2.27). After that, or if the changes are not needed any more, confirm the current text of each ConfigMap that the message names: `kubectl -n kube-system get configmap coredns -o yaml | kubectl apply set-last-applied --create-annotation=true -f -`. Then compile again, and start this step again.", zh: "尚未变更任何内容。`cluster.yml` 会重写该配置，其他域名将无法解析。请按 kubespray 的变量名把修改写入 spec 的 `variables`：有独立域名服务器的域用 `coredns_external_zones` 与 `nodelocaldns_external_zones`，另有 `upstream_dns_servers`、`dns_etchosts`，其余内容用 `coredns_additional_configs`（v2.22 起）与 `nodelocaldns_additional_configs`（v2.27 起）。写好之后，或这些修改已不再需要时，对提示中的每个 ConfigMap 确认现有内容：`kubectl -n kube-system get configmap coredns -o yaml | kubectl apply set-last-applied --create-annotation=true -f -`。随后重新生成计划，并重新开始本步骤。"}
   - when: rewrites_containerd
-    symptom: {en: "A registry or a runtime is configured in containerd only (`in the configuration of containerd, and not in the variables of the plan`)", zh: "某个镜像仓库或运行时仅存在于 containerd 的配置中（`in the configuration of containerd, and not in the variables of the plan`）"}
+    symptom: {en: "A registry or a runtime is configured in containerd only (`expected only registries and runtimes of the variables in containerd`)", zh: "某个镜像仓库或运行时仅存在于 containerd 的配置中（`expected only registries and runtimes of the variables in containerd`）"}
     action: {en: "Nothing has been changed yet. kubespray rewrites /etc/containerd/config.toml and restarts containerd; after that, images may fail to pull, or pods with that runtime may fail to start. Put registries into `containerd_registries_mirrors` under `variables` in the spec (up to kubespray v2.22: `containerd_registries` and `containerd_insecure_registries`), put runtimes into `containerd_additional_runtimes`, and compile again. If the line is not needed any more, delete it on the machine instead.", zh: "尚未变更任何内容。kubespray 会重写 /etc/containerd/config.toml 并重启 containerd，此后可能无法拉取镜像，或使用该运行时的 Pod 无法启动。请在 spec 的 `variables` 中将镜像仓库写入 `containerd_registries_mirrors`（kubespray v2.22 及更早：`containerd_registries` 与 `containerd_insecure_registries`），将运行时写入 `containerd_additional_runtimes`，再重新生成计划；若已不再需要，也可直接在机器上删除该行。"}
-  - symptom: {en: "The inventory contains passwords (`passwords of machines are in …`)", zh: "主机清单中有密码（`passwords of machines are in …`）"}
+  - symptom: {en: "The inventory contains passwords (`expected no passwords`)", zh: "主机清单中有密码（`expected no passwords`）"}
     action: {en: "The plan is reviewed and committed, so it must not contain passwords. Put a key that can log in to every machine into the Secret {{ kubean.ssh_auth }} (type kubernetes.io/ssh-auth), reference it as `sshAuthRef` of {{ kubean.resource }}, allow users other than root to use sudo without a password, delete the passwords from {{ kubean.hosts_conf }}, and test the key with an operation that runs `ping.yml`.", zh: "计划会被评审并提交，因此不能包含密码。请将可登录所有机器的密钥放入 Secret {{ kubean.ssh_auth }}（类型 kubernetes.io/ssh-auth），在 {{ kubean.resource }} 的 `sshAuthRef` 中引用，允许非 root 用户免密 sudo，再从 {{ kubean.hosts_conf }} 中删除密码，并用一次执行 `ping.yml` 的操作验证该密钥。"}
-  - symptom: {en: "The operator has a setting that the plan does not have (`< the operator has and the plan has not`)", zh: "operator 现有的某项设置在计划中没有（`< the operator has and the plan has not`）"}
+  - symptom: {en: "The operator has a setting that the plan does not have (`expected the settings of the operator in the plan`)", zh: "operator 现有的某项设置在计划中没有（`expected the settings of the operator in the plan`）"}
     action: {en: "Nothing has been changed yet. Add a variable to `variables` in the spec, and a group to its topology, and compile again. Delete from the ConfigMap what is not needed any more, and start this step again.", zh: "尚未变更任何内容。变量请写入 spec 的 `variables`，分组请写入拓扑，再重新生成计划；不再需要的内容请从 ConfigMap 中删除，再重新开始本步骤。"}
-  - symptom: {en: "A line cannot be compared (`… cannot be compared`)", zh: "某一行无法比较（`… cannot be compared`）"}
+  - symptom: {en: "A line cannot be compared (`expected YAML that can be compared`)", zh: "某一行无法比较（`expected YAML that can be compared`）"}
     action: {en: "The comparison does not support anchors, tags, and values in brackets or quotes that span several lines. Rewrite that line of the ConfigMap in block style; its meaning does not change.", zh: "比较时不支持锚点、标签，以及跨多行的括号或引号值。请将 ConfigMap 中的该行改写为块样式，含义不变。"}
 pause: {en: "Yes, as long as nothing else changes the cluster. A console that adds or removes a node rewrites the inventory; this plan detects that and stops.", zh: "可以，前提是期间没有其他途径变更集群。通过控制台增删节点会改写主机清单；本计划会发现并停止。"}
 unlike:

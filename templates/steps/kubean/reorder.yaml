@@ -6,55 +6,29 @@ why:
 preconditions:
   - note: {en: "No other operation is running, and the inventory is unchanged since the plan wrote it", zh: "没有其他操作正在执行，主机清单自计划写入后未被改动"}
     on: workstation
-    shell: |
-      set -euo pipefail
-      {{ installer.asked(kubean, '') }}
-      {{ installer.untouched(kubean, migration, step, true) }}
-      echo 'no operation is under way'
-    expect: no operation is under way
+    call: kubean_assert_idle '' own
     timeoutSeconds: 60
     retryEverySeconds: 5
 run:
   - note: {en: "Back up the current inventory, then replace it with that of this step", zh: "先备份现有的主机清单，再替换为本步骤的主机清单"}
     on: workstation
-    shell: |
-      set -euo pipefail
-      {{ installer.put_inventory(kubean, migration, step) }}
-    expect: the operator works with the inventory of this step
+    call: kubean_apply hosts.yml
     timeoutSeconds: 120
 verify:
   - note: {en: "The new order is in effect", zh: "确认新顺序已生效"}
     on: workstation
-    shell: |
-      set -euo pipefail
-      {{ installer.readers(kubean) }}
-      found=$(live '{{ kubean.hosts_conf }}' 'hosts\.yml')
-      wanted=$(planned 'steps/{{ step }}/hosts-conf.yaml' 'hosts\.yml')
-      [ "$found" = "$wanted" ]
-      awk '
-        /^ *(kube_control_plane|etcd): *$/ { group = $1; next }
-        group && /^ *hosts: *$/ { match($0, /^ */); depth = RLENGTH; line = group; next }
-        line { match($0, /^ */); if (RLENGTH > depth) { name = $1; sub(/:$/, "", name); line = line " " name; next } print line; line = group = "" }
-        END { if (line) print line }' <<< "$found"
-      echo 'the order is that of the plan'
-    expect: the order is that of the plan
+    call: kubean_assert_order
     timeoutSeconds: 60
     retryEverySeconds: 5
 rollback:
   - note: {en: "Restore the previous order", zh: "恢复原来的顺序"}
     on: workstation
-    shell: |
-      set -euo pipefail
-      {{ installer.readers(kubean) }}
-      {{ installer.notes(migration) }}
-      umask 077
-      {{ installer.put_back(kubean, kubean.hosts_conf, 'hosts.yml', 'hosts.yml', step | replace('/', '.') ~ '.hosts.yml') }}
-      echo 'the order is that of before'
+    call: kubean_restore hosts.yml
     timeoutSeconds: 120
 leaves:
   - "~/replank-backups/{{ migration }}"
 trouble:
-  - symptom: {en: "The ConfigMap was changed after the plan wrote it (`… was changed since the plan put it in place`)", zh: "ConfigMap 在计划写入之后被改动（`… was changed since the plan put it in place`）"}
+  - symptom: {en: "The ConfigMap was changed after the plan wrote it (`expected … as the plan wrote it`)", zh: "ConfigMap 在计划写入之后被改动（`expected … as the plan wrote it`）"}
     action: {en: "Someone else is changing this cluster, possibly through a console. Find out what was changed. When the machines are in the state that the plan expects, restore {{ kubean.hosts_conf }} from ~/replank-backups/{{ migration }}/kubean/hosts.yml.", zh: "有人正在同时变更本集群，可能是通过控制台。请查明改动了什么；确认机器状态符合计划后，用 ~/replank-backups/{{ migration }}/kubean/hosts.yml 恢复 {{ kubean.hosts_conf }}。"}
 pause: {en: "Yes.", zh: "可以。"}
 unlike:

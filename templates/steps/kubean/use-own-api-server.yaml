@@ -5,28 +5,9 @@ run:
   - each: self_reliant
     note: {en: "Point the kubeconfigs on {{ item.machine.name }} at its own API server, if they name another machine", zh: "若 {{ item.machine.name }} 上的 kubeconfig 指向其他机器，则改为指向本机的 API server"}
     on: "{{ item.machine.name }}"
-    shell: |
-      set -euo pipefail
-      {{ shell.here(item.machine) }}
-      umask 077
-      for file in /etc/kubernetes/admin.conf /etc/kubernetes/super-admin.conf /root/.kube/config; do
-        [ -f "$file" ] || continue
-        awk -v others=' {{ item.other_urls | join(' ') }} ' -v own='{{ item.url }}' '
-          { url = $2; gsub(/["\047]/, "", url) }
-          $1 == "server:" && index(others, " " url " ") { sub(/server:.*/, "server: " own) }
-          { print }' "$file" > "$file.replank-new"
-        if [ "$(cat "$file.replank-new")" != "$(cat "$file")" ]; then
-          kubectl --kubeconfig="$file.replank-new" --request-timeout=20s get --raw=/readyz > /dev/null
-          install -D -m 0600 "$file" "/var/backups/replank/{{ migration }}/{{ step | replace('/', '.') }}$file"
-          cat "$file.replank-new" > "$file"
-          echo "$file now names {{ item.url }}"
-        fi
-        rm -f -- "$file.replank-new"
-      done
-      kubectl --kubeconfig=/etc/kubernetes/admin.conf --request-timeout=20s get --raw=/readyz
-    expect: ok$
+    call: kubespray_use_own_api_server {{ item.url }} {{ item.other_urls | join(' ') }}
     timeoutSeconds: 120
     retryEverySeconds: 5
 trouble:
-  - symptom: {en: "kubectl on a control plane does not reach the API", zh: "control plane 上的 kubectl 无法访问 API"}
+  - symptom: {en: "kubectl on a control plane does not reach the API (`expected kubectl to reach the API`)", zh: "control plane 上的 kubectl 无法访问 API（`expected kubectl to reach the API`）"}
     action: {en: "kubespray needs /etc/kubernetes/admin.conf on the control planes that stay. Check that the API server of that machine runs, and that `server:` in the file is its address or that of the load balancer. Then run this step again. The files from before this step are in /var/backups/replank/{{ migration }}.", zh: "kubespray 需要使用保留的 control plane 上的 /etc/kubernetes/admin.conf。请确认该机器的 API server 正在运行，且文件中的 `server:` 是本机地址或负载均衡器地址，然后重新执行本步骤。本步骤修改前的文件保存在 /var/backups/replank/{{ migration }}。"}
