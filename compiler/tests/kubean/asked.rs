@@ -15,17 +15,17 @@ fn listed_with(line: &str) -> (bool, String) {
         let text = data.as_str().unwrap().replace("      ansible_connection: ssh\n", &format!("      ansible_connection: ssh\n{line}"));
         site.write(&format!("{map}.json"), &json!({ "live": text, "applied": "" }).to_string());
     }
-    site.run(BOTH, "10-prepare/inventory", "preconditions", "nothing gets lost")
+    site.run(BOTH, "10-prepare/inventory", "preconditions", "kubean_assert_settings_kept")
 }
 
 #[test]
 fn a_fixed_name_of_a_member_is_given_up_and_nothing_else_is() {
     let (is_well, said) = listed_with("");
-    assert!(is_well && said.contains("nothing gets lost"), "{said}");
+    assert!(is_well, "{said}");
     let (is_well, said) = listed_with("      etcd_member_name: etcd7\n");
-    assert!(is_well && said.contains("nothing gets lost"), "{said}");
+    assert!(is_well, "{said}");
     let (is_well, said) = listed_with("      node_labels: {rack: one}\n");
-    assert!(!is_well && said.contains("node_labels"), "{said}");
+    assert!(!is_well && said.contains("< all.hosts.a.node_labels.rack = one\n"), "{said}");
 }
 
 #[test]
@@ -34,10 +34,10 @@ fn an_operator_without_a_limit_keeps_thirty_operations() {
     site.write("kubean-config.json", &json!({ "live": "", "applied": "" }).to_string());
     let ask = |limit: &str| {
         let text = BOTH.replace("operationsLimit: 50", &format!("operationsLimit: {limit}"));
-        site.run(&text, "10-prepare/workstation", "preconditions", "nothing is deleted too early")
+        site.run(&text, "10-prepare/workstation", "preconditions", "kubean_assert_operations_limit")
     };
     let (is_well, said) = ask("30");
     assert!(is_well && said.contains("the limit is 30"), "{said}");
     let (is_well, said) = ask("31");
-    assert!(!is_well && said.contains("keeps 30 operations, and the spec counts on 31"), "{said}");
+    assert!(!is_well && said.contains("to keep 31 operations, found a limit of 30"), "{said}");
 }

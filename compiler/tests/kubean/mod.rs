@@ -3,10 +3,12 @@
 mod asked;
 mod balancer;
 mod beside;
+mod bootstrap;
 mod clean_up;
 mod comes_back;
 mod grows;
 mod join_again;
+mod labels;
 mod operation;
 mod own_api_server;
 mod rewritten;

@@ -1,19 +1,15 @@
 //! An operation shows its progress, and the cause of its failure.
 
-use replank::pipeline::compile;
-use replank::source::SourceFile;
-
 use super::IN_PLACE;
-use crate::compiled::document;
+use crate::kubeadm::compiled::of;
 use crate::kubeadm::machine::Machine;
+
+const STEP: &str = "62-rebuild-workers/worker/add";
+const NAME: &str = "in-place-62-worker-add";
 
 /// Whether the wait for a running attempt succeeds, and its output. The attempt has the status `end` after ten minutes.
 fn wait(pods: &str, log: &str, end: &str) -> (bool, String) {
-    let plan = document(&compile(&SourceFile::new("migration.yaml", IN_PLACE), &[]).unwrap());
-    let step = plan.steps.iter().find(|step| step.id == "62-rebuild-workers/worker/add").unwrap();
-    let shell = &step.run.iter().find(|command| command.shell.contains("has succeeded")).unwrap().shell;
-    let (name, cluster) = (shell.split("attempt='").nth(1).unwrap(), shell.split("$2 == \"").nth(1).unwrap());
-    let (name, cluster) = (name.split('\'').next().unwrap(), cluster.split('"').next().unwrap());
+    let shell = of(IN_PLACE).script(STEP, "run", "workstation", "kubean_operate");
     let workstation = Machine::new();
     workstation.write("/log", log);
     workstation.program(
@@ -22,8 +18,8 @@ fn wait(pods: &str, log: &str, end: &str) -> (bool, String) {
             r#"case $* in
               *'get pods'*) printf '{pods}' ;;
               *' logs '*) cat "$root/log" ;;
-              *--ignore-not-found*) if [ -e "$root/ended" ]; then echo '{name} {end}'; else echo '{name} Running'; fi ;;
-              *) echo '{name} {cluster} Running' ;;
+              *--ignore-not-found*) if [ -e "$root/ended" ]; then echo '{NAME} {end}'; else echo '{NAME} Running'; fi ;;
+              *) echo '{NAME} centos Running' ;;
             esac"#
         ),
     );
@@ -42,7 +38,7 @@ fn the_command_for_the_log_comes_first_and_then_the_last_task_each_minute() {
 #[test]
 fn a_pod_that_does_not_start_stops_the_wait_with_its_reason() {
     let (succeeded, output) = wait("Pending  0/1 nodes are available: 1 Insufficient cpu.", "", "Succeeded");
-    assert!(!succeeded && output.contains("Insufficient cpu") && output.contains("has not started within five minutes"), "{output}");
+    assert!(!succeeded && output.contains("Insufficient cpu") && output.contains("to start within 5 minutes"), "{output}");
 }
 
 #[test]
@@ -63,9 +59,7 @@ fn a_failure_that_the_playbook_ignores_is_not_shown() {
 #[test]
 fn a_control_plane_that_a_failed_attempt_has_cordoned_is_uncordoned_and_one_that_was_cordoned_before_is_not() {
     let spec = include_str!("../../../examples/kubean-replace-nodes/migration.yaml");
-    let plan = document(&compile(&SourceFile::new("migration.yaml", spec), &[]).unwrap());
-    let step = plan.steps.iter().find(|step| step.id == "30-grow-etcd/etcd-4").unwrap();
-    let shell = &step.run.iter().find(|command| command.shell.contains(" uncordon ")).unwrap().shell;
+    let shell = of(spec).script("30-grow-etcd/etcd-4", "run", "workstation", "kubean_undo_cordons");
     let workstation = Machine::new();
     workstation.write("/nodes", "master-1 Ready\nmaster-2 Ready,SchedulingDisabled\nmaster-3 Ready\nworker-1 Ready\n");
     let kubectl =
@@ -88,4 +82,31 @@ fn a_result_of_several_lines_is_shown_whole() {
     let failure = "TASK [Stop if even] ****\nfatal: [m1]: FAILED! => {\n    \"msg\": \"Assertion failed\"\n}\n";
     let (_, output) = wait("Failed", &format!("{failure}\nPLAY RECAP\n"), "Failed");
     assert!(output.contains(failure) && !output.contains("RECAP"), "{output}");
+}
+
+#[test]
+fn the_attempt_after_a_failed_one_has_the_next_name_in_all_its_objects() {
+    let plan = of(IN_PLACE);
+    let files = ["gather-facts.yaml", "operation.yaml"].map(|file| format!("steps/{STEP}/{file}"));
+    let run_after = |attempts: &str| {
+        let workstation = Machine::new();
+        files.iter().for_each(|path| workstation.write(path, plan.file(path)));
+        workstation.write("/attempts", attempts);
+        workstation.write("/made", "");
+        workstation.program(
+            "kubectl",
+            r#"case $* in
+              *' -f -') { echo "${*: -3:1}"; cat; } >> "$root/made" ;;
+              *--ignore-not-found*) echo 'it Succeeded' ;;
+              *) cat "$root/attempts" ;;
+            esac"#,
+        );
+        (workstation.run(&plan.script(STEP, "run", "workstation", "kubean_operate")).status.success(), workstation.read("/made"))
+    };
+    let first = format!("apply\n{}create\n{}", plan.file(&files[0]), plan.file(&files[1]));
+    assert_eq!(run_after("other elsewhere Running\nold centos Failed\n"), (true, first.clone()));
+    assert_eq!(run_after(&format!("{NAME}-02 centos Failed\n{NAME} centos Failed\n")), (true, first.replace(NAME, &format!("{NAME}-03"))));
+    assert_eq!(run_after(&format!("{NAME} centos Succeeded\n")), (true, String::new()));
+    assert_eq!(run_after(&format!("{NAME}-09 centos Failed\n")), (false, String::new()));
+    assert_eq!(run_after("other centos\n"), (false, String::new()));
 }

@@ -7,8 +7,8 @@ use super::site::Site;
 use crate::kubeadm::compiled::{changed, of};
 
 const STEP: &str = "10-prepare/inventory";
-const DNS: &str = "the DNS is as it was applied";
-const CONTAINERD: &str = "containerd loses nothing";
+const DNS: &str = "dns_assert_as_applied";
+const CONTAINERD: &str = "containerd_assert_settings_kept";
 const USUAL: &str = ".:53 {\n  forward . /etc/resolv.conf\n}";
 
 /// The answer to the question about the DNS, where `live` stands today and kubespray has applied `applied`.
@@ -22,7 +22,7 @@ fn asked(live: &str, applied: Option<&str>) -> (bool, String) {
 #[test]
 fn a_domain_that_somebody_added_to_the_dns_stops_the_plan_before_anything_changes() {
     let (is_well, said) = asked(USUAL, Some(USUAL));
-    assert!(is_well && said.contains(DNS), "{said}");
+    assert!(is_well, "{said}");
     let more = format!("{USUAL}\ncorp.example:53 {{\n  forward . 10.0.0.9\n}}");
     let (is_well, said) = asked(&more, Some(USUAL));
     assert!(!is_well && said.contains("ConfigMap coredns") && said.contains("> corp.example:53 {"), "{said}");
@@ -46,7 +46,7 @@ fn a_registry_or_runtime_that_the_variables_do_not_have_stops_the_plan() {
          [{CRI}.registry.mirrors.\"quay.io\"]\n  endpoint = [\"http://10.0.0.5:5000\"]\n# endpoint = [\"http://old.example\"]\n"
     );
     let (is_well, said) = configured(&own);
-    assert!(is_well && said.contains(CONTAINERD), "{said}");
+    assert!(is_well && said.is_empty(), "{said}");
     for (line, name) in [
         ("  endpoint = [\"https://registry-1.docker.io\", \"http://mirror.example:5000/v2\"]\n".to_owned(), "mirror.example on "),
         (format!("[{CRI}.registry.configs.\"harbor.example:443\".auth]\n"), "harbor.example on "),
@@ -59,8 +59,8 @@ fn a_registry_or_runtime_that_the_variables_do_not_have_stops_the_plan() {
 
 #[test]
 fn what_no_step_writes_anew_is_not_asked_about() {
-    let commands = |spec: &str| of(spec).part(STEP, "preconditions");
-    assert!(commands(BOTH).contains("for name in coredns nodelocaldns; do"));
+    let commands = |spec: &str| of(spec).calls(STEP, "preconditions");
+    assert!(commands(BOTH).contains("dns_assert_as_applied coredns nodelocaldns\n"));
     let skipped = changed(BOTH, &[("        operationsLimit: 50\n", "        operationsLimit: 50\n        skipTags: [coredns]\n")]);
     assert!(!commands(&skipped).contains(DNS) && commands(&skipped).contains(CONTAINERD));
     let with_docker = changed(BOTH, &[("container_manager: containerd", "container_manager: docker")]);

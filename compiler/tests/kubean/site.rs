@@ -5,6 +5,7 @@ use std::os::unix::fs::PermissionsExt;
 use std::path::PathBuf;
 use std::process::Command;
 
+use crate::calls::{FAST_CLOCK, commands, is_call_of};
 use crate::confined::Confined;
 use crate::kubeadm::compiled::of;
 
@@ -15,11 +16,14 @@ const PROGRAMS: &[(&str, &str)] = &[
     ("ssh", "for last; do :; done\nexec bash -c \"$last\""),
     ("ip", "echo here"),
     ("ss", ":"),
-    ("sleep", ":"),
     ("systemctl", "echo \"systemctl $*\" >> @/asked\ncase $1 in is-active) grep -qx \"${3:-$2}\" @/active ;; is-enabled) exit 1 ;; esac"),
     // As it does since v1.26.
     ("kubeadm", "echo \"kubeadm $*\" >> @/asked\nrm -rf @/var/lib/etcd/member"),
-    ("etcdctl", "case $* in *'member list') cat @/members ;; *) echo \"etcdctl $*\" | sed 's/ --[^ ]*//g' >> @/asked ;; esac"),
+    (
+        "etcdctl",
+        "case $* in *'member list') exec cat @/members ;; *'member remove '*) sed -i \"/^${*: -1},/d\" @/members ;; esac\n\
+         echo \"etcdctl $*\" | sed 's/ --[^ ]*//g' >> @/asked",
+    ),
     ("docker", "case $* in *name=.) cat @/containers ;; *) grep k8s_ @/containers ;; esac\nexit 0"),
 ];
 
@@ -62,20 +66,20 @@ impl Site {
         fs::read_to_string(self.0.path().join(path)).unwrap()
     }
 
-    /// Runs one command of a step, found by a text in it; whether it went well, and all that it said.
-    pub fn run(&self, spec: &str, step: &str, part: &str, having: &str) -> (bool, String) {
+    /// Runs the only call of a function in a part of a step. Returns whether it succeeded, and its output.
+    pub fn run(&self, spec: &str, step: &str, part: &str, function: &str) -> (bool, String) {
         let plan = of(spec);
         for (path, text) in plan.files.iter().filter(|(path, _)| path.starts_with(&format!("steps/{step}/"))) {
             self.write(path, text);
         }
-        let commands = plan.step(step)[part].as_array().unwrap().iter().map(|command| command["shell"].as_str().unwrap());
-        let found: Vec<&str> = commands.filter(|shell| shell.contains(having)).collect();
-        assert_eq!(found.len(), 1, "`{having}` must be in one command of {step}");
+        let mut found = commands(&plan.step(step)[part]);
+        found.retain(|command| is_call_of(command, function));
+        assert_eq!(found.len(), 1, "{step} must call {function} once");
         let root = self.root();
         let shell = ["/var/lib/", "/etc/", "/proc/[", "/var/backups/"]
             .iter()
-            .fold(found[0].to_owned(), |text, path| text.replace(path, &format!("{root}{path}")))
-            .replace("/usr/local/bin/etcdctl", &format!("{root}/bin/etcdctl"));
+            .fold(format!("{FAST_CLOCK}{}", found[0].shell), |text, path| text.replace(path, &format!("{root}{path}")))
+            .replace("PLAN_ETCD_BIN=/usr/local/bin", &format!("PLAN_ETCD_BIN={root}/bin"));
         let path = format!("{root}/bin:{}", std::env::var("PATH").unwrap());
         let output = Command::new("bash").arg("-c").arg(shell).current_dir(&root).env("HOME", &root).env("PATH", path).confined_output();
         let said = [output.stdout, output.stderr].map(|bytes| String::from_utf8(bytes).unwrap()).concat();

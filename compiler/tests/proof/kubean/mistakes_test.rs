@@ -5,6 +5,7 @@
 
 use std::collections::BTreeSet;
 
+use crate::calls::is_call_of;
 use crate::compiled::document;
 use replank::diag::Code;
 use replank::pipeline::{Compiled, Refusal, compile};
@@ -166,8 +167,10 @@ fn s12_s14_each_operation_has_names_and_playbooks_of_its_own() {
         for reference in hooks.filter_map(|hook| hook["actionSourceRef"]["name"].as_str().map(str::to_owned)) {
             assert!(reference.starts_with(&format!("{name}-")), "{}: {reference}", step.id);
         }
-        let create = commands(step).filter(|shell| shell.contains("operation.yaml")).collect::<Vec<_>>();
-        assert!(create.iter().all(|shell| shell.contains(" create -f -")) && !create.is_empty(), "{}", step.id);
+        let operate = step.run.iter().find(|command| is_call_of(command, "kubean_operate")).unwrap().call.as_ref().unwrap();
+        assert_eq!(operate[1], name, "{}", step.id);
+        let playbooks = step.artifacts.iter().filter(|file| file.kind == "config-map" && !file.path.ends_with("/hosts-conf.yaml"));
+        assert_eq!(operate[3..], playbooks.map(|file| file.path.rsplit('/').next().unwrap()).collect::<Vec<_>>(), "{}", step.id);
     }
 }
 
@@ -185,17 +188,19 @@ fn s13_the_address_for_joining_is_edited_by_commands_and_only_where_it_must_be()
 fn s15_every_operation_is_waited_for_and_nobody_is_taken_from_an_etcd_that_is_not_well() {
     let plan = compiled(SPEC);
     for (step, _) in operations(&plan) {
-        let first = &step.preconditions[0];
-        assert_eq!(first.expect.as_deref(), Some("no other operation is under way"), "{}", step.id);
-        let wait = step.run.iter().find(|command| command.shell.contains(" create -f -")).unwrap();
-        assert!(wait.shell.contains("*' Failed')") && wait.shell.contains("logs job/kubean-"), "{}", step.id);
-        assert!(wait.expect.as_deref() == Some("has succeeded") && wait.timeout_seconds <= 14600, "{}", step.id);
+        assert!(is_call_of(&step.preconditions[0], "kubean_assert_idle"), "{}", step.id);
+        let wait = step.run.iter().find(|command| is_call_of(command, "kubean_operate")).unwrap();
+        let seconds: u32 = wait.call.as_ref().unwrap()[2].parse().unwrap();
+        assert!(seconds < wait.timeout_seconds && wait.timeout_seconds <= 14600, "{}", step.id);
     }
     for master in ["centos-master1", "centos-master2", "centos-master3"] {
         for verb in ["remove", "add"] {
             let id = format!("68-rebuild-control-plane/{master}/{verb}");
             let step = document(&plan).steps.iter().find(|step| step.id == id).unwrap();
-            assert!(step.preconditions.iter().any(|command| command.shell.contains("endpoint health")), "{id}");
+            assert!(step.preconditions.iter().any(|command| is_call_of(command, "etcd_assert_healthy")), "{id}");
+            let place = |function: &str| step.run.iter().position(|command| is_call_of(command, function)).unwrap();
+            assert!(place("etcd_snapshot") < place("kubean_operate"), "{id}");
+            assert!(step.verify.iter().any(|command| is_call_of(command, "etcd_assert_writable")), "{id}");
         }
     }
 }
