@@ -52,15 +52,16 @@ node_cordon() {
   for name in $open; do kube cordon "$name"; done
 }
 
-# node_uncordon: the rollback of node_cordon.
+# node_uncordon: the rollback of node_cordon. A node that fails does not keep the others cordoned.
 node_uncordon() {
-  local name names file
+  local name names file failed=''
   file=$(record_file cordoned)
   [ -e "$file" ] || return 0
   names=$(node_names)
   while read -r name; do
-    if [ -n "$name" ] && grep -qxF "$name" <<< "$names"; then kube uncordon "$name" < /dev/null; fi
+    if [ -n "$name" ] && grep -qxF "$name" <<< "$names"; then kube uncordon "$name" < /dev/null || failed+=" $name"; fi
   done < "$file"
+  [ -z "$failed" ] || fail 'to uncordon all nodes that this step cordoned' "failures for$failed" 'run the rollback'
   rm -f "$file"
 }
 

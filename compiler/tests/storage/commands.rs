@@ -8,7 +8,7 @@ use serde_json::Value;
 use super::{DEAD_SERVER, K3S, REPLACED, application, edited, store, with};
 
 pub const MINIO: &str = "61-recover-volumes/minio/export-minio-1";
-const METRICS: &str = "61-recover-volumes/victoria-metrics/default-victoria-metrics";
+pub const METRICS: &str = "61-recover-volumes/victoria-metrics/default-victoria-metrics";
 
 fn files(text: &str) -> std::collections::BTreeMap<String, String> {
     let compiled = compile(&SourceFile::new("migration.yaml", text), &[Language::English, Language::Chinese]);
@@ -28,51 +28,58 @@ pub fn commands(step: &Value, part: &str) -> Vec<String> {
     step[part].as_array().unwrap().iter().map(|command| command["shell"].as_str().unwrap().to_owned()).collect()
 }
 
-/// Where the first of these texts stands before the second.
-fn before(text: &str, one: &str, other: &str) -> bool {
-    let at = |part: &str| text.find(part).unwrap_or_else(|| panic!("`{part}` is not in\n{text}"));
-    at(one) < at(other)
+/// The calls of a part of a step, one on each line.
+fn calls(step: &Value, part: &str) -> String {
+    crate::calls::lines(&crate::calls::commands(&step[part])).replace("workstation: ", "")
 }
 
 #[test]
-fn the_claim_goes_without_waiting_and_its_pod_after_it() {
+fn the_claim_of_a_stateful_set_is_recreated_with_its_pod_and_nodes_are_uncordoned() {
     let document = document(DEAD_SERVER);
-    let run = &commands(step(&document, MINIO), "run")[1];
-    assert!(run.contains("delete pvc 'export-minio-1' --wait=false\n      begin_anew\n"), "{run}");
-    assert!(run.contains("delete pod \"$pod\" --wait=false"), "{run}");
-    assert!(!run.contains("delete deployment"), "{run}");
+    let (step, claim) = (step(&document, MINIO), "onecloud-minio export-minio-1");
+    assert_eq!(
+        calls(step, "run"),
+        format!(
+            "volume_back_up {claim}
+volume_recreate {claim} lzx-test-add-node
+volume_delete_old
+"
+        )
+    );
+    assert!(calls(step, "verify").ends_with(
+        "
+volume_assert_uncordoned
+"
+    ));
+    assert_eq!(
+        calls(step, "rollback"),
+        format!(
+            "node_uncordon
+volume_reset {claim}
+"
+        )
+    );
 }
 
 #[test]
 fn an_operators_deployment_goes_after_the_claim_while_the_operator_runs() {
     let document = document(DEAD_SERVER);
     let step = step(&document, METRICS);
-    assert!(commands(step, "preconditions").iter().any(|shell| shell.contains("-n 'onecloud' get deployment 'onecloud-operator'")));
-    let run = &commands(step, "run")[1];
-    assert!(run.contains("delete pvc 'default-victoria-metrics' --wait=false\n      begin_anew\n"), "{run}");
-    assert!(run.contains("delete deployment 'default-victoria-metrics' --wait=false"), "{run}");
-}
-
-/// Exactly the nodes that took pods are closed, noted before, and opened however the command ends.
-#[test]
-fn nodes_that_were_noted_are_opened_however_it_ends() {
-    let document = document(DEAD_SERVER);
-    let step = step(&document, MINIO);
-    let run = &commands(step, "run")[1];
-    assert!(before(run, "mv -f \"$closed.part\" \"$closed\"", "trap open_again EXIT"));
-    assert!(before(run, "trap open_again EXIT", " cordon \"$name\""));
-    assert!(before(run, " cordon \"$name\"", "delete pvc"));
-    assert!(run.contains("$1 != \"lzx-test-add-node\""), "the node that gets the volume stays open: {run}");
-    let note = "61-recover-volumes.minio.export-minio-1.cordoned";
-    assert!(commands(step, "rollback")[0].contains(note) && run.contains(note));
-    assert!(commands(step, "verify").last().unwrap().contains(note));
+    assert!(calls(step, "preconditions").contains(
+        "volume_assert_operator onecloud onecloud-operator
+"
+    ));
+    assert!(calls(step, "run").contains(
+        "volume_recreate onecloud default-victoria-metrics lzx-test-add-node default-victoria-metrics
+"
+    ));
 }
 
 #[test]
 fn the_others_are_in_use_before_and_the_application_is_whole_after() {
     let document = document(DEAD_SERVER);
     let step = step(&document, MINIO);
-    assert!(commands(step, "preconditions").iter().any(|shell| shell.contains("\nexport-minio-0\nexport-minio-2\nexport-minio-3\nCLAIMS")));
+    assert!(calls(step, "preconditions").contains("volume_assert_in_use onecloud-minio export-minio-0 export-minio-2 export-minio-3\n"));
     let healed = step["verify"].as_array().unwrap().iter().find(|command| command["expect"] == "Healing disk .* complete").unwrap();
     assert_eq!((healed["timeoutSeconds"].as_u64(), healed["retryEverySeconds"].as_u64()), (Some(3600), Some(30)));
 }
@@ -85,21 +92,12 @@ fn an_application_is_whole_before_it_spares_a_volume() {
     assert!(commands(step, "preconditions").iter().any(|shell| shell.contains("store-is-whole")));
 }
 
-/// A helper pod would wait for a machine that is gone; where it answers, whoever provided the volume has a minute.
-#[test]
-fn the_old_volume_goes_at_once_only_where_its_machine_has_failed() {
-    let dead = document(DEAD_SERVER);
-    assert!(!commands(step(&dead, MINIO), "run")[2].contains("-gt 12"));
-    let moved = document(&with(K3S, &[store(2, &["vm-1", "vm-2", "vm-3"])]));
-    assert!(commands(step(&moved, "70-remove-nodes/vm-1.volumes/store/disk-store-0"), "run").last().unwrap().contains("-gt 12"));
-}
-
 /// Declared volumes of a machine that failed are made anew after it was taken out; nobody else's are overlooked.
 #[test]
 fn a_machine_that_failed_leaves_although_declared_volumes_lie_on_it() {
     let document = document(&with(REPLACED, &[store(2, &["worker-1", "worker-2", "worker-3"])]));
     let asks = |id: &str| commands(step(&document, id), "preconditions").into_iter().find(|shell| shell.contains("get pv ")).unwrap();
-    assert!(asks("25-recover-failed/worker-2").contains("$2 != \"data/disk-store-1\""));
+    assert!(asks("25-recover-failed/worker-2").contains("data/disk-store-1"));
     assert!(!asks("70-remove-nodes/worker-1").contains("disk-store"));
 }
 
@@ -151,6 +149,18 @@ fn a_long_claim_stands_in_the_commands_and_not_in_the_names_of_files() {
     let spec = with(K3S, &[application("store", "data: disposable", &["vm-1"])]);
     let document = document(&edited(&spec, &[("statefulSet: store", &format!("statefulSet: {set}")), ("disk-store-0", &claim)]));
     let run = &commands(step(&document, "70-remove-nodes/vm-1.volumes/store/pod-0"), "run")[1];
-    assert!(run.contains(&format!("delete pvc '{claim}' --wait=false")), "{run}");
-    assert!(run.contains("/70-remove-nodes.vm-1.volumes.store.pod-0.volume\""), "{run}");
+    assert!(
+        run.contains(&format!(
+            "
+volume_recreate data {claim} "
+        )),
+        "{run}"
+    );
+    assert!(
+        run.contains(
+            "PLAN_STEP=70-remove-nodes/vm-1.volumes/store/pod-0
+"
+        ),
+        "{run}"
+    );
 }

@@ -3,6 +3,7 @@
 import json
 import os
 import sys
+from pathlib import Path
 
 PLACE = os.environ["CLUSTER"]
 cluster = json.load(open(PLACE))
@@ -35,7 +36,10 @@ def begin_anew():
 
 
 cluster["calls"].append(" ".join(words[:3]))
+if verb == "uncordon" and rest[0] == cluster.get("stuck"):
+    end("the API refuses", 1)
 if verb in ("cordon", "uncordon"):
+    assert verb == "uncordon" or any(rest[0] in note.read_text().split() for note in Path.home().rglob("*.cordoned")), "it is recorded first"
     cluster["nodes"][rest[0]] = verb == "cordon"
     end(f"node/{rest[0]} {verb}ed")
 if verb == "delete" and rest[0] == "pvc":
@@ -44,7 +48,8 @@ if verb == "delete" and rest[0] == "pvc":
         end("the API refuses", 1)
     cluster["claim"]["going"] = True
     end()
-if verb == "delete" and rest[0] == "pod":
+if verb == "delete" and rest[0] in ("pod", "deployment"):
+    assert "--wait=false" in rest
     begin_anew()
     end()
 if verb == "patch" and rest[0] == "pv":
@@ -58,6 +63,8 @@ if verb == "logs":
 if verb == "delete" and rest[0] == "pv":
     del cluster["volumes"][rest[1]]
     end()
+if verb == "get" and rest[0] == "nodes" and "unschedulable" not in output:
+    end("\n".join(cluster["nodes"]))
 if verb == "get" and rest[0] == "nodes":
     end("\n".join(f"{name} {'true' if closed else '<none>'}" for name, closed in cluster["nodes"].items()))
 if verb == "get" and rest[0] == "node":

@@ -7,12 +7,13 @@ use std::process::{Command, Output};
 
 use serde_json::{Value, json};
 
-use super::commands::{MINIO, commands, document, step};
+use super::commands::{METRICS, MINIO, commands, document, step};
 use super::{DEAD_SERVER, accepting, edited};
+use crate::calls::FAST_CLOCK;
 use crate::confined::Confined;
 
 const KUBECTL: &str = include_str!("kubectl.py");
-const TOOLS: &[&str] = &["awk", "cat", "grep", "mkdir", "mv", "rm", "sed", "seq"];
+const TOOLS: &[&str] = &["awk", "cat", "cut", "grep", "install", "mv", "rm", "sed", "sort"];
 const CLOSED: &str = "replank-backups/replace-dead-server/61-recover-volumes.minio.export-minio-1.cordoned";
 
 struct Cluster(tempfile::TempDir);
@@ -23,10 +24,8 @@ impl Cluster {
         let directory = tempfile::tempdir().unwrap();
         let bin = directory.path().join("bin");
         std::fs::create_dir(&bin).unwrap();
-        for (name, text) in [("kubectl", KUBECTL), ("sleep", "#!/bin/sh\n")] {
-            std::fs::write(bin.join(name), text).unwrap();
-            std::fs::set_permissions(bin.join(name), std::fs::Permissions::from_mode(0o755)).unwrap();
-        }
+        std::fs::write(bin.join("kubectl"), KUBECTL).unwrap();
+        std::fs::set_permissions(bin.join("kubectl"), std::fs::Permissions::from_mode(0o755)).unwrap();
         for tool in TOOLS {
             let place = ["/usr/bin", "/bin"].map(|folder| Path::new(folder).join(tool)).into_iter().find(|place| place.exists());
             symlink(place.unwrap(), bin.join(tool)).unwrap();
@@ -54,7 +53,7 @@ impl Cluster {
 
     fn run(&self, shell: &str) -> Output {
         let mut command = Command::new("/bin/bash");
-        command.args(["-c", shell]).env_clear().env("PATH", self.0.path().join("bin")).env("HOME", self.0.path());
+        command.args(["-c", &format!("{FAST_CLOCK}{shell}")]).env_clear().env("PATH", self.0.path().join("bin")).env("HOME", self.0.path());
         command.env("CLUSTER", self.0.path().join("cluster.json")).current_dir(self.0.path()).confined_output()
     }
 
@@ -63,6 +62,12 @@ impl Cluster {
         let cluster = self.read();
         let nodes = cluster["nodes"].as_object().unwrap().iter();
         nodes.filter(|(_, closed)| closed.as_bool().unwrap()).map(|(name, _)| name.clone()).collect()
+    }
+
+    /// The calls of kubectl that change something, in order.
+    fn changes(&self) -> Vec<String> {
+        let calls: Vec<String> = serde_json::from_value(self.read()["calls"].take()).unwrap();
+        calls.into_iter().filter(|call| !call.starts_with("get ")).collect()
     }
 
     fn has_note(&self) -> bool {
@@ -92,7 +97,35 @@ fn the_volume_comes_to_lie_on_the_one_open_node_and_the_others_open_again() {
         (&json!("lzx-test-add-node"), &json!({"pv-new": {"on": "lzx-test-add-node", "phase": "Bound"}}))
     );
     assert_eq!(cluster.closed(), ["worker-9"], "what others closed stays closed");
+    let changes = "cordon lzx-ha-env-2, cordon lzx-ha-env-3, delete pvc export-minio-1, delete pod minio-1, \
+                   uncordon lzx-ha-env-2, uncordon lzx-ha-env-3, delete pv pv-old";
+    assert_eq!(cluster.changes().join(", "), changes);
     assert!(!cluster.has_note());
+}
+
+#[test]
+fn a_deployment_is_deleted_after_its_claim_in_place_of_the_pod() {
+    let cluster = Cluster::new(json!({}));
+    for shell in &commands(step(&document(DEAD_SERVER), METRICS), "run")[..2] {
+        let output = cluster.run(&shell.replacen(" onecloud default-victoria-metrics", " onecloud export-minio-1", 1));
+        assert!(output.status.success(), "{}", said(&output));
+    }
+    assert_eq!(
+        cluster.changes()[2..5],
+        ["delete pvc export-minio-1", "delete deployment default-victoria-metrics", "uncordon lzx-ha-env-2"]
+    );
+}
+
+/// A helper pod would wait for a machine that is gone; where it responds, the provisioner has a minute.
+#[test]
+fn the_old_volume_goes_at_once_only_where_its_machine_has_failed() {
+    for (run, waits) in [(run().to_vec(), false), (alive("run").1, true)] {
+        let cluster = Cluster::new(json!({"volumes": {"pv-old": {"on": "lzx-ha-env", "phase": "Released", "policy": "Retain"}}}));
+        assert!(cluster.run(&run[0]).status.success());
+        let output = cluster.run(&format!("{}\n[ \"$SECONDS\" -lt 60 ] || echo waited", run.last().unwrap()));
+        assert_eq!((output.status.success(), said(&output).contains("waited")), (true, waits), "{}", said(&output));
+        assert_eq!(cluster.changes().last().unwrap(), "delete pv pv-old");
+    }
 }
 
 const ALIVE: &str = "75-swap-control-plane/lzx-ha-env.volumes/minio/export-minio-1";
@@ -146,12 +179,22 @@ fn nodes_are_open_again_when_the_claim_cannot_be_deleted() {
 }
 
 #[test]
+fn a_node_that_cannot_be_uncordoned_stays_in_the_record_and_does_not_hold_up_the_others() {
+    let cluster = Cluster::new(json!({"stuck": "lzx-ha-env-2"}));
+    let [note, delete, _] = run();
+    assert!(cluster.run(&note).status.success() && !cluster.run(&delete).status.success());
+    assert_eq!(cluster.closed(), ["lzx-ha-env-2", "worker-9"]);
+    let output = cluster.run(commands(step(&document(DEAD_SERVER), MINIO), "verify").last().unwrap());
+    assert!(!output.status.success() && said(&output).contains("found lzx-ha-env-2"), "{}", said(&output));
+}
+
+#[test]
 fn a_volume_that_comes_to_lie_elsewhere_stops_the_step() {
     let cluster = Cluster::new(json!({"forced": "lzx-ha-env-3"}));
     let [note, delete, _] = run();
     assert!(cluster.run(&note).status.success());
     let output = cluster.run(&delete);
-    assert!(!output.status.success() && said(&output).contains("lies on lzx-ha-env-3"), "{}", said(&output));
+    assert!(!output.status.success() && said(&output).contains("found it on lzx-ha-env-3"), "{}", said(&output));
     assert_eq!(cluster.closed(), ["worker-9"]);
 }
 
@@ -177,7 +220,10 @@ fn a_second_run_and_the_way_back_open_what_the_first_one_noted() {
 #[test]
 fn a_pod_with_another_claim_on_another_machine_stops_the_step_before_anything_is_deleted() {
     let document = document(DEAD_SERVER);
-    let asked = commands(step(&document, MINIO), "preconditions").into_iter().find(|shell| shell.contains("keeps the pod off")).unwrap();
+    let asked = commands(step(&document, MINIO), "preconditions")
+        .into_iter()
+        .find(|shell| shell.contains("\nvolume_assert_movable onecloud-minio "))
+        .unwrap();
     for (lies_on, is_well) in [("lzx-ha-env", false), ("lzx-ha-env-3", false), ("lzx-test-add-node", true), ("zone-a", true), ("", true)] {
         let cluster = Cluster::new(json!({
             "other": "pv-other",
@@ -185,6 +231,6 @@ fn a_pod_with_another_claim_on_another_machine_stops_the_step_before_anything_is
         }));
         let output = cluster.run(&asked);
         assert_eq!(output.status.success(), is_well, "{lies_on}: {}", said(&output));
-        assert!(cluster.read()["calls"].as_array().unwrap().iter().all(|call| call.as_str().unwrap().starts_with("get ")));
+        assert!(cluster.changes().is_empty());
     }
 }
