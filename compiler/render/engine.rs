@@ -25,7 +25,6 @@ const MACROS: &[(&str, &str)] = &[
     ("installer", "steps/kubean/_installer.j2"),
     ("binary", "steps/systemd/_binary.j2"),
     ("failed", "steps/machine/_failed.j2"),
-    ("cloud", "steps/ocboot/_cloud.j2"),
 ];
 
 /// The folder of HTML and SVG, with the styles and scripts that they include.

@@ -4,18 +4,15 @@
 use replank::pipeline::Compiled;
 
 use super::played::Machine;
-use super::spec::{SEED, compiled};
-use crate::compiled::document;
+use super::spec::{SEED, compiled, joining};
+use crate::calls::{is_call_of, script};
 
 const SURVIVOR: &str = "lzx-ha-env-2";
 
-/// The precondition of the step with ocboot that says this in the end.
-fn precondition(plan: &Compiled, says: &str) -> String {
-    let step = document(plan).steps.iter().find(|step| step.run.iter().any(|command| command.shell.contains("run.py"))).unwrap();
-    let said = format!("echo '{says}'");
-    let command =
-        step.preconditions.iter().find(|command| command.shell.contains(&said) && (command.on == SURVIVOR || command.on == "workstation"));
-    command.unwrap_or_else(|| panic!("no precondition says: {says}")).shell.clone()
+/// The script of a precondition of the step that runs ocboot.
+fn precondition(plan: &Compiled, function: &str) -> String {
+    let mut commands = joining(plan).preconditions.iter().filter(|command| command.on == SURVIVOR || command.on == "workstation");
+    commands.find(|command| is_call_of(command, function)).unwrap_or_else(|| panic!("no precondition calls {function}")).shell.clone()
 }
 
 /// Answers for the machine, for the nodes and for the OnecloudCluster, each field of which is a file.
@@ -46,7 +43,7 @@ esac"#;
 #[test]
 fn the_token_is_the_one_that_ocboot_writes() {
     let (machine, plan) = (survivor(), compiled(SEED));
-    let command = precondition(&plan, "the token is the one that ocboot writes");
+    let command = precondition(&plan, "ocboot_assert_token");
     for same in ["K10c0ffee::server:mytoken@yunionio", "mytoken@yunionio"] {
         machine.write("var/lib/rancher/k3s/server/token", &format!("{same}\n"));
         machine.succeeds(&command);
@@ -54,7 +51,7 @@ fn the_token_is_the_one_that_ocboot_writes() {
     for other in ["K10c0ffee::server:s3cr3t", "s3cr3t", "K10c0ffee::node:mytoken@yunionio", "mytoken@yunionio2"] {
         machine.write("var/lib/rancher/k3s/server/token", &format!("{other}\n"));
         let said = machine.fails(&command);
-        assert!(said.contains("no key for it") && !said.contains("s3cr3t") && !said.contains("mytoken"), "{said}");
+        assert!(said.contains("no setting for the token") && !said.contains("s3cr3t") && !said.contains("mytoken"), "{said}");
     }
 }
 
@@ -62,15 +59,15 @@ fn the_token_is_the_one_that_ocboot_writes() {
 #[test]
 fn the_networks_are_those_that_run() {
     let (machine, plan) = (survivor(), compiled(SEED));
-    let command = precondition(&plan, "the networks stay as they are");
+    let command = precondition(&plan, "ocboot_assert_networks");
     let runs = r#"["server","--cluster-init","--token","********","--cluster-cidr","10.40.0.0/16","--service-cidr","10.96.0.0/12","--disable","servicelb"]"#;
     machine.write("args", runs);
     machine.succeeds(&command);
     for (from, to, complaint) in [
-        ("10.40.0.0/16", "10.41.0.0/16", "--cluster-cidr 10.41.0.0/16"),
-        (r#""--service-cidr","10.96.0.0/12","#, "", "--service-cidr 10.43.0.0/16"),
-        (r#""servicelb""#, r#""servicelb","--cluster-domain","cloud.local""#, "--cluster-domain cloud.local"),
-        (runs, "", "does not say"),
+        ("10.40.0.0/16", "10.41.0.0/16", "--cluster-cidr 10.40.0.0/16, found 10.41.0.0/16"),
+        (r#""--service-cidr","10.96.0.0/12","#, "", "--service-cidr 10.96.0.0/12, found 10.43.0.0/16"),
+        (r#""servicelb""#, r#""servicelb","--cluster-domain","cloud.local""#, "--cluster-domain cluster.local, found cloud.local"),
+        (runs, "", "expected the options of a server"),
     ] {
         machine.write("args", &runs.replace(from, to));
         let said = machine.fails(&command);
@@ -81,30 +78,30 @@ fn the_networks_are_those_that_run() {
 #[test]
 fn the_labels_are_those_of_the_spec() {
     let machine = survivor();
-    let both = precondition(&compiled(SEED), "the labels stay as they are");
+    let both = precondition(&compiled(SEED), "ocboot_assert_labels");
     let no_hosts = SEED.replace("stack: virt\n", "stack: virt\n          asHost: false\n");
-    let one = precondition(&compiled(&no_hosts), "the labels stay as they are");
+    let one = precondition(&compiled(&no_hosts), "ocboot_assert_labels");
     for (labels, fits, other) in [("enable   enable", &both, &one), ("enable   <none>", &one, &both), ("enable   disable", &one, &both)] {
         machine.write("labels", &format!("{labels}\n"));
         machine.succeeds(fits);
         let said = machine.fails(other);
-        assert!(said.contains("by its labels"), "{said}");
+        assert!(said.contains("expected the labels"), "{said}");
     }
 }
 
 #[test]
 fn the_interface_is_the_one_under_the_bridge() {
     let (machine, plan) = (survivor(), compiled(SEED));
-    let command = precondition(&plan, "the interface is right");
+    let command = precondition(&plan, "ocboot_assert_host_network");
     machine.succeeds(&command);
     machine.write("etc/yunion/host.conf", "local_image_path:\n- /opt/cloud\nnetworks:\n- eth0/br0/192.168.0.244\n- eth1/br1/bcast1\n");
     machine.succeeds(&command);
     machine.write("etc/yunion/host.conf", "networks:\n- bond0/br0/192.168.0.244\n");
-    assert!(machine.fails(&command).contains("has no network eth0/br0/192.168.0.244"));
+    assert!(machine.fails(&command).contains("expected the network eth0/br0/192.168.0.244"));
     machine.write("holds", "bond0");
-    assert!(machine.fails(&command).contains("is on bond0, the spec says eth0"));
+    assert!(machine.fails(&command).contains("on eth0 or br0, found it on bond0"));
     let other = compiled(&SEED.replace("lzx-ha-env-2: eth0", "lzx-ha-env-2: ens3"));
-    machine.fails(&precondition(&other, "the interface is right"));
+    machine.fails(&precondition(&other, "ocboot_assert_host_network"));
 }
 
 #[test]
@@ -112,7 +109,8 @@ fn the_onecloud_cluster_is_what_ocboot_would_apply() {
     let (machine, plan) = (survivor(), compiled(SEED));
     let password = machine.path("password");
     machine.write("password", "s3cr3t\n");
-    let command = precondition(&plan, "the OnecloudCluster stays as it is");
+    let command =
+        ["onecloud_assert_spec", "onecloud_assert_features", "onecloud_assert_database"].map(|name| precondition(&plan, name)).join("\n");
     let command = command.replace("/root/.database-password", password.to_str().unwrap());
     let (edition, applied) =
         (".metadata.annotations.onecloud.yunion.io_edition", ".metadata.annotations.kubectl.kubernetes.io_last-applied-configuration");
@@ -140,13 +138,13 @@ fn the_onecloud_cluster_is_what_ocboot_would_apply() {
     tell(edition, "");
     machine.succeeds(&command);
     for (field, value, complaint) in [
-        (edition, "ee", "mark it as ce"),
-        (".spec.loadBalancerEndpoint", "192.168.0.67", "the address of its API is 192.168.0.67"),
-        (".spec.onecloudServiceOperator.disable", "", "would turn it off"),
-        (".spec.glance.switchToS3", "", "would have them there"),
-        (applied, r#"{"spec":{"clickhouse":{"host":"192.168.0.1"},"mysql":{"password":"s3cr3t"}}}"#, "take clickhouse away"),
-        (applied, r#"{"spec":{"useHyperImage":true}}"#, "take useHyperImage away"),
-        (".spec.mysql.password", "another", "the password of the database is another one"),
+        (edition, "ee", "edition=ce"),
+        (".spec.loadBalancerEndpoint", "192.168.0.67", "loadBalancerEndpoint=192.168.0.66"),
+        (".spec.onecloudServiceOperator.disable", "", "onecloudServiceOperator.disable=true"),
+        (".spec.glance.switchToS3", "", "switchToS3=true"),
+        (applied, r#"{"spec":{"clickhouse":{"host":"192.168.0.1"},"mysql":{"password":"s3cr3t"}}}"#, "found clickhouse"),
+        (applied, r#"{"spec":{"useHyperImage":true}}"#, "found useHyperImage"),
+        (".spec.mysql.password", "another", "expected the database password of the OnecloudCluster"),
     ] {
         tell(field, value);
         let said = machine.fails(&command);
@@ -158,7 +156,7 @@ fn the_onecloud_cluster_is_what_ocboot_would_apply() {
 #[test]
 fn whether_resources_are_managed_follows_from_the_system_of_the_primary() {
     let (machine, plan) = (survivor(), compiled(SEED));
-    let command = precondition(&plan, "it stays as it is");
+    let command = precondition(&plan, "onecloud_assert_resource_management");
     for (system, field, fits) in [
         ("openEuler", "", true),
         ("openEuler", "false", true),
@@ -169,5 +167,42 @@ fn whether_resources_are_managed_follows_from_the_system_of_the_primary() {
         machine.write("etc/os-release", &format!("NAME=x\nID={system}\n"));
         machine.write("cloud/.spec.disableResourceManagement", field);
         assert_eq!(machine.run(&command).status.success(), fits, "{system} {field}");
+    }
+}
+
+#[test]
+fn the_control_planes_are_exactly_those_in_the_configuration() {
+    let (machine, command) = (survivor(), precondition(&compiled(SEED), "ocboot_assert_servers"));
+    machine.program("kubectl", r#"cat "$STATE/nodes""#);
+    for (third, further, complaint) in [
+        ("lzx-ha-env-3 True", "", None),
+        ("lzx-ha-env-3 True", "lzx-test-add-node False\n", None),
+        ("lzx-ha-env-3 True", "lzx-ha-env Unknown\n", Some("Not in the plan: lzx-ha-env.")),
+        ("lzx-ha-env-3 False", "", Some("lzx-ha-env-3 not Ready")),
+        ("lzx-test-add-node True", "", Some("Missing: lzx-ha-env-3.")),
+    ] {
+        machine.write("nodes", &format!("{SURVIVOR} True\n{third}\n{further}"));
+        match complaint {
+            None => drop(machine.succeeds(&command)),
+            Some(complaint) => assert!(machine.fails(&command).contains(complaint), "{complaint}"),
+        }
+    }
+}
+
+#[test]
+fn the_keepalived_pod_has_the_settings_that_ocboot_writes() {
+    let (machine, step) = (survivor(), joining(&compiled(SEED)));
+    machine.program("systemctl", "exit 3");
+    let settings = "VIRTUAL_IPS=#PYTHON2BASH:['192.168.0.66'] ROUTER_ID=66 PASSWORD=MTkyLjE2 PRIORITY=100 STATE=MASTER";
+    let entry = |setting: &str| format!("- name: KEEPALIVED_{}\"\n", setting.replace('=', "\n  value: \""));
+    let pod = settings.split(' ').map(entry).collect::<Vec<_>>().concat();
+    let run = |pod: &str| {
+        machine.write("var/lib/rancher/k3s/agent/pod-manifests/keepalived.yaml", pod);
+        machine.run(script(&step.verify, SURVIVOR, "ocboot_assert_keepalived"))
+    };
+    assert!(run(&pod).status.success());
+    for (from, to) in [("0.66", "0.67"), ("\"66", "\"67"), ("MTkyLjE2", "s3cr3t"), ("100", "90"), ("MASTER", "BACKUP")] {
+        let said = String::from_utf8(run(&pod.replace(from, to)).stderr).unwrap();
+        assert!(said.contains("KEEPALIVED_") && !said.contains("s3cr3t"), "{to}: {said}");
     }
 }

@@ -1,15 +1,15 @@
 //! What ocboot changes on the servers that stay, outside of k3s: it is told, kept, proved to work again, and brought back by the way back.
 //! And the way back of the newcomer, whose k3s must not join again by itself.
 
-use replank::pipeline::Compiled;
-use replank::render::document::{Command, StepDocument};
-
 use super::played::Machine;
-use super::spec::{SEED, compiled};
-use crate::compiled::document;
+use super::spec::{SEED, compiled, joining as step};
+use crate::calls::{is_call_of, lines, script};
 
 const SURVIVOR: &str = "lzx-ha-env-2";
 const NEWCOMER: &str = "lzx-test-add-node";
+const UNIT: &str = "etc/systemd/system/k3s.service";
+const POD: &str = "var/lib/rancher/k3s/agent/pod-manifests/keepalived.yaml";
+const CALICO: &str = "var/lib/rancher/k3s/server/manifests/calico.yaml";
 const KEPT: &str = "var/backups/replank/replace-dead-server/40-add-control-plane.lzx-test-add-node.host";
 
 /// The host's own rules, and those of pods and services as they were then.
@@ -57,18 +57,6 @@ COMMIT
 COMMIT
 ";
 
-fn step(plan: &Compiled) -> &StepDocument {
-    document(plan).steps.iter().find(|step| step.run.iter().any(|command| command.shell.contains("run.py"))).unwrap()
-}
-
-fn command<'c>(commands: &'c [Command], on: &str, says: &str) -> &'c str {
-    &commands
-        .iter()
-        .find(|command| command.on == on && command.shell.contains(says))
-        .unwrap_or_else(|| panic!("nobody says {says} on {on}"))
-        .shell
-}
-
 /// A server as ocboot has set it up once, with a firewall, swap and a resolver of its own.
 fn server() -> Machine {
     let machine = Machine::new();
@@ -88,10 +76,9 @@ esac"#,
         machine.program(name, &format!(r#"echo "{name} $*" | sed "s|$STATE||" >> "$STATE/asked""#));
     }
     machine.program("lsattr", "echo '----i---------e------- resolv.conf'");
-    for file in ["etc/systemd/system/k3s.service", "etc/systemd/system/k3s.service.env", "etc/rancher/k3s/config.yaml"] {
+    for file in [UNIT, POD, "etc/systemd/system/k3s.service.env", "etc/rancher/k3s/config.yaml"] {
         machine.write(file, "by hand\n");
     }
-    machine.write("var/lib/rancher/k3s/agent/pod-manifests/keepalived.yaml", "by hand\n");
     machine.write("etc/fstab", "UUID=1 none swap sw 0 0\n");
     machine.write("etc/sysconfig/iptables", BEFORE);
     std::os::unix::fs::symlink("../run/resolv.conf", machine.path("etc/resolv.conf")).unwrap();
@@ -103,6 +90,9 @@ esac"#,
 
 /// As ocboot leaves it.
 fn overwrite(machine: &Machine) {
+    for file in [UNIT, POD, CALICO] {
+        machine.write(file, "by ocboot\n");
+    }
     machine.write("rules", AFTER);
     machine.write("etc/sysconfig/iptables", "*filter\nCOMMIT\n");
     machine.write("etc/fstab", "#UUID=1 none swap sw 0 0\n");
@@ -113,14 +103,17 @@ fn overwrite(machine: &Machine) {
 #[test]
 fn the_way_back_brings_the_hosts_own_firewall_swap_and_resolver() {
     let (machine, plan) = (server(), compiled(SEED));
-    let keep = command(&step(&plan).run, SURVIVOR, "echo 'kept'");
+    let keep = script(&step(&plan).run, SURVIVOR, "ocboot_back_up");
     machine.succeeds(keep);
     overwrite(&machine);
     // A second run keeps nothing of what ocboot has made.
-    assert!(machine.succeeds(keep).contains("kept before"));
+    assert!(machine.succeeds(keep).contains("the backup of an earlier attempt stays"));
     assert_eq!(machine.read(&format!("{KEPT}/iptables")), BEFORE);
     assert_eq!(machine.read(&format!("{KEPT}/firewalld")), "enabled\nactive\n");
-    machine.succeeds(command(&step(&plan).rollback, SURVIVOR, "iptables-restore"));
+    machine.succeeds(script(&step(&plan).rollback, SURVIVOR, "ocboot_restore_files"));
+    assert_eq!([machine.read(UNIT), machine.read(POD)], ["by hand\n"; 2]);
+    assert!(!machine.path(CALICO).exists());
+    machine.succeeds(script(&step(&plan).rollback, SURVIVOR, "ocboot_restore_host"));
     assert_eq!(machine.read("restored"), BACK);
     assert_eq!(machine.read("etc/sysconfig/iptables"), BEFORE);
     assert_eq!(machine.read("etc/fstab"), "UUID=1 none swap sw 0 0\n");
@@ -136,7 +129,9 @@ fn the_way_back_brings_the_hosts_own_firewall_swap_and_resolver() {
 #[test]
 fn where_nothing_was_kept_the_way_back_touches_no_host() {
     let (machine, plan) = (server(), compiled(SEED));
-    assert!(machine.succeeds(command(&step(&plan).rollback, SURVIVOR, "iptables-restore")).contains("nothing to bring back"));
+    for function in ["ocboot_restore_files", "ocboot_restore_host"] {
+        assert!(machine.succeeds(script(&step(&plan).rollback, SURVIVOR, function)).contains("nothing to restore"));
+    }
     assert!(!machine.path("asked").exists());
 }
 
@@ -153,9 +148,8 @@ fn what_happens_to_servers_that_stay_is_told_before_it_is_done() {
 #[test]
 fn each_server_reaches_the_api_by_its_service_afterwards() {
     let reaches = |text: &str, address: &str| {
-        let plan = compiled(text);
-        let asks = format!("--server=https://{address}:443");
-        step(&plan).verify.iter().filter(|command| command.shell.contains(&asks)).map(|command| command.on.clone()).collect::<Vec<_>>()
+        let (calls, call) = (lines(&step(&compiled(text)).verify), format!(": ocboot_assert_service_rules {address}"));
+        calls.lines().filter_map(|line| line.strip_suffix(&call)).map(str::to_owned).collect::<Vec<_>>()
     };
     let all = ["lzx-ha-env-2", "lzx-ha-env-3", NEWCOMER];
     assert_eq!(reaches(SEED, "10.96.0.1"), all);
@@ -169,16 +163,21 @@ fn a_newcomer_that_is_taken_back_does_not_join_again() {
     let (machine, plan) = (server(), compiled(SEED));
     machine.program("ip", "echo '2: eth0    inet 192.168.0.239/24'");
     let rollback = &step(&plan).rollback;
-    let removals = || rollback.iter().enumerate().filter(|(_, command)| command.shell.contains("member remove")).map(|(at, _)| at);
-    let at = |says: &str| rollback.iter().position(|command| command.on == NEWCOMER && command.shell.contains(says)).unwrap();
-    let (held, gone) = (at("Restart=no"), at("echo 'k3s is gone'"));
-    let removals: Vec<_> = removals().collect();
-    assert!(matches!(removals.as_slice(), [first, again] if held < *first && *first < gone && gone < *again), "{removals:?}");
+    let removal = "lzx-ha-env-2: etcd_remove_member lzx-test-add-node lzx-ha-env-2,lzx-ha-env-3";
+    let order = format!(
+        "{NEWCOMER}: k3s_prevent_restart
+{removal}
+{NEWCOMER}: ocboot_uninstall /{POD}
+{removal}
+"
+    );
+    assert_eq!(lines(&rollback[..4]), order);
+    assert!(is_call_of(rollback.last().unwrap(), "etcd_assert_writable"));
 
     let hold = "run/systemd/system/k3s.service.d/replank.conf";
-    machine.succeeds(&rollback[held].shell);
+    machine.succeeds(&rollback[0].shell);
     assert!(machine.read(hold).contains("Restart=no") && machine.read("asked").contains("disable k3s"));
     // Where the way back is broken off here, another run begins without it.
-    machine.succeeds(command(&step(&plan).run, NEWCOMER, "echo 'nothing holds k3s back'"));
+    machine.succeeds(script(&step(&plan).run, NEWCOMER, "k3s_allow_restart"));
     assert!(!machine.path(hold).exists());
 }

@@ -6,8 +6,8 @@ use std::os::unix::fs::PermissionsExt;
 use std::path::Path;
 use std::process::{Command, Output};
 
-use super::spec::{SEED, compiled};
-use crate::compiled::document;
+use super::spec::{SEED, compiled, joining};
+use crate::calls::script;
 use crate::confined::Confined;
 
 /// Holds what a shell and sed would take for something else, and YAML where it is not quoted with care.
@@ -41,7 +41,7 @@ impl Site {
         std::fs::create_dir_all(folder.path().join(CLOUD).parent().unwrap()).unwrap();
         std::fs::write(folder.path().join(CLOUD), MANIFESTS[0]).unwrap();
         // Nobody is asked by ssh: what would be done there is noted.
-        let ssh = r#"echo "$*" >> "$(dirname "$0")/../asked""#;
+        let ssh = r#"echo "${*: -2:1} $(tr -d '\0' | tail -n 1)" >> "$(dirname "$0")/../asked""#;
         for (program, script) in [("ocboot.sh", OCBOOT), ("bin/kubectl", KUBECTL), ("bin/ssh", ssh)] {
             let program = folder.path().join(program);
             std::fs::write(&program, format!("#!/bin/bash\nset -eu\n{script}\n")).unwrap();
@@ -62,10 +62,9 @@ impl Site {
         let plan = compiled(&text);
         let file = plan.tree.files.iter().find(|(path, _)| path.ends_with("/ocboot.yaml")).unwrap();
         std::fs::write(self.path().join("replank.yaml"), file.1).unwrap();
-        let commands = document(&plan).steps.iter().flat_map(|step| &step.run);
-        let command = commands.into_iter().find(|command| command.shell.contains("run.py")).unwrap();
+        let shell = script(&joining(&plan).run, "workstation", "ocboot_run");
         let search = format!("{here}/bin:{}", std::env::var("PATH").unwrap());
-        Command::new("bash").arg("-c").arg(&command.shell).env("PATH", search).envs(environment.iter().copied()).confined_output()
+        Command::new("bash").arg("-c").arg(shell).env("PATH", search).envs(environment.iter().copied()).confined_output()
     }
 
     /// Neither here nor on the primary, where ocboot writes it into what it applies.
@@ -96,7 +95,7 @@ fn ocboot_is_given_the_password_as_it_is_and_nobody_else_is() {
 fn the_copy_goes_also_where_ocboot_fails() {
     let site = Site::new();
     let done = site.run(&[("FAILS", "3")]);
-    assert_eq!(done.status.code(), Some(3), "{}", String::from_utf8_lossy(&done.stderr));
+    assert!(!done.status.success() && String::from_utf8_lossy(&done.stderr).contains("found exit status 3"), "{done:?}");
     assert!(site.path().join("given.yaml").exists() && site.is_clean());
 }
 

@@ -43,8 +43,6 @@ impl Machine {
     pub fn run(&self, shell: &str) -> Output {
         let root = self.0.path().to_str().unwrap();
         let moved = BELOW.iter().fold(shell.to_owned(), |text, path| text.replace(path, &format!("{root}{path}")));
-        let moved = ["cd / ", "-C / "].iter().fold(moved, |text, word| text.replace(word, &word.replace('/', root)));
-        let moved = moved.replace("\"/$file", &format!("\"{root}/$file"));
         let search = format!("{root}/bin:{}", std::env::var("PATH").unwrap());
         let mut command = Command::new("bash");
         command.arg("-c").arg(moved).env("PATH", search).env("STATE", root).current_dir(root);

@@ -6,10 +6,11 @@ use replank::ir::Action;
 use replank::model::MachineName;
 use replank::pipeline::{Compiled, Refusal};
 
+use super::played::Machine;
 use super::reader::{Truth, read};
-use super::spec::{SEED, Servers, compiled, try_compile};
+use super::spec::{SEED, Servers, compiled, joining, try_compile};
+use crate::calls::{is_call_of, script};
 use crate::compiled::document;
-use crate::confined::Confined;
 
 /// Each configuration of a plan with what is true when ocboot runs.
 fn configurations(plan: &Compiled) -> Vec<(String, Truth<'static>)> {
@@ -21,8 +22,8 @@ fn configurations(plan: &Compiled) -> Vec<(String, Truth<'static>)> {
         let text = plan.tree.files.get(&format!("steps/{}/ocboot.yaml", step.id)).expect("each server is added by a configuration");
         // The judge's row before this step, and not what the planner thought.
         let serving = plan.ledger.rows[index].after.api_servers.iter().map(address).collect();
-        let call = document(plan).steps[index].run.iter().find(|command| command.shell.contains("run.py")).unwrap();
-        let stack = call.shell.split("run.py ").nth(1).unwrap().split(' ').next().unwrap().to_owned();
+        let call = document(plan).steps[index].run.iter().find(|command| is_call_of(command, "ocboot_run")).unwrap();
+        let stack = call.call.as_ref().unwrap()[2].clone();
         let (stack, virtual_ip): (&'static str, &'static str) = (stack.leak(), virtual_ip.clone().leak());
         Some((text.clone(), Truth { serving, newcomer: address(machine), failed: failed.clone(), stack, virtual_ip }))
     };
@@ -116,19 +117,25 @@ proptest! {
 /// One pod that recovers must not hide another that has stopped: names are kept and compared, not their number.
 #[test]
 fn pods_that_did_not_run_before_are_known_by_name() {
-    let plan = compiled(SEED);
-    let step = document(&plan).steps.iter().find(|step| step.run.iter().any(|command| command.shell.contains("run.py"))).unwrap();
-    let kept = step.run.iter().find(|command| command.shell.contains("$kept.idle")).unwrap();
-    assert!(kept.shell.contains(r#"mv -f "$kept.idle.part" "$kept.idle""#), "{}", kept.shell);
-    let compared = step.verify.iter().find(|command| command.shell.contains(".idle")).unwrap();
-    let line = compared.shell.lines().find(|line| line.trim_start().starts_with("news=")).unwrap().trim();
-    let folder = tempfile::tempdir().unwrap();
-    std::fs::write(folder.path().join("before"), "pod/a\npod/b\n").unwrap();
-    for (waiting, news) in [("", ""), ("pod/a", ""), ("pod/b\npod/a", ""), ("pod/c", "pod/c"), ("pod/a\npod/ab", "pod/ab")] {
-        let script = format!("set -euo pipefail\nbefore=before\n{line}\nprintf %s \"$news\"");
-        let output =
-            std::process::Command::new("bash").args(["-c", &script]).env("waiting", waiting).current_dir(&folder).confined_output();
-        assert!(output.status.success(), "{output:?}");
-        assert_eq!(String::from_utf8(output.stdout).unwrap(), news, "{waiting:?}");
+    let (machine, step) = (Machine::new(), joining(&compiled(SEED)));
+    let recorded = |commands, function| format!("REPLANK_RECORD=$STATE\n{}", script(commands, "workstation", function));
+    let (back_up, compare) = (recorded(&step.run, "onecloud_back_up"), recorded(&step.verify, "onecloud_assert_recovered"));
+    machine.program(
+        "kubectl",
+        r#"case $* in *.spec.version*) echo v3.11.9 ;; *productVersion*) echo Edge ;; *'get pods'*) cat "$STATE/idle" ;; esac"#,
+    );
+    assert!(machine.fails(&compare).contains("found no such file"));
+    machine.write("idle", "pod/a\npod/b\n");
+    machine.succeeds(&back_up);
+    for (idle, stopped) in
+        [("", None), ("pod/a", None), ("pod/b\npod/a", None), ("pod/c", Some("pod/c")), ("pod/a\npod/ab", Some("pod/ab"))]
+    {
+        machine.write("idle", idle);
+        // A second attempt keeps the first list.
+        machine.succeeds(&back_up);
+        match stopped {
+            None => drop(machine.succeeds(&compare)),
+            Some(pod) => assert!(machine.fails(&compare).ends_with(&format!("found {pod}\n"))),
+        }
     }
 }

@@ -2,6 +2,7 @@
 
 use super::played::Machine;
 use super::spec::{SEED, compiled};
+use crate::calls::script;
 use crate::compiled::document;
 
 /// The lines that count of Calico's manifest in ocboot's releases: up to master-v3.11.11-3, up to master-v4.0.2-5, and those that go by a word.
@@ -19,17 +20,19 @@ fn the_first_step_finds_an_ocboot_that_would_change_the_routes_of_pods() {
     let steps = &document(&plan).steps;
     let preparing = steps.iter().find(|step| step.id.ends_with("/lzx-test-add-node")).unwrap();
     assert!(preparing.id.starts_with("10-"), "{}", preparing.id);
-    let looks = preparing.preconditions.iter().find(|command| command.shell.contains("ippools")).unwrap();
+    let looks = ["ocboot_assert_release", "ocboot_assert_keeps_routes"]
+        .map(|name| script(&preparing.preconditions, "workstation", name))
+        .join("\n");
     for (manifest, pools, complaint) in [
         (BY_BGP, IPIP, None),
-        (BY_BGP, VXLAN, Some("would set Calico up for IPIP")),
+        (BY_BGP, VXLAN, Some("configures Calico for IPIP")),
         (WITHOUT_MESH, VXLAN, None),
         (WITHOUT_MESH, IPIP, Some("write nodeToNodeMeshEnabled: true")),
         // As the message asks for it.
         (&WITHOUT_MESH.replace("false", "true"), IPIP, None),
         (BY_WORD, IPIP, None),
         (BY_WORD, VXLAN, None),
-        (BY_WORD, "", Some("do not agree")),
+        (BY_WORD, "", Some("expected IP pools that all use")),
     ] {
         let machine = Machine::new();
         machine.write("ocboot/onecloud/roles/primary-master-node/setup_k3s/templates/calico.yaml.j2", manifest);
@@ -39,7 +42,7 @@ fn the_first_step_finds_an_ocboot_that_would_change_the_routes_of_pods() {
         machine.write("ocboot/lib/ocboot.py", "\"mytoken@yunionio\"");
         machine.program("kubectl", r#"cat "$STATE/pools""#);
         machine.write("pools", &format!("{pools}\n"));
-        let command = looks.shell.replace("/opt/ocboot", machine.path("ocboot").to_str().unwrap());
+        let command = looks.replace("/opt/ocboot", machine.path("ocboot").to_str().unwrap());
         match complaint {
             None => assert!(machine.succeeds(&command).contains(&format!("by BGP: {}", pools == IPIP))),
             Some(complaint) => assert!(machine.fails(&command).contains(complaint), "{manifest}"),

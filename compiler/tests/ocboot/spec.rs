@@ -3,7 +3,11 @@
 
 use replank::pipeline::{Compiled, Refusal, compile};
 use replank::render::Language;
+use replank::render::document::StepDocument;
 use replank::source::SourceFile;
+
+use crate::calls::is_call_of;
+use crate::compiled::document;
 
 pub const SEED: &str = "apiVersion: replank/v1alpha1
 kind: Migration
@@ -45,6 +49,11 @@ pub fn try_compile(text: &str) -> Result<Compiled, Refusal> {
 
 pub fn compiled(text: &str) -> Compiled {
     try_compile(text).unwrap_or_else(|refusal| panic!("{refusal:?}\n{text}"))
+}
+
+/// The first step that runs ocboot.
+pub fn joining(plan: &Compiled) -> &'static StepDocument {
+    document(plan).steps.iter().find(|step| step.run.iter().any(|command| is_call_of(command, "ocboot_run"))).unwrap()
 }
 
 /// Servers by number: those that have failed, those that leave alive, those that stay, those that join.

@@ -7,48 +7,27 @@ preconditions:
   - each: candidates
     note: {en: "{{ item.machine.name }}: keepalived is configured as ocboot configures it", zh: "{{ item.machine.name }}：keepalived 的配置与 ocboot 一致"}
     on: "{{ item.machine.name }}"
-    shell: |
-      set -euo pipefail
-      {{ shell.here(item.machine) }}
-      test -s {{ virtual_ip.manifest }} || { echo 'missing: {{ virtual_ip.manifest }}' >&2; exit 1; }
-      {{ cloud.told(virtual_ip.manifest) }}
-      {{ cloud.same_group(virtual_ip) }}
-      [ "$(told KEEPALIVED_INTERFACE)" = '{{ virtual_ip.interface }}' ] || { echo "its interface is $(told KEEPALIVED_INTERFACE), the spec says {{ virtual_ip.interface }}" >&2; exit 1; }
-      {% if item.priority %}
-      [ "$(told KEEPALIVED_PRIORITY) $(told KEEPALIVED_STATE)" = '{{ item.priority }} {{ item.state }}' ] || { echo "it is $(told KEEPALIVED_STATE) with $(told KEEPALIVED_PRIORITY), expected {{ item.state }} with {{ item.priority }}: list the one with 100 first in source.virtualIp, or declare sourcePriorities" >&2; exit 1; }
-      {% endif %}
-      if systemctl is-active --quiet keepalived; then echo 'a second keepalived runs here, beside the pod' >&2; exit 1; fi
-      echo "as ocboot does it, priority $(told KEEPALIVED_PRIORITY)"
-    expect: as ocboot does it, priority
+    call: ocboot_assert_keepalived {{ virtual_ip.manifest }} ROUTER_ID={{ virtual_ip.router_id }} PASSWORD={{ virtual_ip.word | quoted }} INTERFACE={{ virtual_ip.interface | quoted }}{% if item.priority %} PRIORITY={{ item.priority }} STATE={{ item.state }}{% endif %}
     timeoutSeconds: 60
 run:
   - note: {en: "Exactly one machine holds the address, on any interface", zh: "恰有一台机器持有该地址（不论在哪个网卡上）"}
     on: workstation
-    shell: |
-      set -euo pipefail
-      {{ shell.holders(machines, virtual_ip.address) }}
-      echo "held by:$holders"
-    expect: "^held by: [a-z0-9-]+$"
+    call: vip_assert_holder {{ machines | names }}
     timeoutSeconds: 60
     retryEverySeconds: 5
 verify:
   - note: {en: "The API responds at the virtual IP", zh: "通过虚拟 IP 可访问 API"}
     on: workstation
-    shell: |
-      set -euo pipefail
-      kubectl --server={{ virtual_ip.url }} --request-timeout=20s get --raw=/readyz
-    expect: ^ok
+    call: api_assert_ready {{ virtual_ip.url }}
     timeoutSeconds: 60
     retryEverySeconds: 5
 rollback:
   - note: {en: "Nothing to undo", zh: "无需撤销任何内容"}
     on: workstation
-    shell: |
-      set -euo pipefail
-      echo 'nothing to undo'
+    call: nothing_to_undo
 trouble:
-  - symptom: {en: "Router id, password or priority differ", zh: "router id、密码或优先级不一致"}
-    action: {en: "The pod was edited by hand, or comes from another release of ocboot. The next run of ocboot overwrites it. First give all servers the same settings, one server at a time, the holder of the address last.", zh: "该 Pod 被人工修改过，或来自其他版本的 ocboot。ocboot 的下一次运行会覆盖它。请先逐台统一各 server 的设置，最后处理当前持有该地址的机器。"}
+  - symptom: {en: "`expected KEEPALIVED_…`: the router id, password or priority differs", zh: "`expected KEEPALIVED_…`：router id、密码或优先级不一致"}
+    action: {en: "If only priority and state differ, list the server with priority 100 first in `source.virtualIp`, or declare `sourcePriorities`. Otherwise the pod was edited by hand, or comes from another release of ocboot, and the next run of ocboot overwrites it. First give all servers the same settings, one server at a time, the holder of the address last.", zh: "若仅优先级与状态不一致，请把优先级为 100 的 server 列在 `source.virtualIp` 首位，或声明 `sourcePriorities`。否则该 Pod 被人工修改过，或来自其他版本的 ocboot，ocboot 的下一次运行会覆盖它。请先逐台统一各 server 的设置，最后处理当前持有该地址的机器。"}
 pause: {en: "Yes.", zh: "可以。"}
 unlike:
   en: "Looking for the address on `eth0` of one machine. Where the host service of Cloudpods runs, it is on `br0`, and it may be on any of the servers. The router id is not the last part of the address either; that is only sometimes the same number."

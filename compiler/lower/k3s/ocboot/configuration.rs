@@ -9,7 +9,7 @@ use serde::Serialize;
 use crate::ir::Step;
 use crate::model::{MachineName, Migration, Ocboot};
 
-/// Stands for the database's password, which the command puts in when it runs.
+/// Stands for the database's password, which `ocboot_fill_configuration` puts in.
 pub const PASSWORD_MARKER: &str = "REPLANK_DATABASE_PASSWORD";
 
 /// Stands for whether Calico spreads the routes of pods by BGP, which the command reads off the cluster when it runs.

@@ -18,7 +18,7 @@ use crate::lower::shared;
 use crate::lower::sheet::Sheet;
 use crate::model::{JoinAddress, K3s, MachineName, Ocboot, Runner, SecretReference, keepalived_pod};
 
-use configuration::{Configuration, IPIP_MARKER, PASSWORD_MARKER, TOKEN};
+use configuration::{Configuration, TOKEN};
 pub use examine::examine;
 
 /// The words of a step, where ocboot makes a difference to it.
@@ -60,9 +60,7 @@ fn join(moment: &Moment<'_>, ocboot: &Ocboot, machine: &MachineName) -> Option<S
     context.insert("primary".into(), configuration::primary(moment.migration).map_or(Value::Null, |name| moment.machine(name)));
     context.insert("own_url".into(), json!(moment.api_url(machine)));
     context.insert("brings_password".into(), json!(brings_password(ocboot)));
-    context.insert("joiner".into(), moment.member(machine));
     context.insert("joined".into(), moment.members(everybody()));
-    context.insert("interface".into(), json!(ocboot.host_networks.get(machine).filter(|_| ocboot.as_host)));
     let artifact = Artifact {
         name: "ocboot.yaml",
         kind: ArtifactKind::OcbootConfiguration,
@@ -92,7 +90,6 @@ fn leave(moment: &Moment<'_>, k3s: &K3s, ocboot: &Ocboot, machine: &MachineName)
 
 fn prepare(moment: &Moment<'_>, ocboot: &Ocboot, machine: &MachineName) -> Sheet {
     let mut context = context(moment, ocboot);
-    context.insert("listed".into(), moment.machines([machine]));
     let described = moment.migration.cluster.virtual_ip.as_ref();
     let interface = ocboot.host_networks.get(machine).or(described.map(|described| &described.interface));
     context.insert("interface".into(), json!(interface));
@@ -119,10 +116,10 @@ fn given(moment: &Moment<'_>, name: &MachineName) -> Option<u8> {
     Some(if configuration::primary(moment.migration) == Some(name) { given.first } else { given.others })
 }
 
-/// A server that is there already, and what its unit says after the run.
+/// A server that exists before the run.
 fn survivor(moment: &Moment<'_>, name: &MachineName) -> Value {
     let is_primary = configuration::primary(moment.migration) == Some(name);
-    json!({ "name": name, "machine": moment.machine(name), "is_primary": is_primary })
+    json!({ "name": name, "is_primary": is_primary })
 }
 
 /// The servers that are there already and run virtual machines, with the interface under their bridge.
@@ -135,7 +132,7 @@ fn bridged(moment: &Moment<'_>, ocboot: &Ocboot) -> Value {
 fn context(moment: &Moment<'_>, ocboot: &Ocboot) -> Map<String, Value> {
     let mut context = super::context(moment, Role::Server);
     context.insert("ocboot".into(), settings(ocboot));
-    context.insert("site".into(), site(moment, ocboot));
+    context.insert("site".into(), site(ocboot));
     let gone = moment.migration.source.control_plane.iter().map(|role| &role.value);
     context.insert("gone".into(), json!(gone.filter(|name| moment.migration.is_failed(name)).collect::<Vec<_>>()));
     if let Some(described) = &moment.migration.cluster.virtual_ip {
@@ -154,18 +151,19 @@ fn context(moment: &Moment<'_>, ocboot: &Ocboot) -> Map<String, Value> {
 }
 
 fn settings(ocboot: &Ocboot) -> Value {
-    let (file, variable) = match &ocboot.database.password {
-        SecretReference::File(path) => (Some(path.as_str()), None),
-        SecretReference::Environment(name) => (None, Some(name.as_str())),
+    // As `onecloud_password` takes it.
+    let password = match &ocboot.database.password {
+        SecretReference::File(path) => path.as_str(),
+        SecretReference::Environment(name) => name.as_str(),
     };
+    let label = |name: &str, is_set: bool| if is_set { name.to_owned() } else { format!("no-{name}") };
     json!({
         "release": ocboot.release.value.to_string(), "directory": ocboot.directory,
         "stack": ocboot.stack.word(), "product_version": ocboot.stack.product_version(),
         "onecloud_version": ocboot.onecloud_version.value.to_string(), "image_repository": ocboot.image_repository,
         "database_host": ocboot.database.host.value, "database_port": ocboot.database.port, "database_user": ocboot.database.user,
-        "password_file": file, "password_variable": variable, "marker": PASSWORD_MARKER, "ipip_marker": IPIP_MARKER,
-        "minio": ocboot.enable_minio, "region": ocboot.region, "zone": ocboot.zone,
-        "token": TOKEN, "is_host": ocboot.as_host, "is_controller": ocboot.as_controller,
+        "password": password, "minio": ocboot.enable_minio, "region": ocboot.region, "zone": ocboot.zone,
+        "token": TOKEN, "labels": format!("{},{}", label("controller", ocboot.as_controller), label("host", ocboot.as_host)),
         "pods": ocboot.pods.value.to_string(), "services": ocboot.services.value.to_string(), "domain": ocboot.domain,
         "service_address": ocboot.services.value.first().to_string(),
     })
@@ -179,16 +177,10 @@ fn brings_password(ocboot: &Ocboot) -> bool {
     }
 }
 
-/// Who runs ocboot, and how it asks the API.
-fn site(moment: &Moment<'_>, ocboot: &Ocboot) -> Value {
+/// Where ocboot runs.
+fn site(ocboot: &Ocboot) -> Value {
     match &ocboot.runner {
-        Runner::Workstation => {
-            let kubectl = moment.api().get("kubectl").cloned();
-            json!({ "on": "workstation", "machine": null, "kubectl": kubectl })
-        }
-        Runner::Machine(machine) => json!({
-            "on": machine.value, "machine": moment.machine(&machine.value),
-            "kubectl": "/usr/local/bin/k3s kubectl --request-timeout=20s",
-        }),
+        Runner::Workstation => json!({ "on": "workstation", "is_machine": false }),
+        Runner::Machine(machine) => json!({ "on": machine.value, "is_machine": true }),
     }
 }
