@@ -18,7 +18,6 @@ const MACROS: &[(&str, &str)] = &[
     ("settings", "steps/_settings.j2"),
     ("daemon", "steps/_daemon.j2"),
     ("node", "steps/_node.j2"),
-    ("volume", "steps/storage/_volume.j2"),
     ("members", "steps/etcd-v2/_members.j2"),
     ("store", "steps/etcd/_store.j2"),
     ("runner", "steps/etcd/_runner.j2"),
