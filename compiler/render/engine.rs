@@ -18,13 +18,11 @@ const MACROS: &[(&str, &str)] = &[
     ("settings", "steps/_settings.j2"),
     ("daemon", "steps/_daemon.j2"),
     ("node", "steps/_node.j2"),
-    ("volume", "steps/storage/_volume.j2"),
     ("members", "steps/etcd-v2/_members.j2"),
     ("store", "steps/etcd/_store.j2"),
     ("runner", "steps/etcd/_runner.j2"),
     ("binary", "steps/systemd/_binary.j2"),
     ("failed", "steps/machine/_failed.j2"),
-    ("cloud", "steps/ocboot/_cloud.j2"),
 ];
 
 /// The folder of HTML and SVG, with the styles and scripts that they include.
