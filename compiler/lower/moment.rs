@@ -32,7 +32,6 @@ impl Moment<'_> {
         if let Some(machine) = self.step.action.machine() {
             context.insert("here".into(), self.machine(machine));
             context.insert("certificates".into(), self.certificates(machine.as_str()));
-            context.insert("own_ctl".into(), json!(self.etcdctl(machine.as_str())));
         }
         context
     }

@@ -19,7 +19,6 @@ const MACROS: &[(&str, &str)] = &[
     ("daemon", "steps/_daemon.j2"),
     ("node", "steps/_node.j2"),
     ("volume", "steps/storage/_volume.j2"),
-    ("members", "steps/etcd-v2/_members.j2"),
     ("store", "steps/etcd/_store.j2"),
     ("runner", "steps/etcd/_runner.j2"),
     ("installer", "steps/kubean/_installer.j2"),

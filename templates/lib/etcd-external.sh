@@ -144,13 +144,14 @@ etcd_assert_can_start() {
 # etcd_create_data_directory
 etcd_create_data_directory() { install -d -o "$PLAN_ETCD_USER" -g "$(id -gn "$PLAN_ETCD_USER")" -m 0700 "$PLAN_ETCD_DATA_DIR"; }
 
-# etcd_add_member NAME MEMBERS MEMBER_NAME [--learner]: does nothing if it is registered already.
+# etcd_add_member NAME MEMBERS MEMBER_NAME [--learner]: does nothing if it is registered already. The v2 client has no option for the URL.
 etcd_add_member() {
-  local state deadline=$((SECONDS + 120))
+  local state option=--peer-urls= deadline=$((SECONDS + 120))
+  [ "$PLAN_ETCD_CLIENT" = etcd ] || option=''
   while :; do
     state=$(etcd_member_state "$1" "$2")
     [ -z "$state" ] || break
-    etcd_try_change "$deadline" "$2" add "${@:3}" --peer-urls="$(etcd_url "$1" "$PLAN_ETCD_PEER_PORT")"
+    etcd_try_change "$deadline" "$2" add "${@:3}" "$option$(etcd_url "$1" "$PLAN_ETCD_PEER_PORT")"
   done
 }
 

@@ -76,6 +76,9 @@ process_flags() {
 # unit_property UNIT PROPERTY
 unit_property() { systemctl show -p "$2" "$1" | cut -d = -f 2-; }
 
+# unit_pid UNIT
+unit_pid() { unit_property "$1" MainPID | grep -x '[1-9][0-9]*' || fail "a process of $1.service" 'none' 'the unit must have that name'; }
+
 # unit_exists UNIT
 unit_exists() { systemctl cat "$1" > /dev/null 2>&1; }
 

@@ -18,7 +18,6 @@ const UNIT: &str = "/etc/systemd/system/etcd.service";
 
 pub fn back_up(moment: &Moment<'_>, member: &MachineName) -> Sheet {
     let mut context = moment.context();
-    context.insert("member".into(), moment.member(member));
     let (etcd, standing) = (&moment.migration.cluster.etcd, &moment.step.standing.etcd);
     let compared = |name| json!({ "machine": moment.machine(name), "flags": etcd_flags::further(moment, name) });
     // New members get their flags from the spec only where the plan itself starts them.
@@ -28,7 +27,6 @@ pub fn back_up(moment: &Moment<'_>, member: &MachineName) -> Sheet {
     let is_read = |name: &MachineName| etcd.api == EtcdApi::V2 && name == member;
     let leaving = standing.iter().filter(|name| is_read(name) || !moment.migration.target.is_etcd_member(name));
     context.insert("leaving".into(), leaving.filter(|_| is_apart).map(|name| json!({ "machine": moment.machine(name) })).collect());
-    context.insert("own_settings".into(), json!(etcd_flags::own(etcd)));
     context.insert("own_flags".into(), json!(etcd_flags::names(etcd)));
     Sheet::new(words(moment, ["etcd/back-up", "etcd-v2/back-up"]), context)
 }
@@ -45,10 +43,8 @@ pub fn add(moment: &Moment<'_>, machine: &MachineName, join: EtcdJoin) -> Sheet 
 
 pub fn remove(moment: &Moment<'_>, machine: &MachineName, leader_to: &MachineName) -> Sheet {
     let mut context = moment.context();
-    context.insert("leaver".into(), moment.member(machine));
     context.insert("heir".into(), moment.member(leader_to));
     context.insert("has_failed".into(), json!(moment.migration.is_failed(machine)));
-    context.insert("witness_url".into(), json!(moment.client_url(moment.etcd_witness().unwrap_or(leader_to))));
     Sheet::new(words(moment, ["etcd/remove", "etcd-v2/remove"]), context)
 }
 
@@ -65,7 +61,11 @@ pub fn rewrite_unit(moment: &Moment<'_>, machine: &MachineName) -> Sheet {
     context.insert("keeps_manifest".into(), json!(is_pod && !is_made_by_plan));
     match (is_made_by_plan, is_pod) {
         (true, _) => {
-            Sheet::new(words(moment, ["etcd/rewrite-unit", "etcd-v2/rewrite-unit"]), context).with(process(moment, machine, members))
+            let sheet = Sheet::new("etcd/rewrite-unit", context).with(process(moment, machine, members));
+            match moment.migration.cluster.etcd.api {
+                EtcdApi::V3 => sheet,
+                EtcdApi::V2 => sheet.join(Sheet::new("etcd-v2/rewrite-unit", Map::new())),
+            }
         }
         // What a member runs with that was here before, the spec need not know: its own unit or manifest is kept, with another list.
         (false, true) => Sheet::new("etcd/rewrite-unit", context),

@@ -88,7 +88,7 @@ fn data_goes_after_the_others_have_taken_a_write_without_it() {
     let v3 = plan(&[]);
     in_order(&v3.calls("80-swap-etcd/c", "run"), &["etcd_remove_member c ", "etcd_assert_writable a,b,d\n", "c: etcd_uninstall "]);
     in_order(&v3.calls(ADD, "rollback"), &["etcd_remove_member d ", "etcd_assert_writable a,b,c\n", "d: etcd_undo_start "]);
-    let deletes = "rm -rf -- '/var/lib/etcd/member'";
-    in_order(&v2.calls("80-swap-etcd/etcd-old-1", "run"), &["member remove", "etcdctl set", deletes]);
-    in_order(&v2.calls("30-grow-etcd/etcd-new-1", "rollback"), &["rolled back", deletes]);
+    let order = |last| ["etcd_remove_member ", "etcd2_assert_writable ", last];
+    in_order(&v2.calls("80-swap-etcd/etcd-old-1", "run"), &order("etcd-old-1: etcd_uninstall "));
+    in_order(&v2.calls("30-grow-etcd/etcd-new-1", "rollback"), &order("etcd-new-1: etcd_undo_start "));
 }

@@ -83,5 +83,5 @@ fn who_leads_behind_the_v2_api_says_so_itself() {
         "url=${{@: -1}}\ncase $url in http://10.17.33.22:4012/*) exec /usr/bin/curl --silent '{client}'/\"${{url#http://*/}}\" ;; esac\nexit 7"
     );
     program(&machine, "bin/curl", &curl);
-    assert!(done(&machine.run(&give_away)).contains("the leader is http://10.17.33.22:4012"));
+    assert!(done(&machine.run(&give_away)).contains("the leader is etcd-new-2"));
 }

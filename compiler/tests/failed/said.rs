@@ -24,7 +24,9 @@ fn is_only_named(function: &str, position: usize) -> bool {
         | "etcd_assert_not_member"
         | "etcd_remove_member"
         | "k3s_await_member_removal" => position == 1,
-        "etcd_assert_healthy" | "etcd_assert_writable" | "etcd_assert_registered" => position > 1,
+        "etcd_assert_healthy" | "etcd2_assert_healthy" | "etcd2_assert_writable" | "etcd_assert_writable" | "etcd_assert_registered" => {
+            position > 1
+        }
         _ => false,
     }
 }

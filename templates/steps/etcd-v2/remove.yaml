@@ -7,129 +7,48 @@ preconditions:
   - when: has_failed
     note: {en: "A person has confirmed that it is off, and nothing responds at its address", zh: "已有人确认它处于关机状态，且其地址没有响应"}
     on: workstation
-    shell: |
-      set -euo pipefail
-      {{ failed.is_fenced(migration, here) }}
-    expect: is off
+    call: fence_assert_off {{ here.name }}
     timeoutSeconds: 120
-  - note: {en: "All other members are voters and respond", zh: "其余成员都是投票成员且正常响应"}
+  - note: {en: "All other members are voters and healthy", zh: "其余成员都是投票成员且状态健康"}
     on: "{{ etcd.witness.name }}"
-    shell: |
-      set -euo pipefail
-      etcdctl() { {{ etcd.ctl }} --peers='{{ etcd.others.endpoints }}' "$@"; }
-      {% if has_failed %}
-      {{ members.answering(etcd.others, etcd.failed) }}
-      {% else %}
-      {{ members.settled_besides(etcd.others, leaver) }}
-      {% for m in etcd.others.list %}
-      curl --globoff --silent --fail --max-time 5 --output /dev/null '{{ m.client_url }}/v2/stats/self' || { echo '{{ m.name }} does not answer' >&2; exit 1; }
-      {% endfor %}
-      {% endif %}
-    expect: "{{ etcd.others.count }} {% if not has_failed %}other {% endif %}members, all voting and started"
+    call: etcd2_assert_healthy {{ etcd.others | names }} {{ (etcd.failed if has_failed else [here]) | names }}
     timeoutSeconds: 60
     retryEverySeconds: 5
 run:
   - note: {en: "Save all keys before the change", zh: "变更前保存全部键"}
     on: "{{ etcd.witness.name }}"
-    shell: |
-      set -euo pipefail
-      install -d -m 0700 /var/backups/replank/{{ migration }}
-      file=/var/backups/replank/{{ migration }}/etcd-before-{{ step | replace('/', '.') }}.json
-      (umask 077; curl --globoff --silent --show-error --fail --max-time 300 '{{ witness_url }}/v2/keys/?recursive=true&sorted=true&quorum=true' > "$file.part")
-      test -s "$file.part"
-      mv -f "$file.part" "$file"
+    call: etcd2_snapshot
     timeoutSeconds: 600
   - when: "!has_failed"
     note: {en: "Restart it if it is the leader, so that another member becomes leader", zh: "若它是 leader，则重启它，让其他成员当选"}
     on: "{{ here.name }}"
-    shell: |
-      set -euo pipefail
-      {{ shell.here(here) }}
-      for _ in $(seq 6); do
-        {{ members.leader(etcd.voters) }}
-        if [ -n "$leader" ] && [ "$leader" != '{{ leaver.client_url }}' ]; then echo "the leader is $leader"; exit 0; fi
-        if [ -z "$leader" ] && ! systemctl is-active --quiet etcd; then sleep 5; continue; fi
-        if [ -n "$leader" ]; then
-          {{ shell.restart('etcd') }}
-        fi
-        sleep 5
-      done
-      echo '{{ leaver.name }} still leads' >&2
-      exit 1
+    call: etcd2_give_up_leadership {{ etcd.voters | names }}
     timeoutSeconds: 900
-    expect: the leader is
   - note: {en: "Remove the member", zh: "移除成员"}
     on: "{{ etcd.witness.name }}"
-    shell: |
-      set -euo pipefail
-      etcdctl() { {{ etcd.ctl }} --peers='{{ etcd.others.endpoints }}' "$@"; }
-      for _ in $(seq 12); do
-        id=$({{ members.id_of(leaver) }})
-        if [ -z "$id" ]; then echo '{{ leaver.name }} is no member'; exit 0; fi
-        if message=$(etcdctl member remove "$id" 2>&1); then continue; fi
-        case $message in
-          *'unhealthy cluster'* | *'unavailable or misconfigured'* | *'timed out'* | *'timeout'* | *'deadline exceeded'*) echo "waiting: $message" >&2; sleep 5 ;;
-          *) echo "$message" >&2; exit 1 ;;
-        esac
-      done
-      echo 'not removed within a minute' >&2
-      exit 1
+    call: etcd_remove_member {{ here.name }} {{ etcd.others | names }}
     timeoutSeconds: 600
-    expect: is no member
   - note: {en: "The other members work without it and accept writes", zh: "其余成员在没有它的情况下正常运行且可写"}
     on: "{{ etcd.witness.name }}"
-    shell: |
-      set -euo pipefail
-      etcdctl() { {{ etcd.ctl }} --peers='{{ etcd.others.endpoints }}' "$@"; }
-      {% if has_failed %}
-      {{ members.answering(etcd.others, etcd.failed) }}
-      {% else %}
-      {{ members.settled(etcd.others) }}
-      {{ members.healthy() }}
-      {% endif %}
-      etcdctl set '/replank/{{ migration }}' '{{ step }}'
-    expect: "{{ etcd.others.count }} members, all voting and started"
+    call: etcd2_assert_writable {{ etcd.others | names }}{% if has_failed %} {{ etcd.failed | names }}{% endif %}
     timeoutSeconds: 120
     retryEverySeconds: 5
   - when: "!has_failed"
-    note: {en: "Make sure that it cannot start again", zh: "确保它不会再次启动"}
+    note: {en: "Stop and disable etcd there, and delete its data", zh: "停止并禁用该机器上的 etcd，删除其数据"}
     on: "{{ here.name }}"
-    shell: |
-      set -euo pipefail
-      {{ shell.here(here) }}
-      etcdctl() { {{ own_ctl }} --peers='{{ etcd.others.endpoints }}' "$@"; }
-      id=$({{ members.id_of(leaver) }})
-      if [ -n "$id" ]; then echo 'it is still a member: nothing is deleted' >&2; exit 1; fi
-      {{ runner.retire(etcd, migration, 'removed-by-replank') }}
-      {{ runner.data_is_unused(etcd) }}
-      rm -rf -- '{{ etcd.data_dir }}/member'
-      echo 'etcd is gone from here'
+    call: etcd_uninstall {{ etcd.others | names }}
     timeoutSeconds: 180
-    expect: etcd is gone from here
 verify:
-  - note: {en: "The other members are healthy", zh: "其余成员状态健康"}
+  - note: {en: "It is not a member any more", zh: "它已不再是成员"}
     on: "{{ etcd.witness.name }}"
-    shell: |
-      set -euo pipefail
-      etcdctl() { {{ etcd.ctl }} --peers='{{ etcd.others.endpoints }}' "$@"; }
-      {% if has_failed %}
-      {{ members.answering(etcd.others, etcd.failed) }}
-      {% else %}
-      {{ members.settled(etcd.others) }}
-      {{ members.healthy() }}
-      {% endif %}
-    expect: "{{ etcd.others.count }} members, all voting and started"
+    call: etcd_assert_not_member {{ here.name }} {{ etcd.others | names }}
     timeoutSeconds: 120
     retryEverySeconds: 5
-  - note: {en: "The cluster accepts writes", zh: "集群可写"}
+  - note: {en: "The other members are healthy voters and accept writes", zh: "其余成员都是健康的投票成员，且可写"}
     on: "{{ etcd.witness.name }}"
-    shell: |
-      set -euo pipefail
-      etcdctl() { {{ etcd.ctl }} --peers='{{ etcd.others.endpoints }}' "$@"; }
-      etcdctl set '/replank/{{ migration }}' '{{ step }}'
-    expect: ^{{ step }}$
+    call: etcd2_assert_writable {{ etcd.others | names }}{% if has_failed %} {{ etcd.failed | names }}{% endif %}
     retryEverySeconds: 5
-    timeoutSeconds: 60
+    timeoutSeconds: 120
 noWayBack:
   en: "A removed member cannot come back with its old ID and data. {% if has_failed %}If {{ here.name }} is repaired, it joins as a new machine, with an empty disk.{% else %}To get {{ here.name }} back, add it as a new member: swap source and target in the spec, and compile a new plan.{% endif %}"
   zh: "被移除的成员无法再以原来的 ID 与数据加入。{% if has_failed %}若 {{ here.name }} 修复，须清空磁盘后作为新机器加入。{% else %}若要恢复 {{ here.name }}，须将它作为新成员加入：在 spec 文件中对调 source 与 target，重新生成计划。{% endif %}"

@@ -1,9 +1,11 @@
 //! Mistakes about etcd: whom lists name and when, how members join and leave, what a backup holds.
 
 use std::collections::BTreeMap;
+use std::process::Command;
 
 use serde_json::Value;
 
+use crate::confined::Confined;
 use crate::kubeadm::compiled::{Compiled, in_order};
 use crate::systemd::{MEMBERS, NEW, OLD, example};
 
@@ -88,12 +90,12 @@ fn members_join_one_at_a_time_with_the_list_of_the_moment_and_a_name_of_their_ow
         let list = unit.lines().find(|line| line.contains("--initial-cluster ")).unwrap();
         assert_eq!(list.matches('=').count(), listed.len(), "{list}");
         assert!(listed.iter().all(|member| list.contains(member.as_str())), "{list}");
-        let run = plan.part(&id, "run");
-        // The words of etcd 2: name, then address.
-        in_order(&run, &[&format!("member add '{own}' 'http://10.17.33.2{}:4010'", index + 1), "systemctl start --no-block etcd"]);
-        assert!(!run.contains("--peer-urls") && !run.contains("ETCDCTL_API=3"));
-        let voting = format!("{} members, all voting and started", listed.len());
-        assert!(plan.step(&id)["verify"].to_string().contains(&voting), "{id}");
+        let voters = [&OLD[..], &NEW[..index]].concat().join(",");
+        assert!(plan.calls(&id, "preconditions").contains(&format!("etcd2_assert_healthy {voters} {name}\n")), "{id}");
+        let add = format!("etcd_add_member {name} {voters} {own}\n");
+        in_order(&plan.calls(&id, "run"), &["etcd2_snapshot\n", &add, &format!("{name}: etcd_service_start\n")]);
+        assert!(!plan.part(&id, "run").contains("ETCDCTL_API=3"));
+        assert!(plan.calls(&id, "verify").ends_with(&format!("etcd2_assert_writable {voters},{name}\n")), "{id}");
     }
     for pair in NEW.windows(2) {
         let needs = names(&plan.step(&format!("30-grow-etcd/{}", pair[1]))["needs"]);
@@ -105,8 +107,9 @@ fn members_join_one_at_a_time_with_the_list_of_the_moment_and_a_name_of_their_ow
 #[test]
 fn the_backup_is_one_of_the_v2_api_and_comes_first() {
     let plan = example();
-    let run = plan.part("20-back-up/etcd", "run");
-    in_order(&run, &["backup --data-dir '/var/lib/etcd' --backup-dir", "/v2/keys/?recursive=true", "member/wal/.*[.]wal$"]);
+    assert!(plan.calls("20-back-up/etcd", "run").starts_with("etcd-old-1: etcd2_back_up\n"));
+    let function = plan.function("20-back-up/etcd", "run", "etcd2_back_up");
+    in_order(&function, &[r#"backup --data-dir "$PLAN_ETCD_DATA_DIR" --backup-dir"#, "etcd2_save_keys", "member/wal/.*[.]wal$"]);
     assert!(!plan.everything().contains("snapshot save"));
     assert!(plan.place("20-back-up/etcd") < plan.place("30-grow-etcd/etcd-new-1"));
 }
@@ -115,11 +118,16 @@ fn the_backup_is_one_of_the_v2_api_and_comes_first() {
 #[test]
 fn who_leads_is_asked_before_each_removal() {
     let plan = example();
-    for (name, left) in OLD.iter().zip([5, 4, 3]) {
+    for (index, name) in OLD.iter().enumerate() {
         let id = format!("80-swap-etcd/{name}");
-        in_order(&plan.part(&id, "run"), &["StateLeader", "member remove", "systemctl stop etcd", ".removed-by-replank"]);
+        let others = [&OLD[index + 1..], &NEW[..]].concat().join(",");
+        let leader = format!("{name}: etcd2_give_up_leadership {name},{others}\n");
+        in_order(
+            &plan.calls(&id, "run"),
+            &[&leader, &format!("etcd_remove_member {name} {others}\n"), &format!("{name}: etcd_uninstall ")],
+        );
         assert!(!plan.part(&id, "run").contains("move-leader"), "the v2 API has none");
-        assert!(plan.step(&id)["verify"].to_string().contains(&format!("{left} members, all voting and started")));
+        assert!(plan.calls(&id, "verify").ends_with(&format!("etcd2_assert_writable {others}\n")));
         assert!(plan.place("69-roll-dns/dns") < plan.place(&id), "whoever named it was told before");
     }
 }
@@ -131,4 +139,29 @@ fn the_seconds_in_which_no_member_may_fail_are_accepted_by_name() {
     assert_eq!(plan.step("30-grow-etcd/etcd-new-1")["during"]["etcdTolerance"], 0);
     assert!(plan.file("REVIEW.md").contains("the v2 API knows no learners"), "the reason that somebody gave");
     assert_eq!(plan.steps().last().unwrap()["after"]["etcd"]["voters"], serde_json::json!(NEW));
+}
+
+/// The v2 client takes the peer URL without an option, and lists a member that has not started without a name.
+#[test]
+fn a_member_is_registered_once_with_the_arguments_of_the_v2_client() {
+    let fake = r#"timeout() {
+      case $* in
+        *'member add domeosEtcd3 http://10.17.33.21:4010') echo 'b2[unstarted]: peerURLs=http://10.17.33.21:4010' >> members ;;
+        *'member list') cat members ;;
+        *) exit 1 ;;
+      esac
+    }
+    ip() { echo here; }
+    "#;
+    let (plan, folder) = (example(), tempfile::tempdir().unwrap());
+    let members = folder.path().join("members");
+    std::fs::write(&members, "a1: name=domeosEtcd0 peerURLs=http://10.17.33.31:4010 clientURLs=http://10.17.33.31:4012\n").unwrap();
+    let run = |step: &str, part: &str, function: &str| {
+        let script = format!("{fake}{}", plan.script(step, part, "etcd-old-1", function));
+        Command::new("bash").args(["-c", &script]).current_dir(folder.path()).confined_output().status.success()
+    };
+    assert!(run("10-prepare/etcd-new-1", "preconditions", "etcd_assert_not_member"));
+    assert!(run("30-grow-etcd/etcd-new-1", "run", "etcd_add_member") && run("30-grow-etcd/etcd-new-1", "run", "etcd_add_member"));
+    assert_eq!(std::fs::read_to_string(members).unwrap().lines().count(), 2);
+    assert!(!run("10-prepare/etcd-new-1", "preconditions", "etcd_assert_not_member"));
 }
