@@ -22,7 +22,6 @@ const MACROS: &[(&str, &str)] = &[
     ("store", "steps/etcd/_store.j2"),
     ("runner", "steps/etcd/_runner.j2"),
     ("installer", "steps/kubean/_installer.j2"),
-    ("binary", "steps/systemd/_binary.j2"),
     ("failed", "steps/machine/_failed.j2"),
     ("cloud", "steps/ocboot/_cloud.j2"),
 ];

@@ -15,7 +15,7 @@ pub fn roll(moment: &Moment<'_>, systemd: &Systemd, server: &MachineName, datast
     let url = moment.api_url(server);
     context.insert("datastore".into(), json!(endpoints.join(",")));
     context.insert("server_url".into(), json!(url));
-    context.insert("dns".into(), value(systemd, &endpoints));
+    context.insert("dns".into(), value(systemd, datastore));
     let Some(dns) = &systemd.dns else { return Sheet::new("systemd/roll-dns", context) };
     // All of them are members already, and stay.
     let first = endpoints.first().cloned().unwrap_or_default();
@@ -27,35 +27,31 @@ pub fn roll(moment: &Moment<'_>, systemd: &Systemd, server: &MachineName, datast
     ))
 }
 
-/// The names that commands use, and what each is told of etcd, where it is told.
-pub fn value(systemd: &Systemd, endpoints: &[String]) -> Value {
+/// The names that commands use, and the flag in which each controller lists its etcd members.
+pub fn value(systemd: &Systemd, datastore: &[MachineName]) -> Value {
     let Some(dns) = &systemd.dns else { return Value::Null };
-    let first = endpoints.first().map_or("", String::as_str);
-    let part = |controller: &Label, image: &str, file: &str, replicas: u16, given: String| {
+    let first = datastore.get(..1).unwrap_or_default();
+    let part = |controller: &Label, image: &str, file: &str, replicas: u16, flag: &str, members: &[MachineName]| {
         json!({
-            "app": file, "given": given, "old": controller, "new": dns.rolled(controller), "image": image, "file": format!("{file}.yaml"), "replicas": replicas,
+            "app": file, "old": controller, "new": dns.rolled(controller), "image": image, "file": format!("{file}.yaml"),
+            "replicas": replicas, "flag": flag, "members": members,
         })
     };
     json!({
         "namespace": dns.namespace, "service": dns.service, "version": dns.version, "next": dns.next_version,
         "parts": [
-            part(&dns.kube2sky, dns.kube2sky_image.as_str(), "kube2sky", 1, of_kube2sky(first)),
-            part(&dns.skydns, dns.skydns_image.as_str(), "skydns", dns.replicas, of_skydns(&endpoints.join(","))),
+            part(&dns.kube2sky, dns.kube2sky_image.as_str(), "kube2sky", 1, KUBE2SKY_FLAG, first),
+            part(&dns.skydns, dns.skydns_image.as_str(), "skydns", dns.replicas, SKYDNS_FLAG, datastore),
         ],
     })
 }
 
-/// kube2sky knows one member only.
-fn of_kube2sky(etcd: &str) -> String {
-    format!("--etcd-server={etcd}")
-}
-
-fn of_skydns(etcd: &str) -> String {
-    format!("--machines={etcd}")
-}
+/// It takes one member only.
+const KUBE2SKY_FLAG: &str = "--etcd-server";
+const SKYDNS_FLAG: &str = "--machines";
 
 fn kube2sky(dns: &Dns, etcd: &str, server: &str) -> Value {
-    let arguments = vec![of_kube2sky(etcd), format!("--domain={}", dns.domain), format!("--kube_master_url={server}")];
+    let arguments = vec![format!("{KUBE2SKY_FLAG}={etcd}"), format!("--domain={}", dns.domain), format!("--kube_master_url={server}")];
     controller(
         dns,
         &dns.kube2sky,
@@ -66,7 +62,7 @@ fn kube2sky(dns: &Dns, etcd: &str, server: &str) -> Value {
 }
 
 fn skydns(dns: &Dns, etcd: &str) -> Value {
-    let mut arguments = vec![of_skydns(etcd), format!("--domain={}", dns.domain), "--addr=0.0.0.0:53".to_owned()];
+    let mut arguments = vec![format!("{SKYDNS_FLAG}={etcd}"), format!("--domain={}", dns.domain), "--addr=0.0.0.0:53".to_owned()];
     let nameservers: Vec<String> = dns.nameservers.iter().map(|address| format!("{}:53", bracketed(*address))).collect();
     if !nameservers.is_empty() {
         arguments.push(format!("--nameservers={}", nameservers.join(",")));

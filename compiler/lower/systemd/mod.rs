@@ -13,6 +13,7 @@ use indexmap::IndexSet;
 use serde_json::{Map, Value, json};
 
 use crate::ir::{Action, Step};
+use crate::lower::artifact::{Artifact, ArtifactKind};
 use crate::lower::moment::Moment;
 use crate::lower::shared;
 use crate::lower::sheet::Sheet;
@@ -39,7 +40,7 @@ pub fn lower(moment: &Moment<'_>, systemd: &Systemd) -> Option<Sheet> {
         Action::RepointControlPlane { machine, datastore } => repoint_control_plane(moment, systemd, machine, datastore),
         Action::HandOverControlPlane { from, to, .. } => hand_over(moment, systemd, from, to),
         Action::RepointNodes { nodes, join, datastore } => nodes::repoint(moment, systemd, nodes, join, datastore),
-        Action::StartControllers { machine } => start_controllers(moment, machine),
+        Action::StartControllers { .. } => Sheet::new("systemd/start-controllers", moment.context()).with(node_list(moment)),
         Action::RollDns { server, datastore } => dns::roll(moment, systemd, server, datastore),
         Action::ProveVirtualIp { .. }
         | Action::StartVirtualIp { .. }
@@ -97,7 +98,7 @@ fn repoint_control_plane(moment: &Moment<'_>, systemd: &Systemd, machine: &Machi
     let mut context = moment.context();
     let endpoints: Vec<String> = datastore.iter().map(|name| moment.client_url(name)).collect();
     context.insert("datastore".into(), json!(endpoints.join(",")));
-    context.insert("first_endpoint".into(), json!(endpoints.first()));
+    context.insert("datastore_members".into(), moment.machines(datastore));
     with_units(Sheet::new("systemd/repoint-control-plane", context), moment, systemd, machine, datastore)
 }
 
@@ -110,37 +111,26 @@ fn hand_over(moment: &Moment<'_>, systemd: &Systemd, from: &MachineName, to: &Ma
     context.insert("from".into(), moment.machine(from));
     let units = [&systemd.controller_manager, &systemd.scheduler, &systemd.api_server].map(|component| &component.unit);
     let further = systemd.proxy.iter().map(|proxy| &proxy.unit).chain(systemd.flannel.iter().map(|flannel| &flannel.unit));
-    context.insert("units".into(), json!(units.into_iter().chain(further).collect::<Vec<_>>()));
-    context.insert("marks".into(), json!(marks(moment, moment.step)));
-    let lies_ready = |step: &&Step| matches!(&step.action, Action::InstallControlPlane { machine, .. } if machine == to);
-    context.insert("installed_by".into(), json!(moment.before.iter().rev().find(lies_ready).map(|step| step.id.as_str())));
+    context.insert("stopping".into(), json!(units.into_iter().chain(further).collect::<Vec<_>>()));
+    let installs = |step: &&Step| matches!(&step.action, Action::InstallControlPlane { machine, .. } if machine == to);
+    context.insert("installed_by".into(), json!(moment.before.iter().rev().find(installs).map(|step| step.id.as_str())));
     context.insert("from_url".into(), json!(moment.api_url(from)));
     context.insert("to_url".into(), json!(moment.api_url(to)));
-    context.insert("to_ready".into(), json!(moment.ready(&moment.api_url(to))));
-    context.insert("from_ready".into(), json!(moment.ready(&moment.api_url(from))));
-    let kubectl = |name: &MachineName| json!(moment.kubectl(&moment.api_url(name)));
-    context.insert("to_kubectl".into(), kubectl(to));
-    context.insert("from_kubectl".into(), kubectl(from));
-    Sheet::new("systemd/hand-over", context)
+    Sheet::new("systemd/hand-over", context).with(node_list(moment))
 }
 
-/// Where a hand-over keeps the units that it takes away, and notes which of them were enabled.
-fn marks(moment: &Moment<'_>, step: &Step) -> String {
-    format!("/var/backups/replank/{}/{}", moment.migration.name, step.id.as_str().replace('/', "."))
-}
-
-fn start_controllers(moment: &Moment<'_>, machine: &MachineName) -> Sheet {
-    let mut context = moment.context();
-    context.insert("own_url".into(), json!(moment.api_url(machine)));
-    context.insert("own_kubectl".into(), json!(moment.kubectl(&moment.api_url(machine))));
-    Sheet::new("systemd/start-controllers", context)
+/// The nodes, as `workstation_assert_nodes` reads them.
+fn node_list(moment: &Moment<'_>) -> Artifact {
+    let mut lines: Vec<String> = moment.migration.source.workers.iter().map(|role| format!("{} Ready", role.value)).collect();
+    lines.sort_unstable();
+    shared::workstation::list("nodes", ArtifactKind::NodeList, &lines)
 }
 
 fn clean_up(moment: &Moment<'_>, machine: &MachineName) -> Sheet {
     let gave_up = |step: &&Step| matches!(&step.action, Action::HandOverControlPlane { from, .. } if from == machine);
     let title = if let Some(hand_over) = moment.before.iter().find(gave_up) {
         let mut context = moment.context();
-        context.insert("marks".into(), json!(marks(moment, hand_over)));
+        context.insert("retired_by".into(), json!(hand_over.id.as_str()));
         Sheet::new("systemd/clean-up", context)
     } else {
         Sheet::new("machine/clean-up-title", moment.context())
@@ -148,29 +138,20 @@ fn clean_up(moment: &Moment<'_>, machine: &MachineName) -> Sheet {
     title.join(shared::machine::clean_up(moment))
 }
 
-/// How many nodes there are, in words that commands print and steps expect.
-fn all(nodes: usize) -> String {
-    if nodes == 1 { "the one node".to_owned() } else { format!("all {nodes} nodes") }
-}
-
 /// What is the same for every step.
 pub fn surroundings(moment: &Moment<'_>, systemd: &Systemd) -> Map<String, Value> {
     let (grace, eviction) = systemd.eviction();
     let (flannel, proxy) = (systemd.flannel.as_ref(), systemd.proxy.as_ref());
     let source = &moment.migration.source;
-    let mut nodes: Vec<&str> = source.workers.iter().map(|role| role.value.as_str()).collect();
-    nodes.sort_unstable();
     let value = json!({
         "version": systemd.version.value.to_string(), "port": systemd.api_server_port,
         "api": systemd.api_server.unit, "controller": systemd.controller_manager.unit, "scheduler": systemd.scheduler.unit,
         "proxy": proxy.map(|proxy| &proxy.unit), "flannel": flannel.map(|flannel| &flannel.unit),
         "grace": grace, "eviction": eviction, "has_rolling_update": systemd.has_rolling_update(), "has_leases": systemd.has_leases(),
         "programs": units::programs(systemd), "files": units::files(systemd), "components": units::components(systemd),
-        "artifacts": units::paths(systemd), "further_ports": units::further_ports(systemd),
+        "units": units::names(systemd), "further_ports": units::further_ports(systemd),
     });
     let own = [
-        ("all_nodes", json!(all(nodes.len()))),
-        ("nodes", json!(nodes)),
         // The control plane of today, whose programs and flags are the measure.
         ("old", source.control_plane.first().map_or(Value::Null, |role| moment.machine(&role.value))),
         ("systemd", value),

@@ -8,6 +8,7 @@ use crate::ir::Phase;
 use crate::lower::artifact::{Artifact, ArtifactKind, Body, Destination};
 use crate::lower::moment::Moment;
 use crate::lower::shared::etcd::object;
+use crate::lower::shared::workstation;
 use crate::lower::sheet::Sheet;
 use crate::model::{JoinAddress, MachineName, Setting, SettingForm, Systemd};
 
@@ -20,11 +21,6 @@ pub fn repoint(moment: &Moment<'_>, systemd: &Systemd, nodes: &[MachineName], jo
     let api = [&systemd.kubelet, &systemd.node_proxy].into_iter().filter(|_| api_moves).map(|each| setting(each, &url));
     let network = systemd.flannel.as_ref().filter(|_| !endpoints.is_empty()).map(|flannel| setting(&flannel.setting, &endpoints.join(",")));
     let settings: Vec<Value> = api.chain(network).collect();
-    let mut names: Vec<&str> = nodes.iter().map(MachineName::as_str).collect();
-    names.sort_unstable();
-    context.insert("batch".into(), moment.machines(nodes));
-    context.insert("all_of_batch".into(), json!(super::all(names.len())));
-    context.insert("batch_names".into(), json!(names));
     context.insert("first".into(), nodes.first().map_or(Value::Null, |name| moment.machine(name)));
     context.insert("more".into(), json!(nodes.len().saturating_sub(1)));
     context.insert("at_once".into(), json!(systemd.at_once));
@@ -35,9 +31,8 @@ pub fn repoint(moment: &Moment<'_>, systemd: &Systemd, nodes: &[MachineName], jo
     context.insert("datastore".into(), json!(endpoints.join(",")));
     context.insert("api_moves".into(), json!(api_moves));
     let values = json!({
-        "settings": settings, "api_ready": moment.ready(&url), "first_endpoint": endpoints.first(),
+        "settings": settings, "api_url": url, "first_endpoint": endpoints.first(),
         "kept": format!("/var/backups/replank/{}/{}", moment.migration.name, moment.step.id.as_str().replace('/', ".")),
-        "flannel": systemd.flannel.as_ref().map(|flannel| &flannel.setting.unit),
     });
     let script = Artifact {
         name: "repoint-node.sh",
@@ -45,7 +40,8 @@ pub fn repoint(moment: &Moment<'_>, systemd: &Systemd, nodes: &[MachineName], jo
         destination: Destination::Piped { into: format!("nodes/{}", nodes.iter().map(MachineName::as_str).collect::<Vec<_>>().join(",")) },
         body: Body::Template { template: "repoint-node.sh", context: object(values) },
     };
-    Sheet::new("systemd/repoint-nodes", context).with(script)
+    let batch = workstation::machines(nodes.iter().filter_map(|name| moment.migration.machines.get(name)));
+    Sheet::new("systemd/repoint-nodes", context).with(script).with(batch)
 }
 
 fn setting(setting: &Setting, address: &str) -> Value {

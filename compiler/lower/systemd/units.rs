@@ -112,20 +112,9 @@ pub fn files(systemd: &Systemd) -> BTreeSet<String> {
     binaries(systemd).iter().flat_map(|binary| binary.flags.iter().filter_map(names_a_file)).collect()
 }
 
-/// What a binary takes where nothing is said (`--help` of the API server up to v1.19, and of flannel).
-const USUAL: &[&str] = &["insecure-port=8080", "etcd-prefix=/coreos.com/network"];
-
-/// For the comparison of what runs with the spec: unit, names of known flags, what must be set, and what of it need not be said.
+/// For `binaries_assert_flags`: each unit, the flag with its address, and its other flags.
 pub fn components(systemd: &Systemd) -> Vec<Value> {
-    let component = |binary: Binary<'_>| {
-        let mut known: Vec<String> = binary.flags.keys().map(ToString::to_string).chain([binary.flag.to_owned()]).collect();
-        known.extend(binary.own.iter().map(|(name, _)| (*name).to_owned()));
-        known.sort_unstable();
-        let own: Vec<String> = binary.own.iter().map(|(name, value)| format!("{name}={value}")).collect();
-        let usual: Vec<&String> = own.iter().filter(|flag| USUAL.contains(&flag.as_str())).collect();
-        let set: Vec<String> = binary.flags.iter().map(|(name, value)| format!("{name}={value}")).chain(own.iter().cloned()).collect();
-        json!({ "unit": binary.unit, "known": known, "set": set, "usual": usual })
-    };
+    let component = |binary: Binary<'_>| json!({ "unit": binary.unit, "address_flag": binary.flag, "flags": flags(&binary) });
     binaries(systemd).into_iter().map(component).collect()
 }
 
@@ -140,10 +129,8 @@ pub fn further_ports(systemd: &Systemd) -> Vec<u16> {
     listens.into_iter().map(port).filter(|port| *port != 0).collect()
 }
 
-/// The names of all files of a control plane in a step's folder, and where they go.
-pub fn paths(systemd: &Systemd) -> Vec<Value> {
-    let of = |binary: &Binary<'_>| json!({ "unit": unit_path(binary.unit), "environment": environment_path(binary.unit) });
-    binaries(systemd).iter().map(of).collect()
+pub fn names(systemd: &Systemd) -> Vec<&Label> {
+    binaries(systemd).into_iter().map(|binary| binary.unit).collect()
 }
 
 fn unit_path(unit: &Label) -> String {
@@ -173,11 +160,15 @@ pub fn artifacts(moment: &Moment<'_>, systemd: &Systemd, machine: &MachineName, 
     binaries(systemd).into_iter().flat_map(both).collect()
 }
 
-fn unit(binary: &Binary<'_>) -> Value {
+/// The flags in the unit, as `name=value`.
+fn flags(binary: &Binary<'_>) -> Vec<String> {
     let own = binary.own.iter().map(|(name, value)| format!("{name}={value}"));
-    let flags: Vec<String> = own.chain(binary.flags.iter().map(|(name, value)| format!("{name}={value}"))).collect();
+    own.chain(binary.flags.iter().map(|(name, value)| format!("{name}={value}"))).collect()
+}
+
+fn unit(binary: &Binary<'_>) -> Value {
     json!({
-        "description": binary.description, "program": binary.program, "flags": flags,
+        "description": binary.description, "program": binary.program, "flags": flags(binary),
         "environment": environment_path(binary.unit), "variable": binary.variable,
     })
 }

@@ -7,43 +7,18 @@ preconditions:
   - each: systemd.components
     note: {en: "{{ item.unit }} runs with the flags from the spec", zh: "{{ item.unit }} 的运行参数与 spec 文件一致"}
     on: "{{ here.name }}"
-    shell: |
-      set -euo pipefail
-      {{ shell.here(here) }}
-      {{ binary.agrees(item, none) }}
-      dropins=$(systemctl show -p DropInPaths {{ item.unit }} | cut -d = -f 2-)
-      [ -z "$dropins" ] || { echo "these would go on changing the new unit: $dropins" >&2; exit 1; }
-      echo 'the spec and {{ item.unit }} agree'
-    expect: agree
+    call: binaries_assert_flags {{ item.unit }} stays {{ item.address_flag }} {{ item.flags | map('quoted') | join(' ') }}
+  - note: {en: "The units have no drop-ins, which would apply to the new units too", zh: "各 unit 没有 drop-in 文件，否则它们也会作用于新的 unit"}
+    on: "{{ here.name }}"
+    call: binaries_assert_no_drop_ins {{ systemd.units | join(' ') }}
   - note: {en: "The etcd members can be reached from here", zh: "本机可以连接各 etcd 成员"}
     on: "{{ here.name }}"
-    shell: |
-      set -euo pipefail
-      {{ shell.here(here) }}
-      for url in {{ datastore | replace(',', ' ') }}; do
-        curl --globoff --silent --fail --max-time 10 --output /dev/null "$url/version" || { echo "cannot reach $url" >&2; exit 1; }
-      done
-      echo 'reaches all'
-    expect: reaches all
+    call: binaries_assert_reach_etcd {{ datastore_members | names }}
     retryEverySeconds: 5
 run:
   - note: {en: "Back up the current files", zh: "备份现有文件"}
     on: "{{ here.name }}"
-    shell: |
-      set -euo pipefail
-      {{ shell.here(here) }}
-      umask 077
-      mkdir -p /var/backups/replank/{{ migration }}
-      archive=/var/backups/replank/{{ migration }}/{{ step | replace('/', '.') }}.tar.gz
-      if [ ! -e "$archive" ]; then
-        found=$(cd / && ls{% for files in systemd.artifacts %} .{{ files.unit }} .{{ files.environment }}{% endfor %} 2>/dev/null || true)
-        # shellcheck disable=SC2086
-        tar -C / -czf "$archive.part" --files-from /dev/null $found
-        for unit in{% for c in systemd.components %} {{ c.unit }}{% endfor %}; do
-          if [ "$(systemctl is-enabled "$unit" 2>/dev/null || true)" = enabled ]; then touch "$archive.$unit.enabled"; fi
-        done
-        mv "$archive.part" "$archive"
-      fi
+    call: binaries_backup_units {{ systemd.units | join(' ') }}
   - ship: kube-apiserver.service
   - ship: kube-apiserver.env
   - ship: kube-controller-manager.service
@@ -58,80 +33,28 @@ run:
     ship: flanneld.service
   - when: systemd.flannel
     ship: flanneld.env
-  - note: {en: "Restart the API server, then flannel; the other components keep running", zh: "先重启 API server，再重启 flannel；其他组件继续运行"}
+  - note: {en: "Restart the API server{% if systemd.flannel %}, then flannel{% endif %}; the other components keep running", zh: "重启 API server{% if systemd.flannel %}，再重启 flannel{% endif %}；其他组件继续运行"}
     on: "{{ here.name }}"
-    shell: |
-      set -euo pipefail
-      {{ shell.here(here) }}
-      systemctl daemon-reload
-      systemctl reenable {% for c in systemd.components %}{{ c.unit }} {% endfor %}
-
-      {{ shell.restart(systemd.api) }}
-      {% if systemd.flannel %}
-      timeout 90 systemctl restart --job-mode=ignore-dependencies {{ systemd.flannel }}
-      {% endif %}
-      for _ in $(seq 120); do
-        if [ "$(curl --globoff --silent --max-time 2 {{ api.url }}/healthz || true)" = ok ]; then echo 'the API server is ready'; exit 0; fi
-        sleep 1
-      done
-      echo 'not ready within two minutes' >&2
-      exit 1
+    call: binaries_apply_units {{ systemd.units | join(',') }} {{ api.url | quoted }} {{ systemd.api }} {{ systemd.flannel or '' }}
     timeoutSeconds: 600
-    expect: the API server is ready
 verify:
   - note: {en: "The API server runs with the new list of etcd members", zh: "API server 已使用新的 etcd 成员列表运行"}
     on: "{{ here.name }}"
-    shell: |
-      set -euo pipefail
-      pid=$(systemctl show -p MainPID {{ systemd.api }} | cut -d = -f 2-)
-      tr '\0' '\n' < "/proc/$pid/cmdline" | grep -xF -- '--etcd-servers={{ datastore }}'
-    expect: etcd-servers
+    call: binaries_assert_etcd_servers {{ systemd.api }} {{ datastore_members | names }}
   - note: {en: "The API responds", zh: "API 正常响应"}
     on: workstation
-    shell: |
-      set -euo pipefail
-      {{ api.kubectl }} get nodes > /dev/null
-      echo 'the API answers'
-    expect: the API answers
+    call: binaries_assert_api_reads_etcd
     timeoutSeconds: 120
     retryEverySeconds: 5
 rollback:
   - on: "{{ here.name }}"
-    shell: |
-      set -euo pipefail
-      {{ shell.here(here) }}
-      {{ shell.kept(migration, step) }}
-      for unit in{% for c in systemd.components %} {{ c.unit }}{% endfor %}; do
-        if [ ! -e "$archive.$unit.enabled" ]; then systemctl disable "$unit" 2>/dev/null || true; fi
-      done
-      {% for files in systemd.artifacts %}
-      {{ shell.remove_if_made_by_plan(files.unit) }}
-      {{ shell.remove_if_made_by_plan(files.environment) }}
-      {% endfor %}
-      tar -C / -xzpf "$archive"
-      systemctl daemon-reload
-      {{ shell.restart(systemd.api) }}
-      {% if systemd.flannel %}
-      timeout 90 systemctl restart --job-mode=ignore-dependencies {{ systemd.flannel }}
-      {% endif %}
-      for _ in $(seq 120); do
-        if [ "$(curl --globoff --silent --max-time 2 {{ api.url }}/healthz || true)" = ok ]; then
-          {{ shell.brought_back('"$archive"') }}
-          rm -f "$archive".*.enabled
-          echo 'as before'
-          exit 0
-        fi
-        sleep 1
-      done
-      echo 'not ready within two minutes' >&2
-      exit 1
+    call: binaries_restore_units {{ systemd.units | join(',') }} {{ api.url | quoted }} {{ systemd.api }} {{ systemd.flannel or '' }}
     timeoutSeconds: 600
-    expect: as before|nothing to bring back
 leaves:
   - "/var/backups/replank/{{ migration }}"
 trouble:
-  - symptom: {en: "A flag is set here and not in the spec (`runs with flags that the spec does not know`), or the other way round (`in the spec, and not set here`)", zh: "本机设置了 spec 文件中没有的参数（`runs with flags that the spec does not know`），或相反（`in the spec, and not set here`）"}
-    action: {en: "Nothing has been changed. Correct `flags` in the spec, and compile the plan again; otherwise the new unit would not have the flags of today.", zh: "尚未变更任何内容。请更正 spec 文件中的 `flags`，重新生成计划；否则新 unit 的参数会与现在不同。"}
-  - symptom: {en: "The API server does not become ready", zh: "API server 无法就绪"}
+  - symptom: {en: "A flag is set here and not in the spec (`not in the spec`), or the other way round (`only in the spec`)", zh: "本机设置了 spec 文件中没有的参数（`not in the spec`），或相反（`only in the spec`）"}
+    action: {en: "Nothing has been changed. Correct `flags` in the spec, and compile the plan again; otherwise the new unit would not have the current flags.", zh: "尚未变更任何内容。请更正 spec 文件中的 `flags`，重新生成计划；否则新 unit 的参数会与现在不同。"}
+  - symptom: {en: "The API server does not become ready (`expected a ready API at … within 2 minutes`)", zh: "API server 无法就绪（`expected a ready API at … within 2 minutes`）"}
     action: {en: "Run the rollback, then read `journalctl -u {{ systemd.api }}`.", zh: "执行回滚，再查看 `journalctl -u {{ systemd.api }}`。"}
 pause: {en: "Yes, after the verification.", zh: "可以，须在验证通过之后。"}

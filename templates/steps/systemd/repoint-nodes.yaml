@@ -6,76 +6,24 @@ why:
 preconditions:
   - note: {en: "The API responds", zh: "API 正常响应"}
     on: workstation
-    shell: |
-      set -euo pipefail
-      {{ api.ready }}
-    expect: ^ok
+    call: api_assert_ready {{ api.url | quoted }}
     timeoutSeconds: 60
     retryEverySeconds: 5
 run:
   - note: {en: "On each node, {{ at_once }} at a time: back up, change, restart and check; a node that fails is restored", zh: "在每个节点上（同时 {{ at_once }} 个）：备份、修改、重启、检查；失败的节点会自动恢复"}
     on: workstation
-    shell: |
-      set -euo pipefail
-      script=steps/{{ step }}/repoint-node.sh
-      results=$(mktemp -d)
-      trap 'rm -rf -- "$results"' EXIT
-      one() {
-        name=$1
-        shift
-        if timeout 450 "$@" bash -s -- apply < "$script" > "$results/$name" 2>&1; then :; else touch "$results/.failed"; fi
-        echo "$name: $(tail -n 1 "$results/$name")"
-      }
-      export -f one
-      export script results
-      xargs -P {{ at_once }} -L 1 bash -c 'one "$@"' one <<'NODES'
-      {% for m in batch %}
-      {{ m.name }} {{ m.ssh }}{% if m.sudo %} {{ m.sudo | trim }}{% endif %}
-
-      {% endfor %}
-      NODES
-      if [ -e "$results/.failed" ]; then
-        echo 'not all nodes were repointed; what they said:' >&2
-        grep -H . "$results"/* >&2
-        exit 1
-      fi
-      echo 'repointed: {{ all_of_batch }}'
+    call: binaries_repoint_nodes apply {{ at_once }}
     timeout: "{{ patience }}"
-    expect: "^repointed: {{ all_of_batch }}$"
 verify:
   - note: {en: "Each of these nodes reports to the API server", zh: "这些节点都在向 API server 上报状态"}
     on: workstation
-    shell: |
-      set -euo pipefail
-      {{ binary.heard_of(api.kubectl, batch_names, all_of_batch, systemd.has_leases) }}
+    call: binaries_wait_for_reports machines {{ 'leases' if systemd.has_leases else 'status' }}
     timeoutSeconds: 600
-    expect: "reported: {{ all_of_batch }}"
 rollback:
   - note: {en: "Restore the backup on each node", zh: "在每个节点上恢复备份"}
     on: workstation
-    shell: |
-      set -euo pipefail
-      script=steps/{{ step }}/repoint-node.sh
-      results=$(mktemp -d)
-      trap 'rm -rf -- "$results"' EXIT
-      one() {
-        name=$1
-        shift
-        if timeout 450 "$@" bash -s -- undo < "$script" > "$results/$name" 2>&1; then :; else touch "$results/.failed"; fi
-        echo "$name: $(tail -n 1 "$results/$name")"
-      }
-      export -f one
-      export script results
-      xargs -P {{ at_once }} -L 1 bash -c 'one "$@"' one <<'NODES'
-      {% for m in batch %}
-      {{ m.name }} {{ m.ssh }}{% if m.sudo %} {{ m.sudo | trim }}{% endif %}
-
-      {% endfor %}
-      NODES
-      if [ -e "$results/.failed" ]; then grep -H . "$results"/* >&2; exit 1; fi
-      echo 'as before: {{ all_of_batch }}'
+    call: binaries_repoint_nodes undo {{ at_once }}
     timeout: "{{ patience }}"
-    expect: "^as before: {{ all_of_batch }}$"
 leaves:
   - "/var/backups/replank/{{ migration }}"
 trouble:

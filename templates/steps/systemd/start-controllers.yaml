@@ -4,55 +4,27 @@ why:
   en: "Every node reports to the new API server, so that none is treated as lost. From here on there is a deadline again: a node that does not report for {{ systemd.grace }} becomes NotReady, and its pods are evicted {{ systemd.eviction }} later."
   zh: "所有节点都在向新的 API server 上报，不会有节点被误判失联。从此重新有时间限制：节点停止上报 {{ systemd.grace }} 后变为 NotReady，再过 {{ systemd.eviction }} 其 Pod 会被驱逐。"
 preconditions:
-  - note: {en: "All {{ nodes | length }} nodes are reporting now", zh: "全部 {{ nodes | length }} 个节点此刻都在上报"}
+  - note: {en: "Every node is reporting now", zh: "所有节点此刻都在上报"}
     on: workstation
-    shell: |
-      set -euo pipefail
-      {{ binary.heard_of(own_kubectl, nodes, all_nodes, systemd.has_leases) }}
+    call: binaries_wait_for_reports nodes {{ 'leases' if systemd.has_leases else 'status' }}
     timeoutSeconds: 600
-    expect: "reported: {{ all_nodes }}"
 run:
   - note: {en: "Start both, and enable them at boot", zh: "启动二者并设为开机启动"}
     on: "{{ here.name }}"
-    shell: |
-      set -euo pipefail
-      {{ shell.here(here) }}
-      for unit in {{ systemd.controller }} {{ systemd.scheduler }}; do
-        systemctl enable "$unit"
-        timeout 90 systemctl start "$unit"
-      done
-      sleep 5
-      for unit in {{ systemd.controller }} {{ systemd.scheduler }}; do
-        systemctl is-active --quiet "$unit" || { journalctl --no-pager -u "$unit" -n 30 >&2 || true; echo "$unit does not run" >&2; exit 1; }
-      done
-      echo 'both run'
+    call: units_start {{ systemd.controller }} {{ systemd.scheduler }}
     timeoutSeconds: 240
-    expect: both run
 verify:
   - note: {en: "All nodes are Ready", zh: "所有节点均为 Ready"}
     on: workstation
-    shell: |
-      set -euo pipefail
-      ready=$({{ own_kubectl }} get nodes --no-headers | awk '$2 ~ /^Ready/' | grep -c . || true)
-      echo "ready: $ready"
-      [ "$ready" = {{ nodes | length }} ]
-    expect: "^ready: {{ nodes | length }}$"
+    call: workstation_assert_nodes
     timeoutSeconds: 120
     retryEverySeconds: 5
 rollback:
   - on: "{{ here.name }}"
-    shell: |
-      set -euo pipefail
-      {{ shell.here(here) }}
-      for unit in {{ systemd.scheduler }} {{ systemd.controller }}; do
-        systemctl disable "$unit" 2>/dev/null || true
-        timeout 90 systemctl stop "$unit"
-      done
-      echo 'no controller runs'
+    call: units_stop {{ systemd.scheduler }} {{ systemd.controller }}
     timeoutSeconds: 240
-    expect: no controller runs
 trouble:
-  - symptom: {en: "A node has not reported (`not reported within three minutes`)", zh: "某节点没有上报（`not reported within three minutes`）"}
+  - symptom: {en: "A node has not reported (`expected a new report from every node`)", zh: "某节点没有上报（`expected a new report from every node`）"}
     action: {en: "Do not start the controllers. Check the kubelet of that node, and run the step of its batch again.", zh: "不要启动控制器。检查该节点的 kubelet，并重新执行其所在批次的步骤。"}
   - symptom: {en: "A node becomes NotReady after the start", zh: "启动后某节点变为 NotReady"}
     action: {en: "Its pods are evicted after {{ systemd.eviction }}. Run the rollback first: while the controllers are stopped, nothing is evicted. Then check the node.", zh: "再过 {{ systemd.eviction }} 其 Pod 就会被驱逐。请先执行回滚：控制器停止期间不会驱逐任何 Pod。然后检查该节点。"}
