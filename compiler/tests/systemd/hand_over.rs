@@ -15,14 +15,14 @@ const UNITS: [&str; 5] = ["kube-controller", "kube-scheduler", "kube-proxy", "fl
 /// `@` is the folder. What is active and enabled are files of these names.
 const SYSTEMCTL: &str = r#"#!/bin/bash
 for unit; do :; done
-file=$(ls @/{etc,lib}/systemd/system/"$unit.service" 2>/dev/null)
+file=$(ls @/{etc,lib,run}/systemd/system/"$unit.service" 2>/dev/null)
 case $1 in
   cat) [ -n "$file" ] ;;
   show) echo "FragmentPath=$file" ;;
   is-active) [ -e "@/active/$unit" ] ;;
   is-enabled) if [ -e "@/enabled/$unit" ]; then echo enabled; else echo static; exit 1; fi ;;
-  stop) rm -f "@/active/$unit" ;;
-  start) touch "@/active/$unit" ;;
+  stop) rm -f "@/active/$unit"; echo "$unit" >> @/order ;;
+  start) touch "@/active/$unit"; echo "$unit" >> @/order ;;
   enable) touch "@/enabled/$unit" ;;
   disable) rm -f "@/enabled/$unit" "@"/etc/systemd/system/*.requires/"$unit.service" ;;
 esac
@@ -71,23 +71,20 @@ impl Master {
     }
 
     #[track_caller]
-    fn run(&self, step: &str, part: &str, having: &str) -> Output {
-        let plan = example();
-        let commands = plan.step(step)[part].as_array().unwrap().iter().map(|command| command["shell"].as_str().unwrap());
-        let shell = commands.into_iter().find(|shell| shell.contains(having)).unwrap().to_owned();
+    fn run(&self, step: &str, part: &str, function: &str) -> Output {
         let root = self.root();
-        let shell = ["\"/etc/systemd", "\"/lib/systemd", "/var/backups/"].iter().fold(shell, |text, path| {
-            let (quote, path) = path.strip_prefix('"').map_or(("", *path), |path| ("\"", path));
-            text.replace(&format!("{quote}{path}"), &format!("{quote}{root}{path}"))
-        });
-        let shell = shell.replace("for folder in /etc /run /usr/local/lib /usr/lib /lib", &format!("for folder in {root}/etc {root}/lib"));
+        let shell = example()
+            .script(step, part, "master-old", function)
+            .replace("/var/backups/", &format!("{root}/var/backups/"))
+            .replace("/etc | /usr/local/lib | /usr/lib | /lib)", &format!("{root}/etc | {root}/lib)"))
+            .replace("{/etc,/run,/usr/local/lib,/usr/lib,/lib}", &format!("{root}/{{etc,lib}}"));
         let path = format!("{root}/bin:{}", std::env::var("PATH").unwrap());
         Command::new("bash").arg("-c").arg(shell).env("PATH", path).confined_output()
     }
 
     #[track_caller]
-    fn does(&self, part: &str, having: &str) -> String {
-        let output = self.run(STEP, part, having);
+    fn does(&self, part: &str, function: &str) -> String {
+        let output = self.run(STEP, part, function);
         assert!(output.status.success(), "{}{}", String::from_utf8_lossy(&output.stdout), String::from_utf8_lossy(&output.stderr));
         String::from_utf8(output.stdout).unwrap()
     }
@@ -96,13 +93,16 @@ impl Master {
 #[test]
 fn units_that_nobody_else_needs_go_to_the_copies_of_this_run_and_come_back_from_there() {
     let master = Master::new();
-    master.does("run", "writes no more");
+    master.does("run", "binaries_retire");
     assert_eq!(master.units(), [Vec::<&str>::new(), Vec::new()]);
     assert!(master.has(&format!("{KEPT}.flanneld.service")) && !master.has("enabled/flanneld"));
     // As after an interruption.
-    master.does("run", "writes no more");
-    master.does("rollback", "the old control plane serves");
+    master.does("run", "binaries_retire");
+    master.does("rollback", "binaries_reinstate");
     assert_eq!(master.units(), [UNITS.to_vec(), UNITS.to_vec()]);
+    let order = fs::read_to_string(master.0.path().join("order")).unwrap();
+    let starts = ["kube-apiserver", "kube-proxy", "flanneld", "kube-controller", "kube-scheduler"];
+    assert_eq!(order.lines().collect::<Vec<_>>(), [UNITS, starts].concat(), "the API server stops last, and starts first");
     assert!(master.has("enabled/flanneld") && !master.has("enabled/kube-proxy"));
     assert!(!master.has(&format!("{KEPT}.flanneld.service")), "a second hand-over keeps what it finds then");
 }
@@ -123,8 +123,8 @@ fn flannel_stays_where_docker_requires_it() {
             )
             .unwrap();
         }
-        let said = master.does("run", "writes no more");
-        assert!(said.contains("flanneld stays, and goes on: docker would not start without it"), "{said}");
+        let said = master.does("run", "binaries_retire");
+        assert!(said.contains("flanneld keeps running: it is required by docker\n"), "{said}");
         assert_eq!(master.units(), [["flanneld"], ["flanneld"]].map(Vec::from));
         assert!(master.has("enabled/flanneld"));
     }
@@ -135,9 +135,38 @@ fn flannel_stays_where_docker_requires_it() {
 fn an_api_server_that_another_service_requires_stops_the_plan_in_its_first_phase() {
     let master = Master::new();
     master.write("lib/systemd/system/console.service", "[Unit]\nBindsTo=kube-apiserver.service\n[Service]\n");
-    let asked = || master.run("10-prepare/master-new", "preconditions", "no other unit requires it");
+    let asked = || master.run("10-prepare/master-new", "preconditions", "units_assert_not_required");
     assert!(asked().status.success(), "it does not run, and starts at no boot: {:?}", asked());
     master.write("active/console", "");
     let said = String::from_utf8(asked().stderr).unwrap();
-    assert!(!asked().status.success() && said.contains("without kube-apiserver") && said.contains("first: console\n"), "{said}");
+    assert!(!asked().status.success() && said.contains("requires kube-apiserver, found console;"), "{said}");
+}
+
+/// Otherwise half of the control plane would stop, and the rest could not.
+#[test]
+fn a_unit_that_cannot_be_moved_is_refused_before_anything_stops() {
+    for unit in UNITS {
+        let master = Master::new();
+        fs::remove_file(master.0.path().join(format!("lib/systemd/system/{unit}.service"))).unwrap();
+        master.write(&format!("run/systemd/system/{unit}.service"), "[Service]\n");
+        let errors = String::from_utf8(master.run(STEP, "run", "binaries_retire").stderr).unwrap();
+        assert!(errors.contains(&format!("expected the file of {unit} in")) && !master.has("order"), "{errors}");
+    }
+}
+
+/// `is-active` of this systemd prints no state.
+#[test]
+fn no_response_is_no_proof_that_a_unit_is_stopped() {
+    let output = Master::new().run("90-clean-up/master-old", "preconditions", "units_assert_stopped");
+    assert!(!output.status.success() && String::from_utf8_lossy(&output.stderr).contains("found no response from systemd"), "{output:?}");
+}
+
+#[test]
+fn the_clean_up_deletes_the_files_that_the_hand_over_has_moved() {
+    let master = Master::new();
+    let kept = || UNITS.map(|unit| master.has(&format!("{KEPT}.{unit}.service")));
+    master.does("run", "binaries_retire");
+    assert_eq!(kept(), [true; 5]);
+    assert!(master.run("90-clean-up/master-old", "run", "units_delete_retired").status.success());
+    assert_eq!(kept(), [false; 5]);
 }

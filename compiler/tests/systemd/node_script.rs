@@ -101,10 +101,14 @@ impl Node {
     }
 
     fn run(&self, verb: &str) -> Output {
-        let script = self.write("script.sh", &self.script);
+        self.write("script.sh", &self.script);
+        self.bash(&["script.sh", verb])
+    }
+
+    fn bash(&self, arguments: &[&str]) -> Output {
         let path = format!("{}:{}", self.folder.path().join("bin").display(), std::env::var("PATH").unwrap());
         let mut command = Command::new("bash");
-        command.arg(script).arg(verb).env("PATH", path).env("STATE", self.folder.path().join("state"));
+        command.args(arguments).current_dir(self.folder.path()).env("PATH", path).env("STATE", self.folder.path().join("state"));
         command.confined_output()
     }
 
@@ -204,8 +208,7 @@ fn a_node_on_which_not_even_the_way_back_works_is_named() {
 
 #[test]
 fn nothing_is_changed_on_a_node_that_would_find_nobody() {
-    for (what, said) in [("api-away", "not changed: the API does not answer here"), ("etcd-away", "not changed: etcd does not answer here")]
-    {
+    for (what, said) in [("api-away", "not changed: no response from the API"), ("etcd-away", "not changed: no response from etcd")] {
         let node = Node::new();
         let before = node.files();
         node.let_it_be(what, "");
@@ -228,12 +231,12 @@ fn nothing_is_changed_where_an_address_does_not_stand_where_the_spec_says() {
         let node = Node::new();
         node.write(&format!("etc/sysconfig/{file}"), text);
         let before = node.files();
-        node.says("apply", "not changed: a file is not as the spec says", false);
+        node.says("apply", "not changed: a file does not match the spec", false);
         assert_eq!((node.files(), node.restarts()), (before, 0), "{file}: {text}");
     }
     let node = Node::new();
     fs::remove_file(node.folder.path().join("etc/sysconfig/kube-proxy")).unwrap();
-    node.says("apply", "not changed: a file is not as the spec says", false);
+    node.says("apply", "not changed: a file does not match the spec", false);
 }
 
 #[test]
@@ -304,9 +307,37 @@ fn a_kubeconfig_with_two_servers_or_none_is_left_alone() {
     ] {
         let node = with_kubeconfig();
         node.write("etc/kubernetes/kubelet.conf", &text);
-        node.says("apply", "not changed: a file is not as the spec says", false);
+        node.says("apply", "not changed: a file does not match the spec", false);
         assert_eq!((node.read("etc/kubernetes/kubelet.conf"), node.restarts()), (text, 0));
     }
+}
+
+/// The call of the step, with an ssh that runs the script here for l-33-39 and reaches no other node.
+#[test]
+fn a_batch_prints_the_result_of_each_node_and_names_those_that_failed() {
+    let (plan, node) = (example(), Node::new());
+    let before = node.files();
+    node.write(SCRIPT, &node.script);
+    let machines = SCRIPT.replace("repoint-node.sh", "machines");
+    node.write(&machines, plan.file(&machines));
+    let ssh = "#!/bin/bash\ncase $* in *@10.17.33.39*) exec bash -c \"${*: -1}\" ;; esac\nexit 255\n";
+    for (name, text) in [("ssh", ssh), ("ip", "#!/bin/sh\necho here\n")] {
+        fs::set_permissions(node.write(&format!("bin/{name}"), text), fs::Permissions::from_mode(0o755)).unwrap();
+    }
+    let run = |part: &str| {
+        let output = node.bash(&["-c", &plan.script("65-repoint-clients/l-33-39", part, "workstation", "binaries_repoint_nodes")]);
+        assert!(!output.status.success());
+        [output.stdout, output.stderr].map(|bytes| String::from_utf8(bytes).unwrap())
+    };
+    let [printed, errors] = run("run");
+    assert_eq!(printed, "l-33-39: repointed\n", "{errors}");
+    assert!(errors.contains("l-33-40: expected an ssh connection") && errors.contains("found failures for l-33-40;"), "{errors}");
+    assert_ne!(node.files(), before);
+    assert_eq!(run("rollback")[0], "l-33-39: as before\n");
+    node.let_it_be("refuses", "kubelet");
+    let [_, errors] = run("run");
+    assert!(errors.contains("l-33-39: kubelet did not restart\nl-33-39: rolled back\n"), "{errors}");
+    assert_eq!(node.files(), before);
 }
 
 #[test]

@@ -75,9 +75,18 @@ fn etcd_moves_alone() {
     // Controllers run on, so nobody may be sent away from the API.
     let why = plan.step("65-repoint-clients/node-1")["words"]["why"].to_string();
     assert!(!why.contains("No controllers run"), "{why}");
-    let run = plan.part("45-repoint-control-plane/old", "run");
-    in_order(&run, &["tar -C / -czf", "systemctl restart --no-block kube-apiserver", "--job-mode=ignore-dependencies flanneld"]);
-    assert!(!run.contains("restart --no-block kube-controller"));
+    let step = "45-repoint-control-plane/old";
+    in_order(
+        &plan.calls(step, "run"),
+        &[
+            "old: binaries_backup_units ",
+            "old: binaries_apply_units ",
+            ":8080 kube-apiserver flanneld
+",
+        ],
+    );
+    let restart = plan.function(step, "run", "binaries_restart_api");
+    in_order(&restart, &["unit_restart \"$2\"", "restart --job-mode=ignore-dependencies \"$3\""]);
     assert!(plan.place("45-repoint-control-plane/old") < plan.place("80-swap-etcd/old-1"));
     assert!(plan.place("69-roll-dns/dns") < plan.place("80-swap-etcd/old-1"));
 }
@@ -119,7 +128,8 @@ fn five_members_are_replaced_by_five_others() {
     assert!(plan.place(first) < plan.place("80-swap-etcd/old-1") && plan.place("80-swap-etcd/old-5") < plan.place(last));
     let all = (21..=25).map(|last| format!("http://10.17.33.{last}:2379")).collect::<Vec<_>>().join(",");
     let script = plan.file(&format!("steps/{last}/repoint-node.sh"));
-    assert!(script.contains(&format!("FLANNEL_ETCD '{all}'")), "{script}");
+    assert!(script.lines().all(|line| line.len() <= 160), "{script}");
+    assert!(script.replace("'\\\n'", "").contains(&format!("FLANNEL_ETCD '{all}'")), "{script}");
     // Controllers run by then: nobody is sent anywhere but to further members.
     assert!(script.contains("files=(/etc/sysconfig/flanneld)"), "{script}");
     assert!(!plan.step(last)["words"]["why"].to_string().contains("No controllers run"));

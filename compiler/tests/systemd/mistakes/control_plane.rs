@@ -1,55 +1,36 @@
 //! Mistakes about the control plane: what stops and how, what starts and when, what a new one overwrites.
 
+use std::process::Command;
+
+use crate::confined::Confined;
 use crate::kubeadm::compiled::in_order;
 use crate::systemd::{SERVER, edited, example};
 
 const HAND_OVER: &str = "52-hand-over-control-plane/master-new";
 const CONTROLLERS: &str = "66-start-controllers/master-new";
+const NODES: &str = "\nl-33-39 Ready\nl-33-40 Ready\nl-33-41 Ready\n";
+const UNITS: [&str; 5] = ["kube-apiserver", "kube-controller", "kube-scheduler", "kube-proxy", "flanneld"];
 
 /// The document stops units that have no [Install]; they stay where anybody starts them again.
 #[test]
 fn the_units_of_the_old_master_are_put_aside_in_the_order_in_which_they_stop() {
-    let run = example().part(HAND_OVER, "run");
-    let (old, new) = run.split_once("writes no more").unwrap();
-    let stops = [
-        "\nretire kube-controller\nretire kube-scheduler\n",
-        "in kube-proxy flanneld; do",
-        "retire \"$unit\"",
-        "\nretire kube-apiserver\n",
+    let run = [
+        "master-old: binaries_retire kube-controller kube-scheduler kube-apiserver kube-proxy flanneld\n",
+        &format!("master-new: binaries_start_api {SERVER} kube-apiserver flanneld\n"),
+        "master-new: units_start kube-proxy\n",
     ];
-    in_order(old, &stops);
-    in_order(new, &["systemctl start --no-block flanneld", "systemctl start --no-block kube-apiserver", "/healthz"]);
-}
-
-/// What was put aside comes back by the way back alone, and goes for good with the machine's last role.
-#[test]
-fn what_was_put_aside_comes_back_or_goes() {
     let plan = example();
-    let rollback = plan.part(HAND_OVER, "rollback");
-    let back = ["bring_back kube-apiserver\n", "bring_back kube-controller\n", "bring_back kube-scheduler\n"];
-    in_order(&rollback, &[&["systemctl stop --job-mode=ignore-dependencies \"$unit\""], &back[..]].concat());
-    for unit in ["kube-apiserver", "kube-controller", "kube-scheduler", "kube-proxy", "flanneld"] {
-        let gone = format!("rm -f '/var/backups/replank/relocate-master/52-hand-over-control-plane.master-new.{unit}.service'");
-        assert!(plan.part("90-clean-up/master-old", "run").contains(&gone), "{unit}");
-    }
+    assert_eq!(plan.calls(HAND_OVER, "run"), run.concat());
+    in_order(
+        &plan.function(HAND_OVER, "run", "binaries_start_api"),
+        &[r#"in "${@:3}" "$2"; do"#, "start --no-block", "binaries_wait_for_api"],
+    );
 }
 
-/// Half of a control plane stops, and then the rest cannot: nothing stops before all are known to.
 #[test]
-fn a_unit_that_cannot_be_put_aside_is_refused_before_anything_stops() {
-    let run = example().part(HAND_OVER, "run");
-    in_order(&run, &["from where the plan cannot put it aside", "systemctl stop"]);
-    let (before, _) = run.split_once("systemctl stop").unwrap();
-    for unit in ["kube-apiserver", "kube-controller", "kube-scheduler", "kube-proxy", "flanneld"] {
-        assert!(before.contains(&format!("\nstands_where_known {unit}\n")), "{unit}: {before}");
-    }
-}
-
-/// A machine that does not answer is no proof that nothing runs on it.
-#[test]
-fn silence_is_no_proof_that_nothing_decides() {
-    let verify = example().part(HAND_OVER, "verify");
-    in_order(&verify, &["systemctl is-active $unit || true", "inactive | failed | unknown", "no answer about"]);
+fn the_rollback_stops_the_new_api_server_before_the_old_one_starts() {
+    let stop = "master-new: units_stop kube-proxy flanneld kube-apiserver\nmaster-new: assert_ports_free 8080\n";
+    in_order(&example().calls(HAND_OVER, "rollback"), &[stop, "master-old: binaries_reinstate "]);
 }
 
 /// Two API servers that write at once undo each other's work.
@@ -60,36 +41,43 @@ fn one_api_server_serves_at_every_step_and_none_while_it_moves() {
         assert_eq!(step["after"]["apiServers"].as_array().unwrap().len(), 1, "{}", step["id"]);
     }
     assert_eq!(plan.step(HAND_OVER)["during"]["apiServers"], 0);
-    let verify = plan.part(HAND_OVER, "verify");
-    in_order(&verify, &["the old API server still answers", "one API server, 3 nodes", "no controller runs"]);
-    assert!(plan.part("40-add-control-plane/master-new", "verify").contains("ready, and nothing runs"));
+    let moved = format!("binaries_assert_api_moved http://10.17.33.30:8080 {SERVER}\n");
+    let stopped = "on_machines master-old,master-new units_assert_stopped kube-controller kube-scheduler\n";
+    in_order(&plan.calls(HAND_OVER, "verify"), &[&moved, stopped]);
+    assert!(plan.file(&format!("steps/{HAND_OVER}/nodes")).ends_with(NODES));
+    assert_eq!(plan.calls("40-add-control-plane/master-new", "verify"), format!("master-new: units_assert_dormant {}\n", UNITS.join(" ")));
 }
 
 /// Nodes show Ready for as long as no controller looks: the document waits for what is already there.
 #[test]
 fn controllers_start_after_every_node_has_reported_anew() {
     let plan = example();
-    let before: Vec<_> = plan.steps().take(plan.place(CONTROLLERS)).collect();
-    for step in before.iter().filter(|step| step["id"] != HAND_OVER) {
-        let run = plan.part(step["id"].as_str().unwrap(), "run");
-        assert!(!run.contains("start kube-controller") && !run.contains("for unit in kube-controller"), "{}", step["id"]);
+    for step in plan.steps().take(plan.place(CONTROLLERS)) {
+        let run = plan.calls(step["id"].as_str().unwrap(), "run");
+        assert!(!run.lines().any(|call| call.contains("_start") && call.contains("kube-controller")), "{run}");
     }
-    let preconditions = plan.part(CONTROLLERS, "preconditions");
-    in_order(&preconditions, &["lastHeartbeatTime", "'l-33-39' 'l-33-40' 'l-33-41'", "before=$(reports)", "reported: all 3 nodes"]);
+    assert_eq!(plan.calls(CONTROLLERS, "preconditions"), "workstation: binaries_wait_for_reports nodes status\n");
+    assert!(plan.file(&format!("steps/{CONTROLLERS}/nodes")).ends_with(NODES));
     for batch in ["65-repoint-clients/l-33-39", "65-repoint-clients/l-33-41"] {
         assert!(plan.place(batch) < plan.place(CONTROLLERS));
-        assert!(plan.part(batch, "verify").contains("before=$(reports)"), "{batch}");
+        assert_eq!(plan.calls(batch, "verify"), "workstation: binaries_wait_for_reports machines status\n");
     }
 }
 
 /// Kubelets report their state every ten seconds, or every five minutes where they renew leases meanwhile.
 #[test]
 fn a_node_is_heard_of_by_what_its_release_writes_often() {
-    for (version, written) in
-        [("v1.13.12", "{.status.conditions[?(@.type==\"Ready\")].lastHeartbeatTime}"), ("v1.14.0", "{.spec.renewTime}")]
-    {
-        let preconditions = crate::systemd::at_release(version).part(CONTROLLERS, "preconditions");
-        assert!(preconditions.contains(written), "{version}");
+    // l-33-39 reports each time, l-33-40 is Ready with an old report, and l-33-41 reports that it is not Ready.
+    let reports = r#"printf '%s\n' "l-33-39 True $SECONDS" 'l-33-40 True 0' "l-33-41 False $SECONDS""#;
+    for (version, field) in [("v1.13.12", ".lastHeartbeatTime}"), ("v1.14.0", "{.spec.renewTime}")] {
+        let plan = crate::systemd::at_release(version);
+        let (folder, nodes) = (tempfile::tempdir().unwrap(), format!("steps/{CONTROLLERS}/nodes"));
+        std::fs::create_dir_all(folder.path().join(&nodes).parent().unwrap()).unwrap();
+        std::fs::write(folder.path().join(&nodes), plan.file(&nodes)).unwrap();
+        let fakes = format!("sleep() {{ SECONDS=$((SECONDS + 150)); }}\ntimeout() {{ [[ $* == *'{field}'* ]] && {reports}; }}\n");
+        let script = fakes + &plan.script(CONTROLLERS, "preconditions", "workstation", "binaries_wait_for_reports");
+        let output = Command::new("bash").args(["-c", &script]).current_dir(folder.path()).confined_output();
+        assert!(String::from_utf8_lossy(&output.stderr).ends_with("found none from l-33-40, l-33-41\n"), "{version}: {output:?}");
     }
 }
 
@@ -129,21 +117,20 @@ fn a_new_master_writes_nothing_into_etcd_and_nothing_outside_its_units() {
 #[test]
 fn programs_flags_and_keys_are_those_of_the_master_that_runs() {
     let plan = example();
-    let preconditions = plan.part("10-prepare/master-new", "preconditions");
-    for unit in ["kube-apiserver", "kube-controller", "kube-scheduler", "kube-proxy", "flanneld"] {
-        assert!(preconditions.contains(&format!("{unit} runs with flags that the spec does not know")), "{unit}");
+    let preconditions = plan.calls("10-prepare/master-new", "preconditions");
+    for unit in UNITS {
+        assert!(preconditions.contains(&format!("master-old: binaries_assert_flags {unit} moves ")), "{unit}");
     }
-    assert!(preconditions.contains("grep -qxF -e 'service-cluster-ip-range=172.16.0.0/13'"));
-    let run = plan.part("10-prepare/master-new", "run");
-    in_order(&run, &["sha256sum $file", "arrived broken", "0755 /usr/sbin/domeos/k8s/current/kube-apiserver"]);
-    assert!(run.contains("0755 /usr/sbin/domeos/flannel/current/flanneld"));
+    assert!(preconditions.contains(" service-cluster-ip-range=172.16.0.0/13\n"));
+    let copy = "binaries_copy master-old master-new 0755 /usr/sbin/domeos/k8s/current/kube-apiserver ";
+    in_order(&plan.calls("10-prepare/master-new", "run"), &[copy, " /usr/sbin/domeos/flannel/current/flanneld\n"]);
     let keyed = edited(&[(
         "service-cluster-ip-range: 172.16.0.0/13}",
         "service-cluster-ip-range: 172.16.0.0/13, service-account-key-file: /etc/k8s/sa.key}",
     )]);
-    assert!(keyed.part("10-prepare/master-new", "run").contains("0600 /etc/k8s/sa.key"));
-    assert!(keyed.part("20-back-up/control-plane", "run").contains("echo 'etc/k8s/sa.key'"));
-    assert!(keyed.part("40-add-control-plane/master-new", "preconditions").contains("test -r /etc/k8s/sa.key"));
+    assert!(keyed.calls("10-prepare/master-new", "run").contains("binaries_copy master-old master-new 0600 /etc/k8s/sa.key"));
+    assert!(keyed.calls("20-back-up/control-plane", "run").contains(",flanneld /etc/k8s/sa.key\n"));
+    assert!(keyed.calls("40-add-control-plane/master-new", "preconditions").contains("binaries_assert_readable /etc/k8s/sa.key"));
 }
 
 /// Each component says where the API server or etcd is in one file, and nowhere else.

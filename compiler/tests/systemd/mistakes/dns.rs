@@ -28,7 +28,7 @@ fn a_controller_that_was_rolled_before_loses_its_old_version() {
         ("kube2sky: {image", "kube2sky: {replicationController: kube2sky-v10, image"),
     ]);
     assert_eq!(again.documents(&format!("steps/{ROLL}/kube2sky.yaml"))[0]["metadata"]["name"], "kube2sky-v11");
-    assert!(again.part(ROLL, "run").contains(&format!("rolling-update kube2sky-v10 -f steps/{ROLL}/kube2sky.yaml")));
+    assert!(again.calls(ROLL, "run").contains("skydns_rolling_update default kube2sky-v10 kube2sky.yaml\n"));
 }
 
 /// kube2sky knows one member: it must be one of SkyDNS' and one that stays.
@@ -59,65 +59,54 @@ fn the_proof_looks_for_the_very_addresses_that_were_written() {
     ]);
     let given = turned.documents(&format!("steps/{ROLL}/kube2sky.yaml"))[0]["spec"]["template"]["spec"]["containers"][0]["args"][0].clone();
     assert_eq!(given, "--etcd-server=http://10.17.33.23:4012");
-    let verify = turned.part(ROLL, "verify");
-    assert!(verify.contains("case $args in *'--etcd-server=http://10.17.33.23:4012'*)"), "{verify}");
-    assert!(verify.contains("case $args in *'--machines=http://10.17.33.23:4012,http://10.17.33.22:4012,http://10.17.33.21:4012'*)"));
+    assert!(turned.file(&format!("steps/{ROLL}/skydns.yaml")).contains("--machines=http://10.17.33.23:4012,http://10.17.33.22:4012,"));
+    in_order(&turned.calls(ROLL, "verify"), &[" --etcd-server etcd-new-3\n", " --machines etcd-new-3,etcd-new-2,etcd-new-1\n"]);
 }
 
 /// With the version in its selector the Service would lead to nobody between the two.
 #[test]
 fn the_service_loses_the_version_before_anything_is_rolled() {
     let plan = example();
-    let run = plan.part(ROLL, "run");
-    in_order(
-        &run,
-        &[
-            "get svc skydns-svc",
-            r#"patch svc skydns-svc -p '{"spec":{"selector":{"version":null}}}'"#,
-            "it selects no version",
-            "rolling-update",
-        ],
-    );
-    in_order(&run, &["keep rc kube2sky", "keep rc skydns", "patch svc"]);
-    assert!(plan.part(ROLL, "verify").contains("get endpoints skydns-svc"));
+    let run =
+        ["skydns_back_up default skydns-svc kube2sky skydns\n", "skydns_select_all_versions default skydns-svc\n", "skydns_rolling_update"];
+    in_order(&plan.calls(ROLL, "run"), &run);
+    let select = plan.function(ROLL, "run", "skydns_select_all_versions");
+    in_order(&select, &[r#"patch svc "$2" -p '{"spec":{"selector":{"version":null}}}'"#, "skydns_selected_version", "|| fail"]);
+    assert!(plan.calls(ROLL, "verify").ends_with("skydns_assert_endpoints default skydns-svc\n"));
 }
 
 /// `kubectl rolling-update` is gone since v1.18: the old controller goes when the new one is ready, and never before.
 #[test]
 fn a_controller_is_rolled_by_the_words_of_its_release() {
-    let old = at_release("v1.17.17").part(ROLL, "run");
-    in_order(&old, &["rolling-update kube2sky -f steps/", "rolling-update skydns -f steps/"]);
-    let new = at_release("v1.18.0").part(ROLL, "run");
-    assert!(!new.contains("rolling-update"));
-    for (name, fresh) in [("kube2sky", "kube2sky-v10"), ("skydns", "skydns-v10")] {
-        in_order(
-            &new,
-            &[
-                &format!("apply -f steps/{ROLL}/{name}.yaml"),
-                &format!("get rc {fresh} -o jsonpath='{{.status.readyReplicas}}'"),
-                &format!("scale rc {name} --replicas=0"),
-                &format!("delete rc {name}\n"),
-            ],
-        );
+    let old = at_release("v1.17.17").calls(ROLL, "run");
+    in_order(&old, &["skydns_rolling_update default kube2sky kube2sky.yaml\n", "skydns_rolling_update default skydns skydns.yaml\n"]);
+    let new = at_release("v1.18.0");
+    assert!(!new.part(ROLL, "run").contains("rolling-update"));
+    for name in ["kube2sky", "skydns"] {
+        assert!(new.calls(ROLL, "run").contains(&format!("skydns_replace default {name} {name}.yaml {name}-v10 1\n")));
     }
+    in_order(
+        &new.function(ROLL, "run", "skydns_replace"),
+        &["apply -f", r#"skydns_is_ready "$1" "$4" "$5" || fail"#, r#"skydns_delete "$1" "$2""#],
+    );
 }
 
 /// The versions that the spec says of what runs are looked at before anything changes.
 #[test]
 fn the_first_step_proves_image_and_version_of_the_dns_and_that_kubectl_can_roll() {
-    let preconditions = example().part("10-prepare/workstation", "preconditions");
-    in_order(
-        &preconditions,
-        &["get rc kube2sky", "'pub.domeos.org/domeos/kube2sky:0.4'", "{.spec.selector.version}", "'v9'", "get rc skydns"],
-    );
-    assert!(preconditions.contains("kubectl rolling-update --help"));
+    let images =
+        "skydns_assert_as_specified default v9 kube2sky=pub.domeos.org/domeos/kube2sky:0.4 skydns=pub.domeos.org/domeos/skydns:1.5\n";
+    in_order(&example().calls("10-prepare/workstation", "preconditions"), &[images, "skydns_assert_rolling_update v1.2.4\n"]);
 }
 
 /// Controllers go back to what was kept, not to what somebody writes down again.
 #[test]
 fn the_way_back_uses_what_was_kept() {
-    let rollback = example().part(ROLL, "rollback");
-    in_order(&rollback, &["rc.kube2sky.yaml", "create -f \"$file\"", "delete rc kube2sky-v10", "rc.skydns.yaml", "delete rc skydns-v10"]);
+    let plan = example();
+    let restore = ["kube2sky", "skydns"].map(|name| format!("skydns_restore default {name} {name}-v10 app={name},version=v9 1\n"));
+    in_order(&plan.calls(ROLL, "rollback"), &[&restore[0], &restore[1], "skydns_restore_selector default skydns-svc\n"]);
+    let function = plan.function(ROLL, "rollback", "skydns_restore");
+    in_order(&function, &["/rc.$2.yaml", r#"create -f "$backup""#, "skydns_pods_run", r#"skydns_delete "$1" "$3""#]);
 }
 
 /// Nobody starts pods before controllers run, and no member leaves before the DNS is told.

@@ -34,12 +34,12 @@ fn flannel_is_restarted_without_docker() {
 #[test]
 fn one_step_tells_a_batch_and_names_those_that_were_not_told() {
     let plan = example();
-    let run = plan.part(BATCH, "run");
-    in_order(&run, &["script=steps/65-repoint-clients/l-33-39/repoint-node.sh", "timeout 450", "apply < \"$script\"", "xargs -P 10 -L 1"]);
-    in_order(&run, &["\nl-33-39 ssh ", "\nl-33-40 ssh ", "\nNODES\n", "not all nodes were repointed"]);
-    assert!(!run.contains("l-33-41"), "it is in the next batch");
-    assert_eq!(plan.step(BATCH)["run"][0]["expect"], "^repointed: all 2 nodes$");
-    assert!(plan.part(BATCH, "rollback").contains("undo < \"$script\""));
+    assert_eq!(plan.calls(BATCH, "run"), "workstation: binaries_repoint_nodes apply 10\n");
+    assert_eq!(plan.calls(BATCH, "rollback"), "workstation: binaries_repoint_nodes undo 10\n");
+    assert!(plan.function(BATCH, "run", "binaries_repoint_node").contains("timeout 450 "));
+    let machines = plan.file(&format!("steps/{BATCH}/machines"));
+    in_order(machines, &["\nl-33-39 10.17.33.39 ", "\nl-33-40 10.17.33.40 "]);
+    assert!(!machines.contains("l-33-41"), "it is in the next batch");
 }
 
 /// Both the API server and etcd are told in one go: no unit restarts twice.
@@ -61,9 +61,8 @@ fn three_hundred_nodes_are_six_steps_more_than_none() {
     let names: Vec<&str> = many.steps().filter_map(|step| step["id"].as_str()?.strip_prefix("65-repoint-clients/node-")).collect();
     assert_eq!(names, ["000", "050", "100", "150", "200", "250"], "a batch is called after its first node");
     // What lists nodes lists all, and is one file or command all the same.
-    let preconditions = many.part("66-start-controllers/master-new", "preconditions");
-    assert!(preconditions.contains("reported: all 300 nodes") && preconditions.contains("'node-299'"));
-    assert!(many.part("65-repoint-clients/node-250", "run").contains("\nnode-299 ssh "));
+    assert_eq!(many.file("steps/66-start-controllers/master-new/nodes").matches("\nnode-").count(), 300);
+    assert!(many.file("steps/65-repoint-clients/node-250/machines").contains("\nnode-299 "));
 }
 
 #[test]
