@@ -68,15 +68,14 @@ etcd2_assert_client_url() {
   [ "$found" = "$expected" ] || fail "the etcd member of $1 to have the client URL $expected" "${found:-none}"
 }
 
-# etcd2_save_keys FILE QUORUM: saves all keys as JSON. QUORUM is `true` or `false`.
+# etcd2_save_keys FILE: saves all keys as JSON.
 etcd2_save_keys() {
-  save_output "$1" etcd2_get "$THIS_HOST" "/v2/keys/?recursive=true&sorted=true&quorum=$2" 300
+  save_output "$1" etcd2_get "$THIS_HOST" "/v2/keys/?recursive=true&sorted=true&quorum=true" 300
   assert_files "$1"
 }
 
-# etcd2_snapshot [false]: saves all keys before a membership change. With `false` it needs no quorum, which a single member loses as soon as a
-# second one is registered.
-etcd2_snapshot() { etcd2_save_keys "$(backup_directory)/etcd-before-${PLAN_STEP//\//.}.json" "${1:-true}"; }
+# etcd2_snapshot: saves all keys before a membership change.
+etcd2_snapshot() { etcd2_save_keys "$(backup_directory)/etcd-before-${PLAN_STEP//\//.}.json"; }
 
 # etcd2_back_up: archives the output of `etcdctl backup` and the keys, at the start of a migration.
 etcd2_back_up() {
@@ -86,7 +85,7 @@ etcd2_back_up() {
   rm -rf -- "$copy.part"
   timeout 300 env -i ETCDCTL_API=2 "$PLAN_ETCD_BIN/etcdctl" backup --data-dir "$PLAN_ETCD_DATA_DIR" --backup-dir "$copy.part" ||
     fail "a copy of $PLAN_ETCD_DATA_DIR" 'the error above'
-  etcd2_save_keys "$copy.part/keys.json" true
+  etcd2_save_keys "$copy.part/keys.json"
   [ -n "$(find "$copy.part/member/wal" -name '*.wal' -size +0)" ] || fail "a write-ahead log in $copy.part" 'none, or an empty one'
   save_output "$copy.tar.gz" tar -C "$copy.part" -czf - .
   rm -rf -- "$copy.part"

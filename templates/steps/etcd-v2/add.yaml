@@ -7,10 +7,9 @@ risk:
   en: "The v2 API has no learners: the new member counts for quorum as soon as it is registered, before it has started."
   zh: "v2 API 没有 learner：新成员从注册的那一刻起就计入法定人数（quorum），即使尚未启动。"
 preconditions:
-  - note: {en: "{% if etcd.voters.count > 1 %}All members are healthy, and no{% else %}No{% endif %} other membership change is in progress", zh: "{% if etcd.voters.count > 1 %}所有成员状态健康，且{% endif %}没有其他正在进行的成员变更"}
+  - note: {en: "All members are healthy voters, and no other membership change is in progress", zh: "所有成员都是健康的投票成员，且没有其他正在进行的成员变更"}
     on: "{{ etcd.witness.name }}"
-    call: |-
-      {{ 'etcd_assert_voters' if etcd.voters.count == 1 else 'etcd2_assert_healthy' }} {{ etcd.voters | names }} {{ here.name }}
+    call: etcd2_assert_healthy {{ etcd.voters | names }} {{ here.name }}
     timeoutSeconds: 60
     retryEverySeconds: 5
   - note: {en: "The data directory is empty", zh: "数据目录为空"}
@@ -23,7 +22,7 @@ preconditions:
 run:
   - note: {en: "Save all keys before the change", zh: "变更前保存全部键"}
     on: "{{ etcd.witness.name }}"
-    call: etcd2_snapshot{{ ' false' if etcd.voters.count == 1 }}
+    call: etcd2_snapshot
     timeoutSeconds: 600
   - note: {en: "Create the data directory", zh: "创建数据目录"}
     on: "{{ here.name }}"
