@@ -5,7 +5,7 @@ why:
 preconditions:
   - note: {en: "The cluster has no node with this name or address", zh: "集群中没有同名或同地址的节点"}
     on: workstation
-    call: k3s_assert_unknown_node {{ here.name }}
+    call: node_assert_unknown {{ here.name }}
     timeoutSeconds: 60
     retryEverySeconds: 5
   - note: {en: "No older Kubernetes is installed", zh: "没有旧的 Kubernetes 残留"}
