@@ -31,7 +31,7 @@ type Needs = BTreeMap<(Role, bool, String), Arc<[Thing]>>;
 struct Read {
     /// Path and text of the files of the plan that the command reads.
     files: Vec<(String, String)>,
-    effects: Effects,
+    result: (Effects, usize),
 }
 
 /// What a command may look up.
@@ -49,35 +49,46 @@ impl Site<'_> {
         self.known.needs.lock().unwrap().entry((role, is_later, machine.to_owned())).or_insert_with(find).clone()
     }
 
-    pub fn effects(&self, command: &Command, facts: &[Fact]) -> Effects {
+    pub fn effects(&self, command: &Command) -> Effects {
+        self.read(command, &[], &[]).0
+    }
+
+    /// The effects, and the number of conditions for which a choice is possible.
+    fn read(&self, command: &Command, facts: &[Fact], choices: &[bool]) -> (Effects, usize) {
         let text = command.call.as_ref().map_or_else(|| command.shell.clone(), |call| call.join("\0") + settings_of(&command.shell));
-        let key = format!("{text}\0{}{facts:?}", command.on);
+        let key = format!("{text}\0{}{facts:?}{choices:?}", command.on);
         let is_same = |read: &&Read| read.files.iter().all(|(path, text)| self.files.get(path) == Some(text));
         if let Some(read) = self.known.commands.lock().unwrap().get(&key).and_then(|all| all.iter().find(is_same)) {
-            return read.effects.clone();
+            return read.result.clone();
         }
-        let (walk, shared) = (Walk::of(command, self, facts), Arc::new(command.clone()));
+        let (walk, shared) = (Walk::of(command, self, facts, choices), Arc::new(command.clone()));
         let mut effects = Effects::new();
         for call in &walk.calls {
-            let acts =
-                if self.kills_pods(command, facts, call) { vec![Act::EndsPods] } else { acts::of(call, &Settings { plan: self.plan }) };
+            let acts = if self.kills_pods(command, call) { vec![Act::EndsPods] } else { acts::of(call, &Settings { plan: self.plan }) };
             effects.extend(acts.into_iter().map(|act| Arc::new(Effect { command: shared.clone(), call: call.clone(), act })));
         }
         let files = walk.files.iter().map(|path| (path.clone(), self.files[path].clone())).collect();
-        self.known.commands.lock().unwrap().entry(key).or_default().push(Read { files, effects: effects.clone() });
-        effects
+        self.known.commands.lock().unwrap().entry(key).or_default().push(Read { files, result: (effects.clone(), walk.choices.1) });
+        (effects, walk.choices.1)
     }
 
     /// Whether the call kills processes of /proc, and none whose cgroup is not that of a pod.
-    fn kills_pods(&self, command: &Command, facts: &[Fact], call: &Call) -> bool {
+    fn kills_pods(&self, command: &Command, call: &Call) -> bool {
         let no_pod = || [Fact { command: "*: grep -qs kubepods /proc/[0-9]*/cgroup".into(), answer: Answer::Fails }];
-        call.words == ["kill", "-9", "[0-9]*"] && !Walk::of(command, self, &[facts, &no_pod()].concat()).calls.contains(call)
+        call.words == ["kill", "-9", "[0-9]*"] && !Walk::of(command, self, &no_pod(), &[]).calls.contains(call)
     }
 
     /// Whether the command does not have this effect where the facts hold, nor a new one in its place.
     pub fn prevents(&self, facts: &[Fact], effect: &Effect) -> bool {
+        self.prevents_after(facts, &[], effect)
+    }
+
+    /// Where reading all branches together leaves that open, it must hold for both results of the next condition.
+    fn prevents_after(&self, facts: &[Fact], choices: &[bool], effect: &Effect) -> bool {
         let is_same = |one: &Effect, other: &Effect| one.call.on == other.call.on && one.act == other.act;
-        let usual = self.effects(&effect.command, &[]);
-        self.effects(&effect.command, facts).iter().all(|left| !is_same(left, effect) && usual.iter().any(|usual| is_same(left, usual)))
+        let (usual, (left, conditions)) = (self.effects(&effect.command), self.read(&effect.command, facts, choices));
+        let after = |choice| self.prevents_after(facts, &[choices, &[choice]].concat(), effect);
+        left.iter().all(|left| !is_same(left, effect) && usual.iter().any(|usual| is_same(left, usual)))
+            || (choices.len() < conditions.min(8) && after(false) && after(true))
     }
 }

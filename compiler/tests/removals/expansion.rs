@@ -57,16 +57,15 @@ impl Walk<'_> {
         if let Some(list) = word.strip_prefix('(').and_then(|list| list.strip_suffix(')')) {
             return shell::elements(list).iter().flat_map(|word| self.fields(word)).collect();
         }
+        if let Some(commands) = word.strip_prefix('<') {
+            self.text(&format!("${commands}"));
+            return vec!["/dev/fd/63".to_owned()];
+        }
         if word.as_bytes().contains(&b',') {
             alternatives(word).iter().flat_map(|word| self.expand(word, true)).collect()
         } else {
             self.expand(word, true)
         }
-    }
-
-    /// A here-document with expansions.
-    pub fn document(&mut self, text: &str) -> String {
-        self.text(&format!("\"{}\"", text.replace('"', "\\\"")))
     }
 
     /// A pattern of `case`, `[[` or `${name%…}`, with its unquoted wildcards marked.
@@ -175,6 +174,9 @@ impl Walk<'_> {
         let mut found = self.value(name);
         if let Some((index, after)) = rest.strip_prefix('[').and_then(|rest| rest.split_once(']')) {
             rest = after;
+            if index.contains('{') {
+                return UNKNOWN.to_owned();
+            }
             if index != "@" {
                 let machine = self.site.plan.machines.get(&plain(&self.text(index))).filter(|_| name == "PLAN_MACHINES");
                 found = machine.map_or(UNKNOWN, |machine| &machine.address).to_owned();
@@ -228,8 +230,12 @@ pub fn wildcards(text: &str) -> String {
 
 /// Whether a value matches any alternative of a pattern, if that is known.
 pub fn is_match(pattern: &str, value: &str) -> Option<bool> {
-    let is_known = pattern.chars().eq([ANY]) || (is_certain(value) && is_certain(pattern));
-    is_known.then(|| pattern.split(ELEMENT).any(|one| matches(one, value)))
+    if pattern.chars().eq([ANY]) || (is_certain(value) && is_certain(pattern)) {
+        return Some(pattern.split(ELEMENT).any(|one| matches(one, value)));
+    }
+    // A first word that is known may differ already.
+    let (first, _) = value.split_once(' ').filter(|(first, _)| is_certain(first) && is_certain(pattern))?;
+    (!pattern.starts_with(first) && !pattern.contains(|character: char| character.is_ascii_control())).then_some(false)
 }
 
 pub fn matches(pattern: &str, text: &str) -> bool {

@@ -183,7 +183,7 @@ impl Walk<'_> {
     fn choose<T>(&mut self, branches: &[(T, List)], otherwise: &[Statement], holds: impl Fn(&mut Self, &T) -> Option<bool>) {
         let (mut paths, mut last) = (Paths::new(), otherwise);
         for (condition, body) in branches {
-            match holds(self, condition) {
+            match holds(self, condition).or_else(|| self.choice(body)) {
                 _ if !self.is_reached => return self.join(&paths),
                 Some(true) => {
                     last = body;
@@ -198,6 +198,13 @@ impl Walk<'_> {
         }
         self.possibly(&mut paths, |walk| walk.branch(last));
         self.join(&paths);
+    }
+
+    /// What such a branch prints may decide a later condition, so it can be followed alone.
+    fn choice(&mut self, body: &List) -> Option<bool> {
+        body.last().filter(|last| last.text.starts_with("echo ") || last.text.starts_with("return"))?;
+        self.choices.1 += 1;
+        self.choices.0.get(self.choices.1 - 1).copied()
     }
 
     fn branch(&mut self, body: &[Statement]) {

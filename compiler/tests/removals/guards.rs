@@ -55,14 +55,15 @@ impl Taken<'_> {
     }
 }
 
-/// An unstarted member has no data that was used. A member list that cannot be read proves nothing.
+/// An unstarted member has no data that was used. A member list that cannot be read proves nothing, and neither does the state of another member.
 fn is_no_member(taken: &Taken<'_>) -> bool {
     let settings = Settings { plan: taken.site.plan };
-    let url = settings.peer_url(taken.on);
-    let list = Prints(format!("member:{url}, started, {}, {url}, , false\n", taken.on));
+    let row = |name: &str, state| format!("member:{0}, {state}, {name}, {0}, , false\n", settings.peer_url(name));
+    let own = row(taken.on, "started");
+    let others: String = taken.site.plan.machines.keys().filter(|name| *name != taken.on).map(|name| row(name, "unstarted")).collect();
     let database = format!("{}/member/snap/db", settings.cluster().etcd.data_dir);
     let holds = |answer| taken.never_with(&database, &[Fact { command: "*etcdctl *member list".into(), answer }]);
-    taken.role == Role::Member && holds(list) && holds(Fails)
+    taken.role == Role::Member && [Prints(others + &own), Prints(own), Fails].into_iter().all(holds)
 }
 
 fn replaces_nothing(taken: &Taken<'_>) -> bool {
@@ -78,12 +79,14 @@ fn has_not_joined(taken: &Taken<'_>) -> bool {
 fn does_not_serve(taken: &Taken<'_>) -> bool {
     let Some(machine) = taken.site.plan.machines.get(taken.on) else { return false };
     let ready = Fact { command: format!("*: kubectl *//{}:*/readyz", machine.address), answer: Prints("ok".into()) };
-    matches!(taken.role, Role::Server | Role::Node) && taken.effect.command.shell.contains("$(seq 12)") && taken.never_if(&[ready])
+    let waits = Fact { command: "*: wait_until 60 *".into(), answer: Succeeds };
+    matches!(taken.role, Role::Server | Role::Node) && taken.never_if(&[ready]) && taken.never_if(&[waits])
 }
 
 fn was_not_enabled(taken: &Taken<'_>) -> bool {
     let Act::Disables(unit) = &taken.effect.act else { return false };
-    taken.never_with(&format!("/var/backups/replank/{}/*.{unit}.enabled", taken.site.plan.migration), &[])
+    let record = format!("cat /var/backups/replank/{}/*.enabled", taken.site.plan.migration);
+    [Prints(unit.clone()), Fails].into_iter().all(|answer| taken.never_if(&[taken.here(&record, answer)]))
 }
 
 /// k3s then finds its data on that disk, as after a boot. Any other folder could contain data of its own.
@@ -92,8 +95,6 @@ fn is_mounted_again(taken: &Taken<'_>) -> bool {
     taken.effect.act == Act::Mounts(folder.into()) && taken.never_if(&[taken.here(&format!("mountpoint -q {folder}"), Succeeds)])
 }
 
-/// The mark counts whichever run has written the configuration of the join.
 fn has_failed_to_join(taken: &Taken<'_>) -> bool {
-    let holds = |answer| taken.never_with("/etc/kubernetes/replank/joined", &[taken.here("made_in_this_run *", answer)]);
-    matches!(taken.role, Role::Server | Role::Node) && holds(Succeeds) && holds(Fails)
+    matches!(taken.role, Role::Server | Role::Node) && taken.never_with("/etc/kubernetes/replank/joined", &[])
 }

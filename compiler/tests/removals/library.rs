@@ -1,4 +1,4 @@
-//! Functions: those of the bash library, their local variables, and the two that run a command on other machines.
+//! Functions: those of the bash library, their local variables, and those that run a command in another shell.
 
 use std::collections::BTreeMap;
 use std::rc::Rc;
@@ -28,10 +28,11 @@ pub fn settings_of(script: &str) -> &str {
 
 impl<'a> Walk<'a> {
     /// Follows a command to its end.
-    pub fn of(command: &document::Command, site: &'a Site<'a>, facts: &'a [Fact]) -> Self {
+    pub fn of(command: &document::Command, site: &'a Site<'a>, facts: &'a [Fact], choices: &'a [bool]) -> Self {
         let scope = Scope { input: UNKNOWN.into(), ..Scope::default() };
+        let (choices, status) = ((choices, 0), None);
         let (answers, calls, files, locals, printed, ended) = Default::default();
-        let mut walk = Self { site, facts, answers, calls, files, scope, locals, printed, status: None, is_reached: true, ended };
+        let mut walk = Self { site, facts, answers, choices, calls, files, scope, locals, printed, status, is_reached: true, ended };
         if let Some(call) = &command.call {
             let settings = settings_of(&command.shell).split_inclusive('\n').filter(|line| !line.starts_with("declare "));
             walk.list(&parse(&settings.collect::<String>()));
@@ -66,6 +67,7 @@ impl<'a> Walk<'a> {
         match name.as_str() {
             _ if self.is_answered(words) => {}
             "into_machine" => self.on_machine(&plain(&arguments[0]), true, |walk| walk.run(&arguments[1..], Vec::new())),
+            "link_call" if arguments[0] == "workstation" => self.printed_by(|walk| walk.printed = library::call_line(&arguments[1..])),
             "for_each_machine" => {
                 let rows = self.file(&arguments[0]).unwrap_or_else(|| UNKNOWN.into());
                 for name in rows.lines().filter(|row| !row.starts_with('#')).filter_map(|row| row.split(' ').next()) {

@@ -140,7 +140,7 @@ struct Moment<'a> {
 
 impl Moment<'_> {
     fn read(&self, commands: &[Command]) -> Effects {
-        commands.iter().flat_map(|command| self.site.effects(command, &[])).collect()
+        commands.iter().flat_map(|command| self.site.effects(command)).collect()
     }
 
     /// `run` is what the step has done before it is taken back.

@@ -77,9 +77,12 @@ fn accepting<T>(spec: &mut Value, compile: impl Fn(&SourceFile) -> Result<T, Ref
 
 /// The plan of one cluster and one combination, by their names.
 pub fn plan(cluster: &str, combination: &str) -> Tree {
+    planned(&mut spec_of(cluster, combination)).expect("a plan").tree
+}
+
+fn spec_of(cluster: &str, combination: &str) -> Value {
     let cluster = clusters::all().into_iter().find(|known| known.name == cluster).expect("a cluster of this name");
-    let mut spec = combinations::of(&cluster).into_iter().find(|known| known.name == combination).expect("a combination of this name").spec;
-    planned(&mut spec).expect("a plan").tree
+    combinations::of(&cluster).into_iter().find(|known| known.name == combination).expect("a combination of this name").spec
 }
 
 /// So many combinations are named for each kind of loss.

@@ -2,11 +2,11 @@
 
 use replank::render::library::functions;
 
-use super::guards::GUARDS;
 use super::losses::Part;
 use super::reader::Stage;
 
 const STACKED: &str = "kubeadm, stacked etcd, HAProxy";
+const KUBEAN: &str = "kubean, etcd on machines of its own";
 const DATA: &str = "/var/lib/etcd/member";
 
 fn has(lost: &[String], thing: &str) -> bool {
@@ -35,6 +35,7 @@ fn settings_and_arguments_select_what_is_removed() {
     assert!(has(&lost("a", "kubeadm_delete_pki other ca.key"), "ca.key"));
     assert_eq!(lost("a", "kubeadm_delete_pki other"), [""; 0]);
     assert!(has(&lost("workstation", "on_machine e2 etcd_remove_member e1 e2"), "its entry in the list of members"));
+    assert_eq!(lost("e2", "etcd_remove_member w1 e2"), [""; 0]);
 }
 
 #[test]
@@ -83,7 +84,7 @@ fn etcd_data_is_deleted_only_after_the_membership_check() {
         ["etcd_assert_not_member", r#"machine_host "$1""#, r#"machine_host "$THIS_HOST""#],
         ["etcd_assert_not_member", "PEER_PORT", "CLIENT_PORT"],
         ["etcd_assert_not_member", r#"fail "$1"#, r#"echo "$1"#],
-        ["etcd_assert_not_member", "member list)", "member list || echo none)"],
+        ["etcd_assert_not_member", r#"_members" "$2")"#, r#"_members" "$2" || echo none)"#],
     ];
     let stage = Stage::new(STACKED, "nothing → control plane");
     assert_guarded(&stage, ["40-add-control-plane/x", "workstation", "stacked_reset x a", DATA], &faults);
@@ -125,33 +126,44 @@ fn k3s_keeps_its_token_and_its_disk() {
     assert_guarded(&stage, ["60-add-workers/x", "x", "k3s_remount", "/var/lib/rancher/k3s/agent"], &[disk]);
 }
 
-/// For the guards of inline shell: cluster, combination, step, machine, and a harmless command.
-#[track_caller]
-fn assert_inline([cluster, combination, step, on, shell]: [&str; 5], faults: &[[&str; 2]]) {
-    let stage = Stage::new(cluster, combination);
-    assert_eq!(stage.lost(step, Part::Run, on, shell), [""; 0], "{shell}");
-    for [part, other] in faults {
-        assert!(!stage.lost(step, Part::Run, on, &shell.replace(part, other)).is_empty(), "`{other}` for `{part}` in {shell}");
-    }
+#[test]
+fn kubespray_clears_only_a_member_without_data() {
+    let faults = [
+        ["kubespray_clear_failed_member", "!= *' unstarted '*", "== *' unstarted '*"],
+        ["kubespray_clear_failed_member", r#"state "$2""#, r#"state "$3""#],
+        ["kubespray_clear_failed_member", r#"data=$(on_machine "$2""#, r#"data=$(on_machine "$3""#],
+        ["kubespray_clear_failed_member", "data'; return 0", "data'"],
+        ["kubespray_clear_failed_member", "data_state)", "data_state || echo absent)"],
+        ["kubespray_member_data_state", "snap/db", "other"],
+    ];
+    let stage = Stage::new(KUBEAN, "nothing → member of etcd");
+    assert_guarded(&stage, ["30-grow-etcd/x", "workstation", "kubespray_clear_failed_member join x e1 e1", DATA], &faults);
 }
 
 #[test]
-fn guards_of_inline_shell_protect_only_what_they_check() {
-    assert_eq!(GUARDS.len(), 7, "each guard has planted faults in this file");
-    let kubean = "kubean, etcd on machines of its own";
-    let no_data = r#"members=$(etcdctl member list)
-read -r id state <<< "$(awk -F', ' -v own='https://192.0.2.19:2380' '$4 == own { print $1, $2 }' <<< "$members")"
-if [ "$state" != unstarted ]; then
-  found=$(ssh root@192.0.2.19 'if test -e /var/lib/etcd/member/snap/db; then echo there; else echo gone; fi' || true)
-  case $found in there) exit 0 ;; gone) ;; *) exit 1 ;; esac
-fi
-ssh root@192.0.2.19 'systemctl stop etcd; rm -rf /var/lib/etcd/member'"#;
-    let faults = [["!= unstarted", "= unstarted"], ["snap/db", "wal"], ["exit 0", ":"], ["exit 1", ":"], ["19 'if", "14 'if"]];
-    assert_inline([kubean, "nothing → member of etcd", "30-grow-etcd/x", "workstation", no_data], &faults);
-    let not_ready = "for _ in $(seq 12); do\n  answer=$(kubectl --server=https://192.0.2.19:6443 get --raw=/readyz || true)\n\
-                     [ \"$answer\" != ok ] || exit 0\ndone\nrm -f /etc/kubernetes/manifests/*";
-    assert_inline([kubean, "nothing → control plane", "40-add-control-plane/x", "x", not_ready], &[["2.19", "2.11"], ["seq 12", "seq 1"]]);
-    let disable = "[ -e /var/backups/replank/combination/45.kube-scheduler.enabled ] || systemctl disable kube-scheduler";
-    let systemd = ["binaries under systemd", "nothing → member of etcd", "45-repoint-control-plane/m", "m", disable];
-    assert_inline(systemd, &[["scheduler.enabled", "proxy.enabled"]]);
+fn kubespray_clears_only_a_failed_join() {
+    let worker = [
+        ["kubespray_join_state", r#""$2" kubespray_kubelet_state"#, "w1 kubespray_kubelet_state"],
+        ["kubespray_join_state", "runs'; return 0", "runs' >&2"],
+        ["kubespray_kubelet_state", "kubelet.conf", "admin.conf"],
+    ];
+    let call = ["60-add-workers/x", "workstation", "kubespray_clear_failed_join join x", "kubelet.conf"];
+    assert_guarded(&Stage::new(KUBEAN, "nothing → worker"), call, &worker);
+    let server = [
+        ["kubespray_join_state", r#"ready "$3""#, "ready https://192.0.2.11:6443"],
+        ["kubespray_join_state", "wait_until 60", "wait_until 5"],
+        ["kubespray_api_is_ready", "= ok", "= yes"],
+    ];
+    let call =
+        ["40-add-control-plane/x", "workstation", "kubespray_clear_failed_join join x https://192.0.2.19:6443", "kube-apiserver.yaml"];
+    assert_guarded(&Stage::new(KUBEAN, "nothing → control plane"), call, &server);
+}
+
+#[test]
+fn a_unit_that_was_enabled_stays_enabled() {
+    let faults =
+        [["binaries_restore_units", r#"-e "$unit""#, "-e other"], ["binaries_restore_units", "enabled)\")", "enabled)\" || true)"]];
+    let shell = "made_by_plan() { false; }\nbinaries_restore_units kube-scheduler url kube-apiserver";
+    let call = ["45-repoint-control-plane/m", "m", shell, "kube-scheduler.service"];
+    assert_guarded(&Stage::new("binaries under systemd", "nothing → member of etcd"), call, &faults);
 }

@@ -64,6 +64,8 @@ pub struct Walk<'a> {
     pub facts: &'a [Fact],
     /// How often a fact has applied.
     pub answers: usize,
+    /// The assumed results of the first conditions that select what is printed or returned, and how many such conditions were met.
+    pub choices: (&'a [bool], usize),
     pub calls: Vec<Call>,
     /// The paths that were looked up among the files of the plan.
     pub files: Vec<String>,
@@ -106,11 +108,11 @@ impl Walk<'_> {
                 Redirect::Write(word) => writes.push(plain(&self.text(word))),
                 Redirect::Append => {}
                 Redirect::Read(word) => {
-                    let path = self.text(word);
+                    let path = self.fields(word).concat();
                     (input, is_step_file) = (Some(self.file(&path).unwrap_or_else(|| UNKNOWN.into())), path.starts_with("steps/"));
                 }
                 Redirect::HereString(word) => input = Some(self.text(word) + "\n"),
-                Redirect::HereDocument { text, expands } => input = Some(if *expands { self.document(text) } else { text.clone() }),
+                Redirect::HereDocument { text, expands } => input = Some(if *expands { UNKNOWN.into() } else { text.clone() }),
             }
         }
         let (outer, printed) = (self.scope.clone(), self.printed.len());
@@ -139,7 +141,9 @@ impl Walk<'_> {
         self.status = Some(true);
         match written.get(assigned).map(String::as_str) {
             None => {
-                written.iter().for_each(|word| self.assign(word));
+                for word in written {
+                    self.assign(word);
+                }
                 self.redirected(":", &[], writes);
             }
             Some(keyword @ ("local" | "export" | "readonly")) => {
@@ -235,7 +239,11 @@ impl Walk<'_> {
             }
             "sh" | "bash" => self.script(rest),
             "ssh" => self.ssh(words),
-            "xargs" => self.for_each(words),
+            "xargs" => {
+                let arguments = self.scope.input.split_whitespace().map(str::to_owned);
+                self.program(&words::xargs(words).iter().cloned().chain(arguments).collect::<Vec<_>>(), Vec::new());
+                self.status = None;
+            }
             _ => return self.external(program, words, writes),
         }
         self.redirected(":", &[], writes);
@@ -277,6 +285,10 @@ impl Walk<'_> {
         let (line, later) = input.split_once('\n').unwrap_or((&input, ""));
         let names: Vec<&String> = words.iter().filter(|word| !word.starts_with('-') && !word.is_empty()).collect();
         let mut rest = line.trim();
+        if words.iter().any(|word| word == "-a") {
+            self.status = None;
+            return self.set(names[0], rest.split_whitespace().collect::<Vec<_>>().join(ELEMENT));
+        }
         for (at, name) in names.iter().enumerate() {
             let (word, after) = rest.split_once(char::is_whitespace).filter(|_| at + 1 < names.len()).unwrap_or((rest, ""));
             self.set(name, if word.is_empty() && line.contains(UNKNOWN) { UNKNOWN } else { word }.to_owned());
@@ -309,15 +321,6 @@ impl Walk<'_> {
         let host = host.rsplit('@').next().unwrap_or_default().trim_matches(['[', ']']);
         let machine = self.site.plan.machines.iter().find(|(_, machine)| machine.address == host);
         self.on_machine(machine.map_or(UNKNOWN, |(name, _)| name), false, |walk| walk.list(&parse(&text)));
-    }
-
-    fn for_each(&mut self, words: &[String]) {
-        let (command, a_line_each) = words::xargs(words);
-        let input = self.scope.input.clone();
-        for line in if a_line_each { input.lines().collect() } else { vec![&*input] } {
-            self.program(&command.iter().cloned().chain(line.split_whitespace().map(str::to_owned)).collect::<Vec<_>>(), Vec::new());
-        }
-        self.status = None;
     }
 
     /// A subshell whose output is that of this shell.

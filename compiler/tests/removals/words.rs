@@ -66,28 +66,29 @@ pub fn ssh(words: &[String]) -> (&str, String) {
     (words.get(at).map_or("", String::as_str), words.get(at + 1..).unwrap_or_default().join(" "))
 }
 
-/// The command, and whether it runs once for each line.
-pub fn xargs(words: &[String]) -> (&[String], bool) {
+/// The command that xargs runs.
+pub fn xargs(words: &[String]) -> &[String] {
     let mut at = 1;
     while let Some(word) = words.get(at).filter(|word| word.starts_with('-')) {
         at += if ["-P", "-L", "-n", "-I", "-d"].contains(&word.as_str()) { 2 } else { 1 };
     }
-    (words.get(at..).unwrap_or_default(), words[..at].iter().any(|word| word == "-L"))
+    words.get(at..).unwrap_or_default()
 }
 
 /// What a program prints, and whether it succeeds, as far as that is known.
 pub fn output(program: &str, words: &[String], walk: &mut Walk<'_>) -> (String, Option<bool>) {
     let (last, input) = (words[words.len() - 1].as_str(), walk.scope.input.clone());
     let option = words.get(1).map_or("", String::as_str);
+    if words[..words.len() - 1] == ["grep", "-qxF", "-e"] && is_certain(last) && is_certain(&input) {
+        return (String::new(), Some(input.lines().any(|line| line == last)));
+    }
     let exact = match program {
         "printf" if option != "-v" => Some(printed(option, &words[2..])),
         "cat" => walk.file(last).or_else(|| (words.len() == 1).then(|| input.to_string())),
-        "seq" if words.len() == 2 && last.parse().is_ok_and(|count: u32| count > 0) => Some("1\n2\n".to_owned()),
         "sed" if last == "s/.*:.*/[&]/" => Some(if input.contains(':') { format!("[{}]\n", input.trim_end()) } else { input.to_string() }),
         "sed" if last == "s|^/||" => Some(input.split_inclusive('\n').map(|path| path.trim_start_matches('/')).collect()),
-        "grep" if option == "-v" && words[2] == "^#" => {
-            walk.file(last).map(|text| text.split_inclusive('\n').filter(|line| !line.starts_with('#')).collect())
-        }
+        // Converts the member list of the v2 API, which facts have in the format of v3 already.
+        "awk" if is_certain(&input) && words.iter().any(|word| word == "OFS=, ") => Some(input.to_string()),
         "awk" if is_certain(&input) => member_columns(words, &input),
         _ => None,
     };
@@ -99,19 +100,19 @@ pub fn output(program: &str, words: &[String], walk: &mut Walk<'_>) -> (String, 
         || option.starts_with("-q")
         || words.iter().any(|word| word == "--quiet");
     let words: Vec<String> = words.iter().map(|word| plain(word)).collect();
-    let text = estimate(program, &words, &plain(&input), walk).map(|text| guessed(text.trim_end()) + "\n");
+    let text = estimate(program, &words, &plain(&input)).map(|text| guessed(text.trim_end()) + "\n");
     (text.unwrap_or_else(|| if is_silent { String::new() } else { format!("{UNKNOWN}\n") }), None)
 }
 
 /// The peer URL by which awk looks a member up.
 fn peer_url(words: &[String]) -> Option<&str> {
-    words.iter().find_map(|word| word.strip_prefix("own=").or_else(|| word.strip_prefix("url=")))
+    words.iter().find_map(|word| word.strip_prefix("url="))
 }
 
 /// The columns of one member in a known member list.
 fn member_columns(words: &[String], list: &str) -> Option<String> {
     let (condition, columns) = words.last()?.strip_suffix(" }")?.split_once(" { print ")?;
-    let url = peer_url(words).filter(|url| is_certain(url) && ["$4 == own", "$4 == url"].contains(&condition))?;
+    let url = peer_url(words).filter(|url| is_certain(url) && condition == "$4 == url")?;
     let mut rows = list.lines().map(|line| line.split(", ").collect::<Vec<_>>());
     let Some(row) = rows.find(|row| row.get(3) == Some(&url)) else { return Some(String::new()) };
     let column = |name: &str| row.get(name.strip_prefix('$')?.parse::<usize>().ok()? - 1).copied();
@@ -119,11 +120,9 @@ fn member_columns(words: &[String], list: &str) -> Option<String> {
 }
 
 /// What a program may print, for the few whose output names a file, a unit or a member.
-fn estimate(program: &str, words: &[String], input: &str, walk: &mut Walk<'_>) -> Option<String> {
+fn estimate(program: &str, words: &[String], input: &str) -> Option<String> {
     let last = words.last().map(String::as_str).unwrap_or_default();
     match program {
-        // They may all be there.
-        "ls" => Some(words[1..].iter().filter(|word| !word.starts_with('-')).cloned().collect::<Vec<_>>().join("\n")),
         "date" => Some("timestamp".into()),
         "mktemp" => Some("/tmp/replank.mktemp".into()),
         "sed" if words.get(1).is_some_and(|option| option == "-n") && words.len() == 3 => Some(input.to_owned()),
@@ -132,7 +131,6 @@ fn estimate(program: &str, words: &[String], input: &str, walk: &mut Walk<'_>) -
             let unit = last.trim_end_matches(".path").rsplit('.').next()?;
             Some(format!("/etc/systemd/system/{unit}.service"))
         }
-        "sed" => walk.file(last),
         "systemctl" if words.iter().any(|word| word == "show") => {
             let unit = last.trim_end_matches(".service");
             words.iter().find_map(|word| match word.as_str() {
@@ -153,7 +151,7 @@ fn estimate(program: &str, words: &[String], input: &str, walk: &mut Walk<'_>) -
         }
         "awk" => {
             let state = if last.contains("print $1, $2") { " state" } else { "" };
-            Some(format!("member:{}{state}", peer_url(words)?.trim_start_matches("peerURLs=")))
+            Some(format!("member:{}{state}", peer_url(words)?))
         }
         _ => None,
     }
