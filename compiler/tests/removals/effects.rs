@@ -53,7 +53,7 @@ impl Site<'_> {
         self.read(command, &[], &[]).0
     }
 
-    /// The effects, and the number of conditions for which a choice is possible.
+    /// The effects, and the number of conditions for which a choice is possible. No choice helps where no fact applies.
     fn read(&self, command: &Command, facts: &[Fact], choices: &[bool]) -> (Effects, usize) {
         let text = command.call.as_ref().map_or_else(|| command.shell.clone(), |call| call.join("\0") + settings_of(&command.shell));
         let key = format!("{text}\0{}{facts:?}{choices:?}", command.on);
@@ -64,18 +64,22 @@ impl Site<'_> {
         let (walk, shared) = (Walk::of(command, self, facts, choices), Arc::new(command.clone()));
         let mut effects = Effects::new();
         for call in &walk.calls {
-            let acts = if self.kills_pods(command, call) { vec![Act::EndsPods] } else { acts::of(call, &Settings { plan: self.plan }) };
+            let acts =
+                if self.kills_pods(command, facts, call) { vec![Act::EndsPods] } else { acts::of(call, &Settings { plan: self.plan }) };
             effects.extend(acts.into_iter().map(|act| Arc::new(Effect { command: shared.clone(), call: call.clone(), act })));
         }
+        let result = (effects, if walk.answers > 0 { walk.choices.1 } else { 0 });
         let files = walk.files.iter().map(|path| (path.clone(), self.files[path].clone())).collect();
-        self.known.commands.lock().unwrap().entry(key).or_default().push(Read { files, result: (effects.clone(), walk.choices.1) });
-        (effects, walk.choices.1)
+        self.known.commands.lock().unwrap().entry(key).or_default().push(Read { files, result: result.clone() });
+        result
     }
 
     /// Whether the call kills processes of /proc, and none whose cgroup is not that of a pod.
-    fn kills_pods(&self, command: &Command, call: &Call) -> bool {
-        let no_pod = || [Fact { command: "*: grep -qs kubepods /proc/[0-9]*/cgroup".into(), answer: Answer::Fails }];
-        call.words == ["kill", "-9", "[0-9]*"] && !Walk::of(command, self, &no_pod(), &[]).calls.contains(call)
+    fn kills_pods(&self, command: &Command, facts: &[Fact], call: &Call) -> bool {
+        const IN_POD: &str = "*: grep -qs kubepods /proc/[0-9]*/cgroup";
+        let others = || self.read(command, &[Fact { command: IN_POD.into(), answer: Answer::Fails }], &[]).0;
+        let is_first_reading = || facts.iter().all(|fact| fact.command != IN_POD);
+        call.words == ["kill", "-9", "[0-9]*"] && is_first_reading() && others().iter().all(|effect| effect.call != *call)
     }
 
     /// Whether the command does not have this effect where the facts hold, nor a new one in its place.
