@@ -60,8 +60,8 @@ pub fn pattern(text: &str) -> String {
 
 /// A text as one word of bash, on one line.
 pub fn quoted(text: &str) -> String {
-    let is_plain = |character: char| character.is_ascii_alphanumeric() || "-_./:@,=+".contains(character);
-    if !text.is_empty() && text.chars().all(is_plain) {
+    let is_plain = |byte: &u8| byte.is_ascii_alphanumeric() || matches!(byte, b'-' | b'_' | b'.' | b'/' | b':' | b'@' | b',' | b'=' | b'+');
+    if !text.is_empty() && text.as_bytes().iter().all(is_plain) {
         return text.to_owned();
     }
     format!("'{}'", text.replace(['\n', '\r', '\t'], " ").replace('\'', "'\\''"))
@@ -76,7 +76,8 @@ pub fn wrapped(words: &[String]) -> String {
     for word in words {
         let length = word.chars().count();
         if column > 0 {
-            let is_broken = column + 1 + length > LINE && (length + 2 <= LINE || column > LINE / 2);
+            let first = word.split_inclusive(' ').next().map_or(0, |piece| piece.chars().count());
+            let is_broken = column + 1 + length > LINE && (length + 2 <= LINE || column > LINE / 2 || column + 1 + first > LINE);
             text.push_str(if is_broken { " \\\n  " } else { " " });
             column = if is_broken { 2 } else { column + 1 };
         }

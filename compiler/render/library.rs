@@ -3,7 +3,7 @@
 //! `link_definitions` in `lib/ssh.sh` follows the same rules at run time: a word that is the name of a function or a setting refers to it, and a
 //! word with a leading underscore continues the value of the setting before it.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::sync::{LazyLock, OnceLock};
 
 use indexmap::{IndexMap, IndexSet};
@@ -42,33 +42,38 @@ pub struct Function {
     references: OnceLock<Vec<Reference>>,
 }
 
-/// What a word of a definition refers to.
+/// A word of a definition that the linker follows.
 enum Reference {
     Function(&'static str, &'static Function),
     Setting(&'static str),
-    /// The function whose name is the value of the setting, followed by the suffix.
-    Selected {
-        setting: &'static str,
-        suffix: &'static str,
-    },
+    /// A function whose name is the value of a setting, followed by a suffix.
+    Selected(&'static str, &'static str),
 }
 
 impl Function {
+    /// They are found once: every command of every plan is linked.
     fn references(&self) -> &[Reference] {
         self.references.get_or_init(|| {
-            let before = std::iter::once("").chain(words(self.definition));
-            let reference = |(before, word): (&'static str, &'static str)| match functions().get_key_value(word) {
-                Some((name, function)) => Some(Reference::Function(name, function)),
-                None if word.starts_with('_') && is_setting(before) => Some(Reference::Selected { setting: before, suffix: word }),
-                None => is_setting(word).then_some(Reference::Setting(word)),
+            let all = words(self.definition).zip(std::iter::once("").chain(words(self.definition)));
+            let mut seen = BTreeSet::new();
+            let reference = |(word, previous): (&'static str, &'static str)| {
+                if word.starts_with('_') {
+                    is_setting(previous).then_some(Reference::Selected(previous, word))
+                } else if !seen.insert(word) {
+                    None
+                } else if is_setting(word) {
+                    Some(Reference::Setting(word))
+                } else {
+                    functions().get(word).map(|function| Reference::Function(word, function))
+                }
             };
-            before.zip(words(self.definition)).filter_map(reference).collect()
+            all.filter_map(reference).collect()
         })
     }
 }
 
 fn is_setting(word: &str) -> bool {
-    word.strip_prefix("PLAN_").is_some_and(|rest| !rest.is_empty())
+    word.starts_with("PLAN_") && word != "PLAN_"
 }
 
 static FUNCTIONS: LazyLock<BTreeMap<&'static str, Function>> = LazyLock::new(|| {
@@ -111,8 +116,8 @@ fn is_in_a_word(character: char) -> bool {
 
 /// `kube-proxy` and `.kube` do not name the function `kube`. The name of a setting ends before such a character.
 fn words(text: &str) -> impl Iterator<Item = &str> {
-    let words = text.split(|character| !is_in_a_word(character) && !".-".contains(character)).filter(|word| !word.is_empty());
-    words.map(|word| word.split_once(['.', '-']).map(|(name, _)| name).filter(|name| is_setting(name)).unwrap_or(word))
+    let words = text.split(|character| !is_in_a_word(character) && !matches!(character, '.' | '-')).filter(|word| !word.is_empty());
+    words.map(|word| word.split_once(['.', '-']).map(|(name, _)| name).filter(|name| name.starts_with("PLAN_")).unwrap_or(word))
 }
 
 /// The words of a call that may be names of machines. Lists have commas between the names.
@@ -146,8 +151,8 @@ impl Linked {
                 match reference {
                     Reference::Function(name, function) => _ = self.functions.insert(name, function),
                     Reference::Setting(name) => _ = self.settings.insert(name),
-                    Reference::Selected { setting, suffix } => {
-                        self.add_function(&format!("{}{suffix}", settings.get(*setting).map_or("", String::as_str)));
+                    Reference::Selected(name, suffix) => {
+                        self.add_function(&format!("{}{suffix}", settings.get(*name).map_or("", String::as_str)));
                     }
                 }
             }

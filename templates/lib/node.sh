@@ -11,6 +11,15 @@ node_assert_absent() {
   if grep -qxF "$1" <<< "$names"; then fail "no Node object called $1" 'one'; fi
 }
 
+# node_assert_unknown NAME: no node has its name or its address.
+node_assert_unknown() {
+  local found
+  node_assert_absent "$1"
+  found=$(kube get nodes --no-headers -o 'custom-columns=NAME:.metadata.name,IP:.status.addresses[*].address' |
+    awk -v own=",$(machine_address "$1")," 'index("," $2 ",", own) { print $1 }')
+  [ -z "$found" ] || fail "no node with the address of $1" "$found"
+}
+
 # node_assert_stays_absent NAME: a kubelet that still runs registers its node again within ten seconds.
 node_assert_stays_absent() { sleep 10; node_assert_absent "$1"; }
 
@@ -52,15 +61,16 @@ node_cordon() {
   for name in $open; do kube cordon "$name"; done
 }
 
-# node_uncordon: the rollback of node_cordon.
+# node_uncordon: the rollback of node_cordon. A node that fails does not keep the others cordoned.
 node_uncordon() {
-  local name names file
+  local name names file failed=''
   file=$(record_file cordoned)
   [ -e "$file" ] || return 0
   names=$(node_names)
   while read -r name; do
-    if [ -n "$name" ] && grep -qxF "$name" <<< "$names"; then kube uncordon "$name" < /dev/null; fi
+    if [ -n "$name" ] && grep -qxF "$name" <<< "$names"; then kube uncordon "$name" < /dev/null || failed+=" $name"; fi
   done < "$file"
+  [ -z "$failed" ] || fail 'to uncordon all nodes that this step cordoned' "failures for$failed" 'run the rollback'
   rm -f "$file"
 }
 
