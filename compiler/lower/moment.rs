@@ -160,7 +160,6 @@ impl Moment<'_> {
             "url": url,
             "port": self.migration.facts().api_port,
             "kubectl": self.kubectl(&url),
-            "ready": self.ready(&url),
             "refuses_anonymous": facts.health_check_certificate.is_some(),
         })
     }
@@ -171,15 +170,6 @@ impl Moment<'_> {
             format!("kubectl --server={url} --request-timeout=20s")
         } else {
             format!("timeout 60 kubectl --server={url}")
-        }
-    }
-
-    /// A command that prints `ok` when the API at an address serves.
-    pub fn ready(&self, url: &str) -> String {
-        if self.migration.facts().takes_a_kubectl_of_today {
-            format!("{} get --raw=/readyz", self.kubectl(url))
-        } else {
-            format!("curl --globoff --silent --show-error --fail --max-time 20 --write-out '\\n' {url}/healthz")
         }
     }
 
@@ -203,8 +193,6 @@ impl Moment<'_> {
         json!({
             "ctl": self.etcdctl(asked),
             "bin": etcd.binary_directory.as_str(),
-            // The v2 API's etcdctl changed the flag's name twice; this one every release knows (etcd 2.0 to 3.5).
-            "endpoints_flag": if etcd.api == EtcdApi::V2 { "--peers" } else { "--endpoints" },
             // Learners came with etcd 3.4; of releases before 2.2 it is not known how their `member list` looks.
             "oldest": if etcd.api == EtcdApi::V2 { "2.2.0" } else { "3.4.0" },
             "file": file,
@@ -236,7 +224,6 @@ impl Moment<'_> {
         json!({
             "machine": self.machine(name),
             "name": self.migration.cluster.etcd.member_name(name),
-            "client_url": self.client_url(name),
             "peer_url": self.peer_url(name),
         })
     }

@@ -41,8 +41,8 @@ pub struct BalancerProgram {
     /// Where that configuration lies unless the spec says otherwise.
     pub whole_file: &'static str,
     pub included_file: &'static str,
-    /// The signal that reloads it in a static pod. None: it is not supported there.
-    pub signal_in_a_pod: Option<&'static str>,
+    /// Whether `pod_reload` of `lib/static-pod.sh` can reload it.
+    pub can_run_in_a_pod: bool,
     /// Whether it asks each API server for `/readyz`, and sends nothing to one that is not ready.
     pub checks_health: bool,
 }
@@ -56,7 +56,7 @@ impl BalancerProgram {
         artifact_kind: "nginx-conf",
         whole_file: "/etc/nginx/nginx.conf",
         included_file: "/etc/nginx/stream.d/kube-apiserver.conf",
-        signal_in_a_pod: None,
+        can_run_in_a_pod: false,
         checks_health: false,
     };
 
@@ -68,7 +68,7 @@ impl BalancerProgram {
         whole_file: "/etc/haproxy/haproxy.cfg",
         included_file: "/etc/haproxy/conf.d/kube-apiserver.cfg",
         // Its image starts it with `-W` (docker-library/haproxy, docker-entrypoint.sh).
-        signal_in_a_pod: Some("USR2"),
+        can_run_in_a_pod: true,
         checks_health: true,
     };
 }

@@ -12,17 +12,6 @@ use minijinja::{AutoEscape, Environment, UndefinedBehavior, Value};
 use super::RenderError;
 use super::catalog;
 
-/// Pieces of shell that steps share, and what they are called in a step.
-const MACROS: &[(&str, &str)] = &[
-    ("shell", "steps/_shell.j2"),
-    ("settings", "steps/_settings.j2"),
-    ("daemon", "steps/_daemon.j2"),
-    ("node", "steps/_node.j2"),
-    ("store", "steps/etcd/_store.j2"),
-    ("runner", "steps/etcd/_runner.j2"),
-    ("failed", "steps/machine/_failed.j2"),
-];
-
 /// The folder of HTML and SVG, with the styles and scripts that they include.
 const MARKUP: &str = "page/";
 
@@ -109,16 +98,15 @@ impl Engine {
         Ok(engine)
     }
 
-    /// Keeps a piece of a step template for rendering. Macros are at hand by the names of `MACROS`, and those of the step's load balancer as
-    /// `balancer_program`.
+    /// Keeps a piece of a step template for rendering. It may use the macros of `steps/_daemon.j2` as `daemon`, and those of the step's
+    /// load balancer as `balancer_program`.
     pub fn piece(&mut self, name: String, text: &str) -> Result<Piece, RenderError> {
         if !text.contains("{{") && !text.contains("{%") {
             return Ok(Piece::Plain(text.to_owned()));
         }
-        let used = MACROS.iter().filter(|(name, _)| text.contains(&format!("{name}.")));
-        let imports: String = used.map(|(name, path)| format!("{{% import '{path}' as {name} %}}")).collect();
+        let daemon = if text.contains("daemon.") { "{% import 'steps/_daemon.j2' as daemon %}" } else { "" };
         let program = if text.contains("balancer_program.") { "{% import balancer.macros as balancer_program %}" } else { "" };
-        let text = imports + program + text;
+        let text = [daemon, program, text].concat();
         self.environment.add_template_owned(name.clone(), text).map_err(problem)?;
         Ok(Piece::Template(name))
     }

@@ -61,15 +61,13 @@ fn every_drain_is_followed_by_a_wait_for_the_evicted_workloads() {
 fn checks_that_read_the_cluster_are_repeated() {
     // These compare settings with the spec, or only print such a command: another try gives the same result.
     let compares = ["gets lost", "contains no passwords", "There is a backup"];
-    // The first four compare settings too. The others read only their machine, and contain `kube` because it is a word in their text.
+    // The last of these repeats its own queries; the others compare settings too.
     let once = [
         "control_plane_assert_flags",
         "k3s_assert_settings",
         "k3s_assert_agent_settings",
         "kubeadm_assert_no_clients",
-        "kubeadm_assert_can_be_node",
-        "kubeadm_assert_only_worker",
-        "control_plane_assert_can_start",
+        "binaries_wait_for_reports",
     ];
     let reads = |command: &&Command| ["--request-timeout", "--endpoints="].iter().any(|option| command.shell.contains(option));
     for (spec, step) in steps() {

@@ -36,7 +36,10 @@ binaries_wait_for_reports() {
   local before now missing deadline=$((SECONDS + 240))
   export LC_ALL=C
   missing=$(binaries_listed "$1" | sort)
-  before=$(binaries_node_reports "$2")
+  until before=$(binaries_node_reports "$2"); do
+    [ "$SECONDS" -lt "$deadline" ] || fail 'the API to list the nodes within 4 minutes' 'the errors above'
+    sleep 5
+  done
   while [ -n "$missing" ]; do
     [ "$SECONDS" -lt "$deadline" ] || fail 'a new report from every node within 4 minutes' "none from $missing"
     sleep 5

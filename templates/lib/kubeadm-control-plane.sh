@@ -130,8 +130,8 @@ control_plane_copy_keys() {
 control_plane_assert_possible() {
   local file
   kubeadm_assert_version
-  assert_programs kubectl curl openssl tar
-  command -v crictl > /dev/null || fail crictl 'none in PATH' 'install the package cri-tools'
+  command -v crictl > /dev/null || echo 'crictl is in the package cri-tools' >&2
+  assert_programs kubectl crictl curl openssl tar
   assert_ports_free "$PLAN_API_PORT" 10257 10259
   for file in "$@"; do [ -e "$file" ] || fail "the file $file, which the ClusterConfiguration names" 'none' 'copy it from another control plane'; done
 }

@@ -251,7 +251,6 @@ pub fn surroundings(k3s: &K3s) -> Map<String, Value> {
         "docker": matches!(k3s.runtime, Runtime::Docker),
         "binary": k3s.binary, "install_script": k3s.install_script, "images": k3s.images,
         "token_file": token_file,
-        "token_directory": token_file.rsplit_once('/').map_or("/", |(directory, _)| directory),
         "token_variable": match &k3s.token { SecretReference::File(_) => None, SecretReference::Environment(name) => Some(name.as_str()) },
         "server_token": SERVER_TOKEN,
     });

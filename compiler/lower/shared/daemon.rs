@@ -20,7 +20,6 @@ pub struct Pod<'a> {
     pub manifest: &'a AbsolutePath,
     /// Its configuration on the machine.
     pub file: &'a str,
-    pub reload_signal: &'static str,
 }
 
 impl Daemon<'_> {
@@ -29,7 +28,7 @@ impl Daemon<'_> {
         // A candidate for the virtual IP runs both pods.
         let model = moment.step.standing.virtual_ip.iter().find(|name| Some(*name) != moment.step.action.machine());
         let pod = json!({
-            "manifest": pod.manifest, "file": pod.file, "signal": pod.reload_signal,
+            "manifest": pod.manifest, "file": pod.file,
             "kept": format!("/var/backups/replank/{}/{}.yaml", moment.migration.name, self.name),
             "copied_from": model.map(|name| moment.machine(name)),
         });

@@ -60,7 +60,6 @@ pub fn value(moment: &Moment<'_>) -> Value {
         // Whether an earlier step has looked at what else it serves.
         "is_proved": moment.before.iter().any(looks),
         "name": balancer.program.name,
-        "main_file": balancer.program.whole_file,
         "service": balancer.program.service,
         "daemon": daemon(balancer).value(moment),
         "artifact": balancer.program.artifact,
@@ -69,8 +68,7 @@ pub fn value(moment: &Moment<'_>) -> Value {
 }
 
 pub fn daemon(balancer: &Balancer) -> Daemon<'_> {
-    let pod = balancer.manifest.as_ref().zip(balancer.program.signal_in_a_pod);
-    let pod = pod.map(|(manifest, reload_signal)| Pod { manifest, file: balancer.file.as_str(), reload_signal });
+    let pod = balancer.manifest.as_ref().map(|manifest| Pod { manifest, file: balancer.file.as_str() });
     Daemon { name: balancer.program.service, pod }
 }
 

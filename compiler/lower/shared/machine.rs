@@ -60,7 +60,7 @@ pub fn reinstall(moment: &Moment<'_>, machine: &MachineName, os: &OperatingSyste
 
 /// An operating system as `/etc/os-release` calls it.
 pub fn system(os: &OperatingSystem) -> Value {
-    json!({ "name": os.to_string(), "id": os.family.os_release_id(), "version": os.version(), "major": os.major() })
+    json!({ "name": os.to_string(), "id": os.family.os_release_id(), "version": os.version() })
 }
 
 pub fn clean_up(moment: &Moment<'_>) -> Sheet {

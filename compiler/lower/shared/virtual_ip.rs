@@ -18,8 +18,7 @@ pub const OLDEST: &str = "2.0.10";
 
 pub fn daemon(cluster: &Cluster) -> Daemon<'_> {
     let manifest = cluster.virtual_ip.as_ref().and_then(|virtual_ip| virtual_ip.manifest.as_ref());
-    // keepalived(8), SIGNALS.
-    let pod = manifest.map(|manifest| Pod { manifest, file: "/etc/keepalived/keepalived.conf", reload_signal: "HUP" });
+    let pod = manifest.map(|manifest| Pod { manifest, file: "/etc/keepalived/keepalived.conf" });
     Daemon { name: "keepalived", pod }
 }
 
@@ -133,7 +132,6 @@ fn value(moment: &Moment<'_>) -> Value {
         "oldest": OLDEST,
         "daemon": daemon(&moment.migration.cluster).value(moment),
         "password_file": file,
-        "password_directory": file.rsplit_once('/').map_or("/", |(directory, _)| directory),
         "password_variable": variable,
         "copies_password": vip.password.is_some() && variable.is_none() && !source.is_null(),
         "brings_own_password": vip.password.is_some() && variable.is_none() && source.is_null(),

@@ -48,7 +48,7 @@ pub(super) fn resolve(context: &mut Context<'_>) -> Option<Balancer> {
 fn manifest(context: &mut Context<'_>, written: &spec::Balancer, program: &BalancerProgram) -> Option<AbsolutePath> {
     let runs = written.runs.as_ref()?;
     let of_keepalived = context.document.migration.spec.cluster.virtual_ip.as_ref().and_then(|address| address.runs.as_ref());
-    let obstacle = if program.signal_in_a_pod.is_none() {
+    let obstacle = if !program.can_run_in_a_pod {
         format!("expected `program: haproxy`, found {}", program.name)
     } else if written.configuration == spec::BalancerConfiguration::Included {
         "expected `configuration: whole`, found `included`".to_owned()

@@ -47,6 +47,7 @@ fn others() -> Vec<(&'static str, Tree)> {
         ("kubeadm v1.20", of(kubeadm::compiled::at_release("v1.20.15", "v1beta2").files)),
         ("kube-vip as a new endpoint", tree(&cluster(Front::KubeVip, "a", "b").new_endpoint().text())),
         ("kubeadm behind a load balancer of others", tree(&cluster(Front::Unmanaged, "abc", "bcd").text())),
+        ("static pods", tree(&cluster(Front::Haproxy, "abc", "bcd").in_pods().text())),
         ("binaries v1.19", of(systemd::at_release("v1.19.16").files)),
         ("k3s behind a load balancer", tree(&BEHIND.replace("lb.example.org", "192.0.2.50"))),
         ("a server of ocboot that leaves", tree(&leaves.text())),

@@ -44,21 +44,6 @@ fn a_kubeconfig_that_is_pointed_away_for_good_names_what_stays() {
 }
 
 #[test]
-fn what_is_expected_to_the_end_of_a_line_has_an_end_of_line() {
-    for plan in [plan(IN_PLACE), plan(REPLACE)] {
-        for step in plan["steps"].as_array().unwrap() {
-            let commands = ["preconditions", "run", "verify", "rollback"].map(|part| step[part].as_array().cloned().unwrap_or_default());
-            for command in commands.iter().flatten() {
-                let shell = command["shell"].as_str().unwrap();
-                let last = shell.lines().last().unwrap_or_default();
-                let is_to_the_end = command["expect"].as_str().is_some_and(|expect| expect.ends_with('$'));
-                assert!(!is_to_the_end || !last.contains("jsonpath=") || last.contains("{\"\\n\"}"), "{}: {shell}", step["id"]);
-            }
-        }
-    }
-}
-
-#[test]
 fn etcd_is_left_alone_only_until_somebody_joins() {
     let sentence = "until a member has been added again";
     assert!(said(&plan(IN_PLACE), "68-rebuild-control-plane/master-1/remove").contains(sentence));

@@ -27,6 +27,7 @@ fn is_only_named(function: &str, position: usize) -> bool {
         "etcd_assert_healthy" | "etcd2_assert_healthy" | "etcd2_assert_writable" | "etcd_assert_writable" | "etcd_assert_registered" => {
             position > 1
         }
+        "volume_assert_claim_on" | "volume_assert_movable" => position == 3,
         _ => false,
     }
 }

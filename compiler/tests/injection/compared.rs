@@ -8,6 +8,7 @@ use std::process::Command;
 
 use replank::pipeline::Compiled;
 use replank::render::is_artifact;
+use replank::render::library::{defined_name, functions};
 use serde_json::Value;
 
 use super::payloads::Form;
@@ -74,7 +75,7 @@ pub fn complaints(before: &Compiled, after: &Compiled, edit: Edit<'_>, words: &m
         return found;
     }
     for (old, new) in old.iter().zip(&new).filter(|(old, new)| old != new) {
-        found.extend(command(old, new, edit, words).err());
+        found.extend(command(&without_library(old), &without_library(new), edit, words).err());
     }
     found.extend(files(before, after, edit));
     if !edit.is_plain() {
@@ -97,6 +98,19 @@ pub fn commands(plan: &Value) -> Vec<&str> {
     let steps = plan["steps"].as_array().into_iter().flatten();
     let lists = steps.flat_map(|step| ["preconditions", "run", "verify", "rollback"].map(|list| step[list].as_array()));
     lists.flatten().flatten().filter_map(|command| command["shell"].as_str()).collect()
+}
+
+/// The settings and the call of a command. A definition is left out only if it is that of the library, byte for byte.
+fn without_library(mut shell: &str) -> String {
+    let mut own = String::new();
+    while let Some(line) = shell.split_inclusive('\n').next() {
+        let function = defined_name(line).and_then(|name| functions().get(name));
+        shell = function.and_then(|function| shell.strip_prefix(function.definition)?.strip_prefix('\n')).unwrap_or_else(|| {
+            own.push_str(line);
+            &shell[line.len()..]
+        });
+    }
+    own
 }
 
 fn command(old: &str, new: &str, edit: Edit<'_>, words: &mut Words) -> Result<(), String> {

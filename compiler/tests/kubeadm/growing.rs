@@ -98,8 +98,8 @@ fn each_api_server_reads_the_files_of_the_configuration_which_are_looked_for_fir
         let documents = plan.documents(&format!("steps/40-add-control-plane/{name}/kubeadm.yaml"));
         assert_eq!(documents[0]["etcd"]["external"]["certFile"], "/etc/ssl/etcd/ssl/node-m1.pem");
         let looked = plan.calls(&format!("10-prepare/{name}"), "preconditions");
-        let check = looked.lines().find(|call| call.contains("control_plane_assert_possible")).unwrap();
-        in_order(check, &[" /etc/ssl/etcd/ssl/node-m1.pem", " /etc/kubernetes/audit/policy.yaml /etc/kubernetes/pki/secrets.yaml"]);
+        let named = "control_plane_assert_possible /etc/kubernetes/audit/policy.yaml /etc/kubernetes/pki/secrets.yaml";
+        in_order(&looked, &[named, "assert_files ", " /etc/ssl/etcd/ssl/node-m1.pem"]);
         assert!(!looked.contains("/var/log/audit"), "it is made where it is missing");
     }
 }

@@ -81,3 +81,22 @@ fn a_snapshot_is_checked_and_a_stopped_member_is_not_taken_for_a_removed_one() {
     cluster.members[0].wait().unwrap();
     cluster.shell.run("etcd_assert_not_member b a").says(97, &[]);
 }
+
+/// As a pattern, `[fd00::1]` would match one character.
+#[test]
+fn urls_with_ipv6_addresses_are_compared_as_text() {
+    let shell = Shell::new(
+        "PLAN_MACHINES[a]='fd00::1 root@a 22' PLAN_MACHINES[b]='fd00::10 root@b 22'
+         PLAN_ETCD_CLIENT=etcd PLAN_ETCD_SCHEME=https PLAN_ETCD_CLIENT_PORT=2379 PLAN_ETCD_PEER_PORT=2380
+         etcd_members() { echo 'a1, started, a, https://[fd00::1]:2380, https://[fd00::1]:2379, false'; }
+         control_plane_etcd_servers() { echo 'https://[fd00::1]:2379'; }
+         kubespray_etcd_servers() { echo 'a https://[fd00::1]:2379'; }",
+    );
+    for check in
+        ["etcd_assert_voters", "control_plane_assert_uses", "kubespray_assert_all_members_used", "kubespray_assert_only_members_used"]
+    {
+        shell.run(&format!("{check} a")).says(0, &[]);
+        shell.run(&format!("{check} b")).says(97, &[]);
+    }
+    shell.run("etcd_assert_not_member b a; etcd_assert_not_member a a").says(97, &["expected a not to be an etcd member"]);
+}

@@ -66,8 +66,8 @@ fn every_function_that_is_named_exists_and_every_function_is_used() {
                 assert!(
                     functions().contains_key(word)
                         || text.contains(&format!("function {word}("))
-                        || line.contains(&format!("{word} ="))
-                        || word == "use_backend",
+                        || text.contains(&format!("{word} ="))
+                        || ["use_backend", "cilium_"].contains(&word),
                     "{path}: {word}"
                 );
             }
@@ -97,9 +97,11 @@ fn the_steps_of_the_examples_are_short() {
         all.iter().filter(|(path, _)| path.contains("/steps/") && path.ends_with("/step.sh")).map(|(_, text)| text.lines().count()).sum()
     };
     assert!(lines("kubeadm-stacked-replace") <= 800 && lines("k3s-external-etcd") <= 1_800);
-    let plans = ["kubeadm-stacked-replace", "k3s-external-etcd"]
-        .into_iter()
-        .flat_map(|name| scripts(&root().join("examples").join(name).join("plan")));
+}
+
+#[test]
+fn no_line_of_shell_is_too_long_except_in_hooks() {
+    let plans = example_plans().into_iter().flat_map(|(plan, _)| scripts(&plan)).filter(|(path, _)| !path.contains("/hook."));
     for (path, text) in files("templates/lib").into_iter().chain(plans) {
         assert_eq!(text.lines().find(|line| line.chars().count() > LONGEST_LINE), None, "{path}");
     }

@@ -82,9 +82,9 @@ impl Draw {
     }
 }
 
-/// All commands of a step, one after the other.
+/// The calls of a step, one on each line.
 fn shell(step: &StepDocument) -> String {
-    step.run.iter().chain(&step.rollback).map(|command| command.shell.as_str()).collect::<Vec<_>>().join("\n")
+    crate::calls::lines(&step.run) + &crate::calls::lines(&step.rollback)
 }
 
 /// What is wrong in a plan, by its commands alone.
@@ -105,10 +105,9 @@ fn wrong(plan: &PlanDocument) -> Vec<String> {
             {
                 wrong.push(format!("{}: a cluster that lacks {machine} does not wait for ever", step.id));
             }
-            "machine.prepare" => drop(ready.insert(machine.to_owned(), all.contains("/usr/local/bin/k3s --version"))),
+            "machine.prepare" => drop(ready.insert(machine.to_owned(), all.contains(": k3s_install_binary "))),
             "cluster.join" => {
-                // Only a server has an API server of its own to wait for.
-                let joins_as_server = all.contains("/usr/local/bin/k3s kubectl");
+                let joins_as_server = all.contains(": k3s_join_server");
                 if ready.remove(machine) != Some(true) {
                     wrong.push(format!("{}: {machine} was not made ready for k3s", step.id));
                 }
@@ -117,17 +116,17 @@ fn wrong(plan: &PlanDocument) -> Vec<String> {
             }
             "cluster.leave" => {
                 let service = if there.remove(machine) == Some(true) { "k3s" } else { "k3s-agent" };
-                if !all.contains(&format!("systemctl disable --now {service}; fi")) {
+                if !all.contains(&format!("{machine}: {}\n", if service == "k3s" { "k3s_stop_server" } else { "k3s_stop k3s-agent" })) {
                     wrong.push(format!("{}: {service} of {machine} is not stopped", step.id));
                 }
-                if (service == "k3s") != all.contains("member remove") {
+                if (service == "k3s") != all.contains(&format!(": etcd_remove_member {machine} ")) {
                     wrong.push(format!("{}: {machine} ran {service}, and the member is treated otherwise", step.id));
                 }
-                if !all.contains(&format!("grep -xF -e '{machine}'")) {
+                if !all.lines().any(|call| call.contains(": node_cordon ") && call.split([' ', ',']).any(|name| name == machine)) {
                     wrong.push(format!("{}: {machine} is not noted as closed", step.id));
                 }
             }
-            "machine.clean-up" if !all.contains("k3s-uninstall.sh") && was.contains_key(machine) => {
+            "machine.clean-up" if !all.contains(": k3s_clean_up") && was.contains_key(machine) => {
                 wrong.push(format!("{}: k3s stays on {machine}", step.id));
             }
             _ => {}

@@ -217,7 +217,7 @@ impl Walk<'_> {
             self.redirected(":", &[], writes);
             return self.program(started, Vec::new());
         }
-        let last = std::mem::replace(&mut self.status, Some(true));
+        let last = self.status.replace(true);
         let code = || rest.first().map_or(last, |code| is_certain(code).then(|| code == "0"));
         match program {
             ":" | "true" => {}

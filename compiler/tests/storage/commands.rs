@@ -96,7 +96,13 @@ fn an_application_is_whole_before_it_spares_a_volume() {
 #[test]
 fn a_machine_that_failed_leaves_although_declared_volumes_lie_on_it() {
     let document = document(&with(REPLACED, &[store(2, &["worker-1", "worker-2", "worker-3"])]));
-    let asks = |id: &str| commands(step(&document, id), "preconditions").into_iter().find(|shell| shell.contains("get pv ")).unwrap();
+    let asks = |id: &str| {
+        commands(step(&document, id), "preconditions")
+            .into_iter()
+            .filter_map(|shell| Some(shell.lines().last()?.to_owned()))
+            .find(|call| call.starts_with("node_assert_no_volumes "))
+            .unwrap()
+    };
     assert!(asks("25-recover-failed/worker-2").contains("data/disk-store-1"));
     assert!(!asks("70-remove-nodes/worker-1").contains("disk-store"));
 }

@@ -2,7 +2,8 @@
 # The values that the functions in lib/ read. `yes` and the empty string are true and false.
 # shellcheck shell=bash disable=SC2034,SC2209
 
-LIBRARY='backup.sh core.sh etcd.sh fence.sh host.sh k3s-embedded.sh k3s.sh kubectl.sh node-deletion.sh node.sh ssh.sh step.sh workstation.sh'
+LIBRARY='backup.sh core.sh etcd.sh fence.sh host.sh k3s-embedded.sh k3s.sh kubectl.sh node-deletion.sh node.sh ocboot-server.sh ocboot.sh onecloud.sh '\
+'ssh.sh step.sh virtual-ip.sh volume.sh workstation.sh'
 
 PLAN_MIGRATION=replace-dead-server
 PLAN_CLUSTER=cloudpods
@@ -15,6 +16,9 @@ PLAN_ETCD_CA=/var/lib/rancher/k3s/server/tls/etcd/server-ca.crt
 PLAN_ETCD_CLIENT_CERT=/var/lib/rancher/k3s/server/tls/etcd/client.crt
 PLAN_ETCD_CLIENT_KEY=/var/lib/rancher/k3s/server/tls/etcd/client.key
 PLAN_ETCD_CLIENT=etcd
+PLAN_VIP=192.168.0.66
+PLAN_K3S_VERSION=v1.28.5+k3s1
+PLAN_K3S_DOCKER=''
 
 # Address, ssh login and ssh port of each machine.
 declare -A PLAN_MACHINES=(

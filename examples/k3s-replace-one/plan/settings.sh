@@ -2,8 +2,9 @@
 # The values that the functions in lib/ read. `yes` and the empty string are true and false.
 # shellcheck shell=bash disable=SC2034,SC2209
 
-LIBRARY='backup.sh core.sh etcd-external.sh etcd-member-list.sh etcd-process.sh etcd-service.sh etcd.sh host.sh k3s-settings.sh k3s.sh '\
-'keepalived-hand-over.sh keepalived-settings.sh keepalived.sh kubectl.sh node.sh service.sh ssh.sh step.sh virtual-ip.sh workstation.sh'
+LIBRARY='backup.sh core.sh etcd-access.sh etcd-external.sh etcd-initial-cluster.sh etcd-member-list.sh etcd-process.sh etcd-service.sh etcd.sh home.sh '\
+'host.sh k3s-settings.sh k3s.sh keepalived-hand-over.sh keepalived-settings.sh keepalived.sh kubectl.sh node.sh service.sh ssh.sh step.sh virtual-ip.sh '\
+'workstation.sh'
 
 PLAN_MIGRATION=replace-node-3
 PLAN_CLUSTER=edge

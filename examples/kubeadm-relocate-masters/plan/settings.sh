@@ -2,9 +2,9 @@
 # The values that the functions in lib/ read. `yes` and the empty string are true and false.
 # shellcheck shell=bash disable=SC2034,SC2209
 
-LIBRARY='backup.sh calico.sh core.sh cri.sh etcd-external.sh etcd-process.sh etcd-service.sh etcd.sh host.sh keepalived-hand-over.sh keepalived-settings.sh '\
-'keepalived.sh kubeadm-clients.sh kubeadm-control-plane.sh kubeadm-external.sh kubeadm.sh kubeconfig.sh kubectl.sh load-balancer.sh nginx.sh node.sh '\
-'service.sh ssh.sh step.sh virtual-ip.sh workstation.sh'
+LIBRARY='backup.sh calico.sh core.sh cri.sh etcd-access.sh etcd-external.sh etcd-process.sh etcd-service.sh etcd.sh host.sh keepalived-hand-over.sh '\
+'keepalived-settings.sh keepalived.sh kubeadm-clients.sh kubeadm-cluster.sh kubeadm-control-plane.sh kubeadm-external.sh kubeconfig.sh kubectl.sh '\
+'load-balancer.sh nginx.sh node.sh service.sh ssh.sh step.sh virtual-ip.sh workstation.sh'
 
 PLAN_MIGRATION=relocate-masters
 PLAN_CLUSTER=test

@@ -2,8 +2,9 @@
 # The values that the functions in lib/ read. `yes` and the empty string are true and false.
 # shellcheck shell=bash disable=SC2034,SC2209
 
-LIBRARY='backup.sh core.sh cri.sh etcd-process.sh etcd.sh haproxy.sh host.sh keepalived-hand-over.sh keepalived-settings.sh keepalived.sh '\
-'kubeadm-control-plane.sh kubeadm-stacked.sh kubeadm.sh kubectl.sh load-balancer.sh node.sh service.sh ssh.sh step.sh virtual-ip.sh workstation.sh'
+LIBRARY='backup.sh core.sh cri.sh etcd-process.sh etcd.sh haproxy.sh home.sh host.sh keepalived-hand-over.sh keepalived-settings.sh keepalived.sh '\
+'kubeadm-cluster.sh kubeadm-control-plane.sh kubeadm-stacked.sh kubeadm.sh kubectl.sh load-balancer.sh node.sh service.sh ssh.sh step.sh virtual-ip.sh '\
+'workstation.sh'
 
 PLAN_MIGRATION=replace-control-1
 PLAN_CLUSTER=shop

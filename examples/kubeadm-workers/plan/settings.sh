@@ -2,7 +2,7 @@
 # The values that the functions in lib/ read. `yes` and the empty string are true and false.
 # shellcheck shell=bash disable=SC2034,SC2209
 
-LIBRARY='backup.sh core.sh cri.sh host.sh kubeadm.sh kubectl.sh node.sh ssh.sh step.sh workstation.sh'
+LIBRARY='backup.sh core.sh cri.sh home.sh host.sh kubeadm-cluster.sh kubeadm.sh kubectl.sh node.sh ssh.sh step.sh workstation.sh'
 
 PLAN_MIGRATION=new-worker
 PLAN_CLUSTER=shop

@@ -2,12 +2,15 @@
 # The values that the functions in lib/ read. `yes` and the empty string are true and false.
 # shellcheck shell=bash disable=SC2034,SC2209
 
-LIBRARY='backup.sh core.sh etcd.sh host.sh kubeconfig.sh kubectl.sh node.sh os.sh ssh.sh step.sh workstation.sh'
+LIBRARY='backup.sh bootstrap.sh core.sh etcd.sh host.sh kubean-operation.sh kubean-settings.sh kubean.sh kubeconfig.sh kubectl.sh kubespray-cluster.sh '\
+'kubespray-machine.sh node.sh os.sh packages.sh ssh.sh step.sh workstation.sh'
 
 PLAN_MIGRATION=centos-to-ubuntu
 PLAN_CLUSTER=centos
+PLAN_API_PORT=6443
 PLAN_KUBECTL_IS_OLD=''
 PLAN_ETCD_BIN=/usr/local/bin
+PLAN_ETCD_DATA_DIR=/var/lib/etcd
 PLAN_ETCD_SCHEME=https
 PLAN_ETCD_CLIENT_PORT=2379
 PLAN_ETCD_PEER_PORT=2380
@@ -15,6 +18,11 @@ PLAN_ETCD_CA=/etc/kubernetes/ssl/etcd/ca.crt
 PLAN_ETCD_CLIENT_CERT=/etc/kubernetes/ssl/etcd/server.crt
 PLAN_ETCD_CLIENT_KEY=/etc/kubernetes/ssl/etcd/server.key
 PLAN_ETCD_CLIENT=etcd
+PLAN_KUBEAN_KUBECONFIG=/root/.kube/management.yaml
+PLAN_KUBEAN_NAMESPACE=kubean-system
+PLAN_KUBEAN_CLUSTER=centos
+PLAN_KUBEAN_HOSTS_CONF=centos-hosts-conf
+PLAN_KUBEAN_VARS_CONF=centos-vars-conf
 
 # Address, ssh login and ssh port of each machine.
 declare -A PLAN_MACHINES=(

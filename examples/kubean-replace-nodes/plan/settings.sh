@@ -2,11 +2,27 @@
 # The values that the functions in lib/ read. `yes` and the empty string are true and false.
 # shellcheck shell=bash disable=SC2034,SC2209
 
-LIBRARY='backup.sh core.sh kubeconfig.sh kubectl.sh node.sh ssh.sh step.sh workstation.sh'
+LIBRARY='backup.sh bootstrap.sh core.sh etcd.sh fence.sh home.sh host.sh kubean-operation.sh kubean-settings.sh kubean.sh kubeconfig.sh kubectl.sh '\
+'kubespray-cluster.sh kubespray-machine.sh node.sh os.sh service.sh ssh.sh step.sh workstation.sh'
 
 PLAN_MIGRATION=new-racks
 PLAN_CLUSTER=billing
+PLAN_API_PORT=6443
 PLAN_KUBECTL_IS_OLD=''
+PLAN_ETCD_BIN=/usr/local/bin
+PLAN_ETCD_DATA_DIR=/var/lib/etcd
+PLAN_ETCD_SCHEME=https
+PLAN_ETCD_CLIENT_PORT=2379
+PLAN_ETCD_PEER_PORT=2380
+PLAN_ETCD_CA=/etc/ssl/etcd/ssl/ca.pem
+PLAN_ETCD_CLIENT_CERT='/etc/ssl/etcd/ssl/admin-{machine}.pem'
+PLAN_ETCD_CLIENT_KEY='/etc/ssl/etcd/ssl/admin-{machine}-key.pem'
+PLAN_ETCD_CLIENT=etcd
+PLAN_KUBEAN_KUBECONFIG=/root/.kube/management.yaml
+PLAN_KUBEAN_NAMESPACE=kubean-system
+PLAN_KUBEAN_CLUSTER=billing
+PLAN_KUBEAN_HOSTS_CONF=billing-hosts-conf
+PLAN_KUBEAN_VARS_CONF=billing-vars-conf
 
 # Address, ssh login and ssh port of each machine.
 declare -A PLAN_MACHINES=(

@@ -2,18 +2,26 @@
 # The values that the functions in lib/ read. `yes` and the empty string are true and false.
 # shellcheck shell=bash disable=SC2034,SC2209
 
-LIBRARY='backup.sh core.sh etcd-external.sh etcd-process.sh etcd-service.sh etcd.sh etcd2.sh host.sh kubeconfig.sh kubectl.sh ssh.sh step.sh workstation.sh'
+LIBRARY='backup.sh binaries-nodes.sh binaries.sh core.sh etcd-external.sh etcd-process.sh etcd-service.sh etcd.sh etcd2.sh host.sh kubeconfig.sh kubectl.sh '\
+'skydns.sh ssh.sh step.sh units.sh workstation.sh'
 
 PLAN_MIGRATION=relocate-master
 PLAN_CLUSTER=domeos
+PLAN_API_PORT=8080
 PLAN_KUBECTL_IS_OLD=yes
 PLAN_ETCD_BIN=/usr/sbin/domeos/etcd/current
 PLAN_ETCD_DATA_DIR=/var/lib/etcd
+PLAN_ETCD_USER=root
 PLAN_ETCD_SCHEME=http
 PLAN_ETCD_CLIENT_PORT=4012
 PLAN_ETCD_PEER_PORT=4010
 PLAN_ETCD_CLIENT=etcd2
 PLAN_ETCD_RUNNER=etcd_service
+PLAN_ETCD_MANIFEST=''
+PLAN_ETCD_OWN_FLAGS='name data-dir listen-peer-urls listen-client-urls initial-advertise-peer-urls advertise-client-urls initial-cluster '\
+'initial-cluster-state initial-cluster-token config-file debug discovery discovery-fallback discovery-proxy discovery-srv discovery-srv-name '\
+'enable-log-rotation experimental-initial-corrupt-check log-level log-output log-outputs log-package-levels log-rotation-config-json logger '\
+'strict-reconfig-check wal-dir'
 
 # Address, ssh login and ssh port of each machine.
 declare -A PLAN_MACHINES=(

@@ -2,6 +2,7 @@
 one that is closed; pods of every owner, one that waits for a place. Names are those that the plans of the tests ask for.
 """
 
+import base64
 import json
 from typing import Union
 
@@ -68,6 +69,7 @@ def configuration() -> list[Entry]:
     subsets = [{"addresses": members, "ports": [{"name": "https", "port": 6443, "protocol": "TCP"}]}]
     coredns = {"apiVersion": "v1", "kind": "ConfigMap", "metadata": {"name": "coredns"}, "data": {"Corefile": COREFILE}}
     authority = "-----BEGIN CERTIFICATE-----\nQUJD\n-----END CERTIFICATE-----\n"
+    description = base64.b64encode(b"replank migration node-1").decode()
     return [
         # kubeadm gives the cluster in it no name.
         config_map("kube-public", "cluster-info", {"kubeconfig": KUBECONFIG.format("")}),
@@ -79,6 +81,7 @@ def configuration() -> list[Entry]:
         made("ConfigMap", "kube-system", "coredns", metadata={"annotations": {APPLIED: json.dumps(coredns)}}, data=coredns["data"]),
         made("Endpoints", "default", "kubernetes", subsets=subsets),
         made("Endpoints", "monitoring", "kube-apiserver-exporter", subsets=subsets),
+        made("Secret", "kube-system", "bootstrap-token-abcdef", type="bootstrap.kubernetes.io/token", data={"description": description}),
         *(made("Secret", "kube-system", f"node-{number}.node-password.k3s", data={"hash": "QUJD"}) for number in range(1, 13)),
     ]
 

@@ -31,7 +31,7 @@ fn a_member_is_added_in_the_words_of_etcd_three() {
     let (plan, id) = (example(), "30-grow-etcd/master-1");
     assert!(plan.calls(id, "run").contains("etcd_add_member master-1 "));
     assert!(plan.function(id, "run", "etcd_ctl").contains("env -i ETCDCTL_API=3"));
-    in_order(&plan.function(id, "run", "etcd_add_member"), &[r#"add "${@:3}" --peer-urls="#]);
+    in_order(&plan.function(id, "run", "etcd_add_member"), &["option=--peer-urls=", r#"add "${@:3}" "$option"#]);
 }
 
 /// The document lists three adds in a row.

@@ -16,7 +16,9 @@ pub fn read(directory: &Path, document: &Document) -> Vec<String> {
     let present = files(directory, directory);
     let text = std::fs::read_to_string(directory.join("SHA256SUMS")).unwrap_or_default();
     let summed: BTreeSet<_> = text.lines().filter_map(|line| line.split_once("  ")).map(|(_, path)| path.to_owned()).collect();
-    for path in present.iter().filter(|path| *path != "SHA256SUMS" && !summed.contains(*path)) {
+    for path in
+        present.iter().filter(|path| !["SHA256SUMS", ".gitattributes", ".gitignore"].contains(&path.as_str()) && !summed.contains(*path))
+    {
         complain(format!("{path} is not in SHA256SUMS"));
     }
     let listed: BTreeSet<_> = document.steps.iter().flat_map(|step| &step.artifacts).map(|artifact| artifact.path.clone()).collect();

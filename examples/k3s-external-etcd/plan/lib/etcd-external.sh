@@ -56,31 +56,6 @@ etcd_assert_absent() {
   etcd_assert_no_data
 }
 
-# etcd_assert_certificates: the member certificate is valid for 30 more days, for this address, and for both directions.
-etcd_assert_certificates() {
-  local ca certificate client purpose
-  ca=$(etcd_file "$PLAN_ETCD_CA") certificate=$(etcd_file "$PLAN_ETCD_CERT") client=$(etcd_file "$PLAN_ETCD_CLIENT_CERT")
-  assert_files "$ca" "$certificate" "$(etcd_file "$PLAN_ETCD_KEY")" "$client" "$(etcd_file "$PLAN_ETCD_CLIENT_KEY")"
-  openssl verify -CAfile "$ca" "$certificate" "$client" || fail "certificates that $ca has signed" 'the error above'
-  openssl x509 -noout -checkend 2592000 -in "$certificate" || fail "$certificate to be valid for 30 days" 'an earlier expiry' 'issue a new one'
-  certificate_covers "$THIS_ADDRESS" < "$certificate" || fail "$certificate to cover $THIS_ADDRESS" 'other names' 'issue a new one'
-  for purpose in client server; do
-    grep -q "SSL $purpose : Yes" <<< "$(openssl x509 -noout -purpose -in "$certificate")" ||
-      fail "$certificate to be a $purpose certificate" 'another key usage' 'peers need both usages'
-  done
-}
-
-# etcd_ca_checksum
-etcd_ca_checksum() { checksum "$(etcd_file "$PLAN_ETCD_CA")"; }
-
-# etcd_assert_same_ca MEMBER NAME: on the workstation.
-etcd_assert_same_ca() {
-  local theirs ours
-  theirs=$(on_machine "$1" etcd_ca_checksum)
-  ours=$(on_machine "$2" etcd_ca_checksum)
-  [ "$theirs" = "$ours" ] || fail "the etcd CA certificate of $1 on $2" 'another one'
-}
-
 # etcd_set_aside: stops an older etcd. Its data may be large, and is renamed on its own disk.
 etcd_set_aside() {
   "${PLAN_ETCD_RUNNER}_retire" before-replank
@@ -125,15 +100,6 @@ etcd_assert_same_version() {
   is_at_least "${ours##* }" "$3" || fail "etcd $3 or later" "${ours##* }"
 }
 
-# etcd_create_user
-etcd_create_user() {
-  local file
-  id -u "$PLAN_ETCD_USER" > /dev/null 2>&1 || useradd --system --no-create-home --shell /usr/sbin/nologin "$PLAN_ETCD_USER"
-  for file in $PLAN_ETCD_CA $PLAN_ETCD_CERT $PLAN_ETCD_KEY; do
-    runuser -u "$PLAN_ETCD_USER" -- test -r "$(etcd_file "$file")" || fail "the user $PLAN_ETCD_USER to read $(etcd_file "$file")" 'no permission'
-  done
-}
-
 # etcd_assert_can_start PROGRAM: the data directory is empty, unless an earlier attempt of this step has started the member.
 etcd_assert_can_start() {
   if "${PLAN_ETCD_RUNNER}_was_started"; then echo 'an earlier attempt of this step has started etcd'; return; fi
@@ -144,13 +110,14 @@ etcd_assert_can_start() {
 # etcd_create_data_directory
 etcd_create_data_directory() { install -d -o "$PLAN_ETCD_USER" -g "$(id -gn "$PLAN_ETCD_USER")" -m 0700 "$PLAN_ETCD_DATA_DIR"; }
 
-# etcd_add_member NAME MEMBERS MEMBER_NAME [--learner]: does nothing if it is registered already.
+# etcd_add_member NAME MEMBERS MEMBER_NAME [--learner]: does nothing if it is registered already. The v2 client has no option for the URL.
 etcd_add_member() {
-  local state deadline=$((SECONDS + 120))
+  local state option=--peer-urls= deadline=$((SECONDS + 120))
+  [ "$PLAN_ETCD_CLIENT" = etcd ] || option=''
   while :; do
     state=$(etcd_member_state "$1" "$2")
     [ -z "$state" ] || break
-    etcd_try_change "$deadline" "$2" add "${@:3}" --peer-urls="$(etcd_url "$1" "$PLAN_ETCD_PEER_PORT")"
+    etcd_try_change "$deadline" "$2" add "${@:3}" "$option$(etcd_url "$1" "$PLAN_ETCD_PEER_PORT")"
   done
 }
 
@@ -179,25 +146,4 @@ etcd_uninstall() {
   etcd_assert_not_member "$THIS_HOST" "$1"
   "${PLAN_ETCD_RUNNER}_retire" removed-by-replank
   etcd_delete_data
-}
-
-# etcd_with_member_list FILE MEMBER_NAME LIST: prints a file of any format with LIST in place of the list that contains this member, and with the
-# cluster state `existing` in place of `new`.
-etcd_with_member_list() {
-  awk -v name="$2=" -v port=":$PLAN_ETCD_PEER_PORT" -v list="$3" '
-    function is_own(found,  entries, i) {
-      for (i = split(found, entries, ","); i > 0; i--)
-        if (index(entries[i], name) == 1 && substr(entries[i], length(entries[i]) - length(port) + 1) == port) return 1
-      return 0
-    }
-    /^[ \t]*[#;]/ { print; next }
-    {
-      done = ""; rest = $0
-      while (match(rest, /[^ \t"\047=,]+=https?:[^ \t"\047\\]+/)) {
-        found = substr(rest, RSTART, RLENGTH)
-        done = done substr(rest, 1, RSTART - 1) (is_own(found) ? list : found)
-        rest = substr(rest, RSTART + RLENGTH)
-      }
-      print done rest
-    }' "$1" | sed -E '/^[[:space:]]*[#;]/!s/(initial-cluster-state|INITIAL_CLUSTER_STATE)([^A-Za-z0-9]+)new/\1\2existing/g'
 }

@@ -11,6 +11,15 @@ node_assert_absent() {
   if grep -qxF "$1" <<< "$names"; then fail "no Node object called $1" 'one'; fi
 }
 
+# node_assert_unknown NAME: no node has its name or its address.
+node_assert_unknown() {
+  local found
+  node_assert_absent "$1"
+  found=$(kube get nodes --no-headers -o 'custom-columns=NAME:.metadata.name,IP:.status.addresses[*].address' |
+    awk -v own=",$(machine_address "$1")," 'index("," $2 ",", own) { print $1 }')
+  [ -z "$found" ] || fail "no node with the address of $1" "$found"
+}
+
 # node_assert_stays_absent NAME: a kubelet that still runs registers its node again within ten seconds.
 node_assert_stays_absent() { sleep 10; node_assert_absent "$1"; }
 
@@ -52,15 +61,16 @@ node_cordon() {
   for name in $open; do kube cordon "$name"; done
 }
 
-# node_uncordon: the rollback of node_cordon.
+# node_uncordon: the rollback of node_cordon. A node that fails does not keep the others cordoned.
 node_uncordon() {
-  local name names file
+  local name names file failed=''
   file=$(record_file cordoned)
   [ -e "$file" ] || return 0
   names=$(node_names)
   while read -r name; do
-    if [ -n "$name" ] && grep -qxF "$name" <<< "$names"; then kube uncordon "$name" < /dev/null; fi
+    if [ -n "$name" ] && grep -qxF "$name" <<< "$names"; then kube uncordon "$name" < /dev/null || failed+=" $name"; fi
   done < "$file"
+  [ -z "$failed" ] || fail 'to uncordon all nodes that this step cordoned' "failures for$failed" 'run the rollback'
   rm -f "$file"
 }
 
@@ -152,25 +162,4 @@ node_wait_reported() {
   before=$(node_lease "$1")
   wait_until 120 2 node_lease_changed "$1" "$before" || fail "the kubelet of $1 to renew its Lease within 2 minutes" "the time ${before:-none}"
   node_wait_ready "$1"
-}
-
-# node_move_kubeconfigs NAME: the guides of kubeadm and k3s have users copy the admin kubeconfig to their home directory.
-node_move_kubeconfigs() {
-  local authority
-  if is_workstation "$1"; then return; fi
-  authority=$(kubectl config view --raw --minify --flatten -o jsonpath='{.clusters[0].cluster.certificate-authority-data}')
-  if [ -z "$authority" ]; then echo 'the kubeconfig of the workstation has no CA certificate to compare them with'; return; fi
-  on_machine "$1" home_move_kubeconfigs "$authority"
-}
-
-# home_move_kubeconfigs CA_DATA: on a machine. Moves the kubeconfigs with this CA certificate to the backups.
-home_move_kubeconfigs() {
-  local file
-  for file in /root/.kube/config /home/*/.kube/config; do
-    if [ -L "$file" ] || ! grep -qsF -- "$1" "$file"; then continue; fi
-    if [ "$(grep -c server: "$file" || true)" != 1 ]; then echo "$file stays, because it has other clusters too: remove this one from it"; continue; fi
-    install -D -m 0600 "$file" "$(backup_directory)/kubeconfigs$file"
-    rm -f -- "$file"
-    echo "moved: $file"
-  done
 }

@@ -1,15 +1,6 @@
 # shellcheck shell=bash
 # Installs, restarts and removes k3s. UNIT is `k3s` on a server, and `k3s-agent` on an agent.
 
-# k3s_assert_unknown_node NAME: on the workstation. No node has its name or its address.
-k3s_assert_unknown_node() {
-  local found
-  node_assert_absent "$1"
-  found=$(kube get nodes --no-headers -o 'custom-columns=NAME:.metadata.name,IP:.status.addresses[*].address' |
-    awk -v own=",$(machine_address "$1")," 'index("," $2 ",", own) { print $1 }')
-  [ -z "$found" ] || fail "no node with the address of $1" "$found"
-}
-
 # k3s_assert_cluster_version: on the workstation.
 k3s_assert_cluster_version() {
   local found
@@ -150,9 +141,10 @@ k3s_assert_selinux_like() {
 
 # k3s_load_images ARCHIVE...: with docker, k3s does not read agent/images.
 k3s_load_images() {
-  local archive
+  local archive target
   for archive in "$@"; do
-    if [ -n "$PLAN_K3S_DOCKER" ]; then docker load -i "$archive"; else install -D -m 0644 "$archive" "/var/lib/rancher/k3s/agent/images/${archive##*/}"; fi
+    target=/var/lib/rancher/k3s/agent/images/${archive##*/}
+    if [ -n "$PLAN_K3S_DOCKER" ]; then docker load -i "$archive"; elif [ ! "$archive" -ef "$target" ]; then install -D -m 0644 "$archive" "$target"; fi
   done
 }
 
@@ -177,7 +169,7 @@ k3s_copy_registries() {
 k3s_file_state() { if [ -e "$1" ]; then echo "has $(uname -m)"; else echo "lacks $(uname -m)"; fi; }
 
 # k3s_provide_file check|copy PATH script|program|optional SERVERS SUPPLIERS: on the workstation. Servers that lack the file get it from any machine
-# that has it. `curl | sh` leaves no install script, and k3s contains no etcdctl.
+# that has it; an existing file is never replaced. `curl | sh` leaves no install script, and k3s contains no etcdctl.
 k3s_provide_file() {
   local name state lacking='' source='' architectures=''
   for name in ${4//,/ } ${5//,/ }; do
@@ -190,7 +182,9 @@ k3s_provide_file() {
   [ "$3" = script ] || [ "$(sort -u <<< "$architectures" | wc -w)" = 1 ] || fail 'one architecture' "${architectures%?}" "put $2 on each server"
   for name in $lacking; do
     echo "$name gets $2 from $source"
-    if [ "$1" = copy ]; then copy_file "$source" "$name" "$2" 0755; fi
+    [ "$1" = copy ] || continue
+    copy_file "$source" "$name" "$2" 0755 "$2.replank-part"
+    on_machine "$name" mv -n "$2.replank-part" "$2"
   done
 }
 

@@ -2,7 +2,7 @@
 # An etcd member that runs as etcd.service.
 
 # etcd_service_pid
-etcd_service_pid() { unit_property etcd MainPID | grep -x '[1-9][0-9]*' || fail 'a process of etcd.service' 'none' 'the unit must have that name'; }
+etcd_service_pid() { unit_pid etcd; }
 
 # etcd_service_leftovers: prints what exists of an older etcd. Drop-ins would apply to the new unit too.
 etcd_service_leftovers() {

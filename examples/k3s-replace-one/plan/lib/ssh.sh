@@ -72,7 +72,7 @@ on_machines() {
 }
 
 # for_each_machine FILE FUNCTION [ARGUMENT]...: calls `FUNCTION NAME ARGUMENT...` for every machine that the file lists, eight at a time: a jump
-# host drops connections from the tenth on that is still logging in (sshd_config(5), MaxStartups).
+# host drops connections from the tenth on that is still logging in (sshd_config(5), MaxStartups). A caller may set MACHINES_AT_ONCE.
 for_each_machine() {
   local name row entry running=() failed='' REPLANK_SSH_SOCKETS=''
   while read -r name row; do
@@ -80,7 +80,7 @@ for_each_machine() {
     PLAN_MACHINES["$name"]=$row
     "$2" "$name" "${@:3}" < /dev/null &
     running+=("$! $name")
-    if [ "${#running[@]}" -lt 8 ]; then continue; fi
+    if [ "${#running[@]}" -lt "${MACHINES_AT_ONCE:-8}" ]; then continue; fi
     wait "${running[0]% *}" || failed+=" ${running[0]#* }"
     running=("${running[@]:1}")
   done < "$1"

@@ -23,8 +23,11 @@ etcd_ctl() {
   env -i ETCDCTL_API=3 "$PLAN_ETCD_BIN/etcdctl" "${options[@]}" "${@:2}"
 }
 
+# etcd_members MEMBERS: prints the member list. PLAN_ETCD_CLIENT selects this and etcd_ctl, or their counterparts in etcd2.sh.
+etcd_members() { etcd_ctl "$1" member list; }
+
 # etcd_member_state NAME MEMBERS: prints the ID, `started` or `unstarted`, and whether it is a learner; nothing if it is no member.
-etcd_member_state() { etcd_ctl "$2" member list | awk -F ', ' -v url="$(etcd_url "$1" "$PLAN_ETCD_PEER_PORT")" '$4 == url { print $1, $2, $6 }'; }
+etcd_member_state() { "${PLAN_ETCD_CLIENT}_members" "$2" | awk -F ', ' -v url="$(etcd_url "$1" "$PLAN_ETCD_PEER_PORT")" '$4 == url { print $1, $2, $6 }'; }
 
 # etcd_status_field MEMBERS FIELD: prints the distinct values of a field of `endpoint status`.
 etcd_status_field() { etcd_ctl "$1" endpoint status -w fields | awk -F ' : ' -v name="\"$2\"" '$1 == name { gsub(/"/, "", $2); print $2 }' | sort -u; }
@@ -32,18 +35,18 @@ etcd_status_field() { etcd_ctl "$1" endpoint status -w fields | awk -F ' : ' -v 
 # etcd_assert_not_member NAME MEMBERS
 etcd_assert_not_member() {
   local list
-  list=$("${PLAN_ETCD_CLIENT}_ctl" "$2" member list)
+  list=$("${PLAN_ETCD_CLIENT}_members" "$2")
   case $list in
     '') fail 'the member list of etcd' 'no output' ;;
     *"//$(machine_host "$1"):$PLAN_ETCD_PEER_PORT"[!0-9]*) fail "$1 not to be an etcd member" 'it in the member list' ;;
   esac
 }
 
-# etcd_assert_healthy MEMBERS [IGNORED]: the check before every membership change. MEMBERS are started voters of one cluster, healthy and without
-# alarms. No other member is registered, except IGNORED: the machine that joins or leaves, and failed ones.
-etcd_assert_healthy() {
+# etcd_assert_voters MEMBERS [IGNORED]: MEMBERS are started voters. No other member is registered, except IGNORED: the machine that joins or leaves,
+# and failed ones.
+etcd_assert_voters() {
   local found
-  found=$(etcd_ctl "$1" member list |
+  found=$("${PLAN_ETCD_CLIENT}_members" "$1" |
     awk -F ', ' -v expected="$(etcd_urls "$1" "$PLAN_ETCD_PEER_PORT")" -v ignored=",$(etcd_urls "${2:-}" "$PLAN_ETCD_PEER_PORT")," '
       BEGIN { split(expected, list, ","); for (i in list) missing[list[i]] = 1 }
       !($4 in missing) { if (!index(ignored, "," $4 ",")) print "the unknown member " $1 " at " $4; next }
@@ -51,6 +54,12 @@ etcd_assert_healthy() {
       { delete missing[$4] }
       END { for (url in missing) print "no member at " url }')
   [ -z "$found" ] || fail "the started etcd voters $1" "$found"
+}
+
+# etcd_assert_healthy MEMBERS [IGNORED]: the check before every membership change. The voters are of one cluster, healthy and without alarms.
+etcd_assert_healthy() {
+  local found
+  etcd_assert_voters "$@"
   etcd_ctl "$1" endpoint health || fail "healthy etcd members on $1" 'the errors above'
   found=$(etcd_status_field "$1" ClusterID)
   [ "$(wc -w <<< "$found")" = 1 ] || fail 'one etcd cluster ID' "${found:-none}"
@@ -79,11 +88,12 @@ etcd_snapshot() {
 
 # etcd_try_change DEADLINE MEMBERS ARGUMENT...: tries `etcdctl member ...` once, and waits if etcd refuses it for now. A member counts as connected
 # five seconds after the last change. One that is added in the second of its removal gets the same ID, and is not found.
+# The v2 client reports a refusal as `unavailable or misconfigured`.
 etcd_try_change() {
   local message
-  if message=$(etcd_ctl "$2" member "${@:3}" 2>&1); then return; fi
+  if message=$("${PLAN_ETCD_CLIENT}_ctl" "$2" member "${@:3}" 2>&1); then return; fi
   case $message in
-    *'unhealthy cluster'* | *'member not found'* | *'in sync with leader'* | *'timed out'* | *'deadline exceeded'*)
+    *'unhealthy cluster'* | *'member not found'* | *'in sync with leader'* | *'timed out'* | *'deadline exceeded'* | *misconfigured* | *timeout*)
       if [ "$SECONDS" -lt "$1" ]; then echo "waiting: ${message##*$'\n'}" >&2; sleep 5; return; fi ;;
   esac
   fail "etcd to accept member ${*:3}" "${message##*$'\n'}"
@@ -143,7 +153,7 @@ etcd_assert_safe_version() {
 # etcd_assert_registered MEMBERS NAME=PEER_URL...: new members are given these names and URLs.
 etcd_assert_registered() {
   local member registered
-  registered=$(etcd_ctl "$1" member list | awk -F ', ' '{ print $3 "=" $4 }')
+  registered=$("${PLAN_ETCD_CLIENT}_members" "$1" | awk -F ', ' '{ print $3 "=" $4 }')
   for member in "${@:2}"; do
     grep -qxF -e "$member" <<< "$registered" ||
       fail "the etcd member $member" "$registered" 'correct cluster.etcd.memberNames, cluster.etcd.peerPort or the address in the spec'
@@ -172,13 +182,13 @@ etcd_back_up() {
   ln -sfn "$file" "$(backup_directory)/etcd-latest.db"
 }
 
-# etcd_fetch_snapshot NAME: on the workstation.
-etcd_fetch_snapshot() { save_output "$(record_directory)/etcd-latest.db" on_machine "$1" cat "$(backup_directory)/etcd-latest.db"; }
+# etcd_fetch_snapshot NAME [FILE]: on the workstation.
+etcd_fetch_snapshot() { save_output "$(record_directory)/${2:-etcd-latest.db}" on_machine "$1" cat "$(backup_directory)/${2:-etcd-latest.db}"; }
 
-# etcd_assert_snapshot_fetched NAME: on the workstation.
+# etcd_assert_snapshot_fetched NAME [FILE]: on the workstation.
 etcd_assert_snapshot_fetched() {
   local theirs ours
-  theirs=$(on_machine "$1" checksum "$(backup_directory)/etcd-latest.db")
-  ours=$(checksum "$(record_directory)/etcd-latest.db")
+  theirs=$(on_machine "$1" checksum "$(backup_directory)/${2:-etcd-latest.db}")
+  ours=$(checksum "$(record_directory)/${2:-etcd-latest.db}")
   [ "$theirs" = "$ours" ] || fail "the checksum $theirs for the copy of the snapshot" "$ours"
 }

@@ -130,8 +130,8 @@ control_plane_copy_keys() {
 control_plane_assert_possible() {
   local file
   kubeadm_assert_version
-  assert_programs kubectl curl openssl tar
-  command -v crictl > /dev/null || fail crictl 'none in PATH' 'install the package cri-tools'
+  command -v crictl > /dev/null || echo 'crictl is in the package cri-tools' >&2
+  assert_programs kubectl crictl curl openssl tar
   assert_ports_free "$PLAN_API_PORT" 10257 10259
   for file in "$@"; do [ -e "$file" ] || fail "the file $file, which the ClusterConfiguration names" 'none' 'copy it from another control plane'; done
 }
@@ -174,9 +174,3 @@ control_plane_stop() {
 
 # kubeadm_write_cluster_status: on the workstation. Releases before v1.22 list the control planes in kubeadm-config.
 kubeadm_write_cluster_status() { configmap_set kube-system kubeadm-config ClusterStatus < "steps/$PLAN_STEP/cluster-status.yaml"; }
-
-# configmap_set NAMESPACE NAME KEY: on the workstation. Sets one key to standard input.
-configmap_set() {
-  kube -n "$1" create configmap "$2" --dry-run=client -o json --from-file="$3=/dev/stdin" |
-    kube -n "$1" patch configmap "$2" --type merge --patch-file /dev/stdin
-}

@@ -83,8 +83,9 @@ step_try() {
 
 # step_execute: runs `text` until it succeeds or its time is over. In an attached run, the end of the input means that run.sh has ended.
 step_execute() {
-  local files child='' guard='' status reason
-  files=$(mktemp -d) || exit 1
+  local status reason
+  # Not local: bash 4.2 runs the EXIT trap after it has dropped the local variables.
+  child='' guard='' files=$(mktemp -d) || exit 1
   trap 'kill $guard 2> /dev/null; rm -rf "$files"' EXIT
   trap 'trap "" TERM; kill $child 2> /dev/null; wait $child 2> /dev/null; echo "ended, because the connection or run.sh has ended" >&2; exit 143' TERM HUP INT
   if [ "$on" != workstation ] && [ -w /run ] && type -P flock > /dev/null; then

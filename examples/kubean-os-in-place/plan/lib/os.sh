@@ -59,10 +59,10 @@ os_wait_for_reinstallation() {
   fail "$2 $3 on $1 within 4 hours" "$shown" 'run this step again to keep waiting'
 }
 
-# os_assert_recent_backup: on the workstation. Other machines may fail while one is reinstalled.
+# os_assert_recent_backup [ADVICE]: on the workstation. Other machines may fail while one is reinstalled.
 os_assert_recent_backup() {
   local file
   file=$(record_directory)/etcd-latest.db
   assert_files "$file"
-  [ -n "$(find "$file" -mmin -1440)" ] || fail 'an etcd snapshot from the last 24 hours' 'an older one' 'run the commands of 20-back-up/etcd again'
+  [ -n "$(find "$file" -mmin -1440)" ] || fail 'an etcd snapshot from the last 24 hours' 'an older one' "${1:-run the commands of 20-back-up/etcd again}"
 }

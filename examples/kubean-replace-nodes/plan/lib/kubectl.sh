@@ -9,6 +9,12 @@ kube_at() {
 # kube ARGUMENT...: kubectl with the API server of this step, which runs throughout the step.
 kube() { kube_at "$PLAN_API_SERVER" "$@"; }
 
+# configmap_set NAMESPACE NAME KEY: on the workstation. Sets one key to standard input.
+configmap_set() {
+  kube -n "$1" create configmap "$2" --dry-run=client -o json --from-file="$3=/dev/stdin" |
+    kube -n "$1" patch configmap "$2" --type merge --patch-file /dev/stdin
+}
+
 # api_assert_ready URL [TLS_NAME]: on the workstation. An API server refuses requests until it has loaded its authorization rules.
 api_assert_ready() {
   local answer

@@ -24,6 +24,12 @@ assert_reaches_machines() {
   done
 }
 
+# pod_network_interfaces: prints those that network plugins and kube-proxy create.
+pod_network_interfaces() {
+  ip -o link show | awk -F '[:@] *' '
+    $2 ~ /^(cni0|flannel[.]1|flannel-(v6[.]1|wg|wg-v6)|vxlan(-v6)?[.]calico|cilium_(host|vxlan)|weave|kube-(bridge|dummy-if|ipvs0))$/ { print $2 }'
+}
+
 # resolve_name NAME: prints its addresses, or nothing.
 resolve_name() { { getent ahosts "$1" || true; } | awk '{ print $1 }' | sort -u; }
 
@@ -75,6 +81,9 @@ process_flags() {
 
 # unit_property UNIT PROPERTY
 unit_property() { systemctl show -p "$2" "$1" | cut -d = -f 2-; }
+
+# unit_pid UNIT
+unit_pid() { unit_property "$1" MainPID | grep -x '[1-9][0-9]*' || fail "a process of $1.service" 'none' 'the unit must have that name'; }
 
 # unit_exists UNIT
 unit_exists() { systemctl cat "$1" > /dev/null 2>&1; }

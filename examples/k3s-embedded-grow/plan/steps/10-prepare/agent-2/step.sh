@@ -9,7 +9,7 @@ setting PLAN_API_SERVER https://10.30.0.11:6443
 precondition on=workstation within=30 note='Its clock agrees with the workstation'\''s' \
   -- assert_clock agent-2
 precondition on=workstation within=60 every=5 note='The cluster has no node with this name or address' \
-  -- k3s_assert_unknown_node agent-2
+  -- node_assert_unknown agent-2
 precondition on=agent-2 within=120 note='The files to install are present' \
   -- k3s_assert_media /opt/k3s/vendor/k3s
 precondition on=agent-2 within=120 note='No older Kubernetes is installed' \

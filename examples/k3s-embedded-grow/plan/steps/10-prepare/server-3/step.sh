@@ -15,7 +15,7 @@ precondition on=server-3 within=120 note='Its address is on the interface eth0, 
 precondition on=server-3 within=120 note='The password file is in place: up to 8 letters and digits, the same on every candidate' \
   -- assert_files /etc/keepalived/vrrp-password
 precondition on=workstation within=60 every=5 note='The cluster has no node with this name or address' \
-  -- k3s_assert_unknown_node server-3
+  -- node_assert_unknown server-3
 precondition on=server-3 within=120 note='The files to install are present' \
   -- k3s_assert_media /opt/k3s/vendor/k3s
 precondition on=server-3 within=120 note='No older Kubernetes is installed' \

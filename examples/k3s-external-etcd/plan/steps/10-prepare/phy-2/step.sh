@@ -20,7 +20,7 @@ precondition on=phy-2 within=120 note='keepalived is installed, recent enough an
 precondition on=phy-2 within=120 note='Its address is on the interface LAN1, and curl is installed' \
   -- keepalived_assert_interface
 precondition on=workstation within=60 every=5 note='The cluster has no node with this name or address' \
-  -- k3s_assert_unknown_node phy-2
+  -- node_assert_unknown phy-2
 precondition on=phy-2 within=120 note='The files to install are present, and Docker runs' \
   -- k3s_assert_media /opt/k3s/vendor/k3s /opt/k3s/vendor/k3s-airgap-images-amd64.tar /opt/k3s/image/k3s-ecology-customized-airgap-images.tar \
   /opt/k3s/image/k3s-ecology-vendor-airgap-images.tar

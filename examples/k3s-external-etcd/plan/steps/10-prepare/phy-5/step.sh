@@ -16,7 +16,7 @@ precondition on=vm-1 within=120 note='The etcd program that will be copied is th
 precondition on=workstation within=120 note='No other service on phy-5 uses the program that will be replaced' \
   -- etcd_service_assert_program_unused vm-1 phy-5
 precondition on=workstation within=60 every=5 note='The cluster has no node with this name or address' \
-  -- k3s_assert_unknown_node phy-5
+  -- node_assert_unknown phy-5
 precondition on=phy-5 within=120 note='The files to install are present, and Docker runs' \
   -- k3s_assert_media /opt/k3s/vendor/k3s /opt/k3s/vendor/k3s-airgap-images-amd64.tar /opt/k3s/image/k3s-ecology-customized-airgap-images.tar \
   /opt/k3s/image/k3s-ecology-vendor-airgap-images.tar

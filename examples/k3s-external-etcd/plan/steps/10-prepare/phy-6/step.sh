@@ -10,7 +10,7 @@ setting PLAN_API_SERVER https://10.20.0.11:10443
 precondition on=workstation within=30 note='Its clock agrees with the workstation'\''s' \
   -- assert_clock phy-6
 precondition on=workstation within=60 every=5 note='The cluster has no node with this name or address' \
-  -- k3s_assert_unknown_node phy-6
+  -- node_assert_unknown phy-6
 precondition on=phy-6 within=120 note='The files to install are present, and Docker runs' \
   -- k3s_assert_media /opt/k3s/vendor/k3s /opt/k3s/vendor/k3s-airgap-images-amd64.tar /opt/k3s/image/k3s-ecology-customized-airgap-images.tar \
   /opt/k3s/image/k3s-ecology-vendor-airgap-images.tar

@@ -25,7 +25,7 @@ precondition on=node-4 within=120 note='keepalived is installed, recent enough a
 precondition on=node-4 within=120 note='Its address is on the interface eth0, and curl is installed' \
   -- keepalived_assert_interface
 precondition on=workstation within=60 every=5 note='The cluster has no node with this name or address' \
-  -- k3s_assert_unknown_node node-4
+  -- node_assert_unknown node-4
 precondition on=node-4 within=120 note='The files to install are present' \
   -- k3s_assert_media /opt/k3s/vendor/k3s /opt/k3s/vendor/k3s-airgap-images-amd64.tar.zst
 precondition on=node-4 within=120 note='No older Kubernetes is installed' \

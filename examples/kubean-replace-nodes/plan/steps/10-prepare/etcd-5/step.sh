@@ -4,73 +4,27 @@
 commands() {
 step 10-prepare/etcd-5
 title 'Check etcd-5'
+setting PLAN_API_SERVER https://10.8.0.13:6443
 
-precondition on=etcd-5 expect='this is etcd-5' within=120 note='It is the machine of the plan' <<'COMMAND'
-set -euo pipefail
-ip -o addr show to '10.8.0.25' | grep -q . || { echo 'stop: this machine is not etcd-5 (10.8.0.25)' >&2; exit 1; }
-echo 'this is etcd-5'
-COMMAND
+precondition on=etcd-5 within=120 note='It is the machine of the plan' \
+  -- assert_host etcd-5
 
-run on=etcd-5 expect='^host name' within=120 note='Record the settings that kubespray will change when it joins; nothing is changed now' <<'COMMAND'
-set -euo pipefail
-ip -o addr show to '10.8.0.25' | grep -q . || { echo 'stop: this machine is not etcd-5 (10.8.0.25)' >&2; exit 1; }
-umask 077
-mkdir -p /var/backups/replank/new-racks
-note=/var/backups/replank/new-racks/before-kubespray
-if [ ! -e "$note" ]; then
-  { echo "host name $(hostname)"; for service in firewalld ufw; do echo "$service $(systemctl is-enabled "$service" 2>/dev/null || true)"; done; } > "$note.part"
-  mv "$note.part" "$note"
-fi
-cat "$note"
-COMMAND
+run on=etcd-5 within=120 note='Record the settings that kubespray will change when it joins; nothing is changed now' \
+  -- kubespray_save_host_settings
 
-verify on=workstation expect='nobody knows it' within=60 every=5 note='The cluster has no node with its name or address' <<'COMMAND'
-set -euo pipefail
-nodes=$(kubectl --server=https://10.8.0.13:6443 --request-timeout=20s get nodes --no-headers -o custom-columns=NAME:.metadata.name)
-found=$(grep -cxF 'etcd-5' <<< "$nodes" || true)
-[ "$found" = 0 ] || { echo 'a node of this name is there; one that is not ready counts as well' >&2; exit 1; }
-same=$(kubectl --server=https://10.8.0.13:6443 --request-timeout=20s get nodes --no-headers -o custom-columns=NAME:.metadata.name,IP:.status.addresses[*].address | awk -v own='10.8.0.25' '{ n = split($2, list, ","); for (i = 1; i <= n; i++) if (list[i] == own) print $1 }')
-[ -z "$same" ] || { echo "10.8.0.25 is a node already, called $same" >&2; exit 1; }
-echo 'nobody knows it'
-COMMAND
-verify on=etcd-5 expect='it runs' within=120 note='It runs rocky-9' <<'COMMAND'
-set -euo pipefail
-is_system() {
-  local wanted='9' version=${2,,}
-  [ "$1" = 'rocky' ] && [ -n "$version" ] || return 1
-  case $wanted in "$version" | "$version".* | "$version"-*) return 0 ;; esac
-  case $version in "$wanted".*) return 0 ;; esac
-  return 1
-}
-. /etc/os-release
-is_system "${ID:-}" "${VERSION_ID:-}" || { echo "this is ${PRETTY_NAME:-another system}, and the spec says rocky-9" >&2; exit 1; }
-echo 'it runs rocky-9'
-COMMAND
-verify on=etcd-5 expect='nothing is in the way' within=120 note='It has what kubespray needs, and no leftovers of another cluster' <<'COMMAND'
-set -euo pipefail
-command -v python3 || command -v python || ls /usr/libexec/platform-python
-free=$(df -Pm /var/lib | awk 'NR == 2 { print $4 }')
-[ "$free" -ge 20480 ] || { echo "$free MiB are free below /var/lib, and 20480 are needed" >&2; exit 1; }
-remains=$(ls -d /etc/kubernetes/manifests/* /etc/kubernetes/kubelet.conf /etc/kubernetes/admin.conf /var/lib/kubelet/config.yaml /var/lib/kubelet/pki /var/lib/etcd/member /etc/etcd.env /etc/rancher/k3s 2>/dev/null || true)
-if [ -n "$remains" ]; then printf 'an older cluster has left this here:\n%s\n' "$remains" >&2; exit 1; fi
-for port in 6443 10250 10257 10259 2379 2380; do
-  taken=$(ss -ltn "sport = :$port" | sed 1d)
-  [ -z "$taken" ] || { echo "port $port is taken" >&2; exit 1; }
-done
-echo 'nothing is in the way'
-COMMAND
-verify on=workstation expect='clock skew: [012] s' within=30 note='Its clock agrees with the workstation'\''s clock' <<'COMMAND'
-set -euo pipefail
-theirs=$(ssh -o BatchMode=yes -o ConnectTimeout=10 -o ServerAliveInterval=15 -p 22 root@10.8.0.25 'date +%s' </dev/null)
-skew=$(( theirs - $(date +%s) ))
-echo "clock skew: ${skew#-} s"
-[ "${skew#-}" -le 2 ]
-COMMAND
+verify on=workstation within=60 every=5 note='The cluster has no node with its name or address' \
+  -- node_assert_unknown etcd-5
+verify on=etcd-5 within=120 note='It runs rocky-9' \
+  -- kubespray_assert_system is rocky 9
+verify on=etcd-5 within=120 note='It has Python, and enough disk space' \
+  -- kubespray_assert_requirements
+verify on=etcd-5 within=120 note='It has no leftovers of another cluster' \
+  -- kubespray_assert_no_cluster
+verify on=workstation within=30 note='Its clock agrees with the workstation'\''s clock' \
+  -- assert_clock etcd-5
 
-rollback on=workstation within=120 note='Nothing was changed' <<'COMMAND'
-set -euo pipefail
-echo 'nothing to undo'
-COMMAND
+rollback on=workstation within=120 note='Nothing was changed' \
+  -- nothing_to_undo
 }
 # shellcheck source=/dev/null
 source "$(dirname "$0")/../../../lib/load.sh"

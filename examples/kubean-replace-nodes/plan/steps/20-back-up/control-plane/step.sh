@@ -5,51 +5,19 @@ commands() {
 step 20-back-up/control-plane
 title 'Back up the certificates and the operator'\''s objects'
 
-precondition on=master-3 expect='the authority is there' within=120 note='The CA key is where kubespray stores it' <<'COMMAND'
-set -euo pipefail
-ip -o addr show to '10.8.0.13' | grep -q . || { echo 'stop: this machine is not master-3 (10.8.0.13)' >&2; exit 1; }
-for file in /etc/kubernetes/ssl/ca.key /etc/kubernetes/admin.conf /etc/ssl/etcd/ssl/ca.pem; do
-  test -s "$file" || { echo "missing: $file" >&2; exit 1; }
-done
-echo 'the authority is there'
-COMMAND
+precondition on=master-3 within=120 note='The CA key is where kubespray stores it' \
+  -- assert_files /etc/kubernetes/ssl/ca.key /etc/kubernetes/admin.conf /etc/ssl/etcd/ssl/ca.pem
 
-run on=workstation within=300 note='Copy the control plane'\''s files to the workstation' <<'COMMAND'
-set -euo pipefail
-umask 077
-mkdir -p "${REPLANK_RECORD:-$HOME/replank-backups}/new-racks"
-file="${REPLANK_RECORD:-$HOME/replank-backups}/new-racks/master-3.tar.gz"
-ssh -o BatchMode=yes -o ConnectTimeout=10 -o ServerAliveInterval=15 -p 22 root@10.8.0.13 "tar -C / -czf - etc/kubernetes etc/ssl/etcd \$(cd / && ls -d etc/etcd.env 2>/dev/null)" </dev/null > "$file.part"
-mv "$file.part" "$file"
-COMMAND
-run on=workstation within=120 note='Back up the operator'\''s objects' <<'COMMAND'
-set -euo pipefail
-umask 077
-file="${REPLANK_RECORD:-$HOME/replank-backups}/new-racks/kubean.yaml"
-{
-  kubectl --kubeconfig=/root/.kube/management.yaml --request-timeout=20s get clusters.kubean.io 'billing' -o yaml
-  echo ---
-  kubectl --kubeconfig=/root/.kube/management.yaml --request-timeout=20s get clusteroperations.kubean.io -o yaml
-  for name in 'billing-hosts-conf' 'billing-vars-conf'; do
-    echo ---
-    kubectl --kubeconfig=/root/.kube/management.yaml --request-timeout=20s -n kubean-system get configmap "$name" -o yaml
-  done
-} > "$file.part"
-mv "$file.part" "$file"
-COMMAND
+run on=workstation within=300 note='Copy the control plane'\''s files to the workstation' \
+  -- kubean_back_up_control_plane master-3 /etc/kubernetes /etc/ssl/etcd /etc/etcd.env
+run on=workstation within=120 note='Back up the operator'\''s objects' \
+  -- kubean_back_up_objects
 
-verify on=workstation expect='both copies are there' within=120 note='Both copies contain what a restore needs' <<'COMMAND'
-set -euo pipefail
-listed=$(tar -tzf "${REPLANK_RECORD:-$HOME/replank-backups}/new-racks/master-3.tar.gz")
-grep -xE 'etc/kubernetes/(ssl|pki)/ca\.key' <<< "$listed"
-grep -c '^kind: ' "${REPLANK_RECORD:-$HOME/replank-backups}/new-racks/kubean.yaml"
-echo 'both copies are there'
-COMMAND
+verify on=workstation within=120 note='Both copies contain what a restore needs' \
+  -- kubean_assert_backups master-3
 
-rollback on=workstation within=120 note='The cluster was not changed; the copies may stay' <<'COMMAND'
-set -euo pipefail
-echo 'nothing to undo'
-COMMAND
+rollback on=workstation within=120 note='The cluster was not changed; the copies may stay' \
+  -- nothing_to_undo
 }
 # shellcheck source=/dev/null
 source "$(dirname "$0")/../../../lib/load.sh"

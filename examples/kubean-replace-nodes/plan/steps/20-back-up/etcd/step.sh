@@ -5,56 +5,19 @@ commands() {
 step 20-back-up/etcd
 title 'Back up etcd'
 
-precondition on=etcd-3 expect='members, all voting and started' within=60 every=5 note='The members are those of the spec, and all are healthy voters' \
-  <<'COMMAND'
-set -euo pipefail
-ip -o addr show to '10.8.0.23' | grep -q . || { echo 'stop: this machine is not etcd-3 (10.8.0.23)' >&2; exit 1; }
-etcdctl() { env -i ETCDCTL_API=3 /usr/local/bin/etcdctl --command-timeout=10s --cacert=/etc/ssl/etcd/ssl/ca.pem --cert=/etc/ssl/etcd/ssl/admin-etcd-3.pem --key=/etc/ssl/etcd/ssl/admin-etcd-3-key.pem --endpoints='https://10.8.0.21:2379,https://10.8.0.22:2379,https://10.8.0.23:2379' "$@"; }
-etcdctl member list | awk -F', ' -v expected=' https://10.8.0.21:2380 https://10.8.0.22:2380 https://10.8.0.23:2380' -v known='' -v besides='' '
-  BEGIN { n = split(expected, list, " "); for (i in list) missing[list[i]] = 1; split(known, list, " "); for (i in list) failed[list[i]] = 1 }
-  $4 == besides { next }
-  $4 in failed && !($4 in missing) { print "has failed: " $3; next }
-  !($4 in missing) { bad = 1; print "the spec knows no such member: " $0; next }
-  $2 != "started" || $6 != "false" { bad = 1; print "not a started voter: " $0 }
-  { delete missing[$4] }
-  END { for (url in missing) { bad = 1; print "no member: " url }; print n + 0, "members" (bad ? "" : ", all voting and started"); exit bad }'
-etcdctl endpoint health
-COMMAND
+precondition on=etcd-3 within=60 every=5 note='The members are those of the spec, and all are healthy voters' \
+  -- etcd_assert_healthy etcd-1,etcd-2,etcd-3
 
-run on=etcd-3 expect='TOTAL KEYS' within=600 note='Take the snapshot and verify it' <<'COMMAND'
-set -euo pipefail
-ip -o addr show to '10.8.0.23' | grep -q . || { echo 'stop: this machine is not etcd-3 (10.8.0.23)' >&2; exit 1; }
-install -d -m 0700 /var/backups/replank/new-racks
-file=/var/backups/replank/new-racks/etcd-$(date -u +%Y%m%dT%H%M%SZ).db
-env -i ETCDCTL_API=3 /usr/local/bin/etcdctl --command-timeout=300s --cacert=/etc/ssl/etcd/ssl/ca.pem --cert=/etc/ssl/etcd/ssl/admin-etcd-3.pem --key=/etc/ssl/etcd/ssl/admin-etcd-3-key.pem --endpoints='https://10.8.0.23:2379' snapshot save "$file"
-chmod 0600 "$file"
-if [ -x /usr/local/bin/etcdutl ]; then
-  /usr/local/bin/etcdutl snapshot status "$file" -w table
-else
-  ETCDCTL_API=3 /usr/local/bin/etcdctl snapshot status "$file" -w table
-fi
-ln -sfn "$file" /var/backups/replank/new-racks/etcd-latest.db
-COMMAND
-run on=workstation within=600 note='Copy it to the workstation' <<'COMMAND'
-set -euo pipefail
-umask 077
-mkdir -p "${REPLANK_RECORD:-$HOME/replank-backups}/new-racks"
-ssh -o BatchMode=yes -o ConnectTimeout=10 -o ServerAliveInterval=15 -p 22 root@10.8.0.23 'cat /var/backups/replank/new-racks/etcd-latest.db' </dev/null > "${REPLANK_RECORD:-$HOME/replank-backups}/new-racks/etcd-latest.db.part"
-mv "${REPLANK_RECORD:-$HOME/replank-backups}/new-racks/etcd-latest.db.part" "${REPLANK_RECORD:-$HOME/replank-backups}/new-racks/etcd-latest.db"
-COMMAND
+run on=etcd-3 within=600 note='Take the snapshot and verify it' \
+  -- etcd_back_up
+run on=workstation within=600 note='Copy it to the workstation' \
+  -- etcd_fetch_snapshot etcd-3
 
-verify on=workstation expect='both copies: [0-9a-f]{64}' within=300 note='Both copies are identical' <<'COMMAND'
-set -euo pipefail
-theirs=$(ssh -o BatchMode=yes -o ConnectTimeout=10 -o ServerAliveInterval=15 -p 22 root@10.8.0.23 'sha256sum /var/backups/replank/new-racks/etcd-latest.db' </dev/null | cut -d ' ' -f 1)
-ours=$(sha256sum < "${REPLANK_RECORD:-$HOME/replank-backups}/new-racks/etcd-latest.db" | cut -d ' ' -f 1)
-[ "$theirs" = "$ours" ]
-echo "both copies: $ours"
-COMMAND
+verify on=workstation within=300 note='Both copies are identical' \
+  -- etcd_assert_snapshot_fetched etcd-3
 
-rollback on=workstation within=120 note='The cluster was not changed; the copies may stay' <<'COMMAND'
-set -euo pipefail
-echo 'nothing to undo'
-COMMAND
+rollback on=workstation within=120 note='The cluster was not changed; the copies may stay' \
+  -- nothing_to_undo
 }
 # shellcheck source=/dev/null
 source "$(dirname "$0")/../../../lib/load.sh"

@@ -8,243 +8,28 @@ asks 'This step cannot be rolled back. To undo this step, remove worker-5 again,
 'Nothing else has to be undone first, and the cluster can be used as usual meanwhile.'
 setting PLAN_API_SERVER https://10.8.0.13:6443
 
-precondition on=workstation expect='no other operation is under way' within=60 every=5 \
-  note='No other operation is running, and the inventory is unchanged since the plan wrote it' <<'COMMAND'
-set -euo pipefail
-operations=$(kubectl --kubeconfig=/root/.kube/management.yaml --request-timeout=20s get clusteroperations.kubean.io -o jsonpath='{range .items[*]}{.metadata.name} {.spec.cluster} {.status.status}{"\n"}{end}')
-others=$(awk '$2 == "billing" && $3 != "Succeeded" && $3 != "Failed" && $1 !~ /^new-racks-60-worker-5(-0[2-9])?$/ { print $1 }' <<< "$operations")
-read -r last status <<< "$(awk '
-  $2 == "billing" && $1 ~ /^new-racks-60-worker-5(-0[2-9])?$/ {
-    number = $1 == "new-racks-60-worker-5" ? 1 : substr($1, length($1)) + 0
-    if (number > last) { last = number; status = $3 }
-  }
-  END { print last + 0, status }' <<< "$operations")"
-if [ -n "$others" ]; then echo "operations of billing that have not finished: ${others//$'\n'/, }" >&2; exit 1; fi
-live() { kubectl --kubeconfig=/root/.kube/management.yaml --request-timeout=20s -n kubean-system get configmap "$1" -o jsonpath="{.data.$2}"; }
-planned() { kubectl --kubeconfig=/root/.kube/management.yaml --request-timeout=20s create --dry-run=client -o jsonpath="{.data.$2}" -f "$1"; }
-notes="${REPLANK_RECORD:-$HOME/replank-backups}/new-racks/kubean"
-check() {
-  [ -e "$notes/$3" ] || { echo "no $notes/$3: the plan has not put its inventory in place from this workstation; follow it where it was begun, or bring $notes from there" >&2; exit 1; }
-  local found
-  found=$(live "$1" "$2") || exit 1
-  if [ "$found" = "$(cat "$notes/$3")" ]; then return 0; fi
-  if [ -n "$4" ] && [ "$found" = "$4" ]; then return 0; fi
-  echo "$1 was changed since the plan put it in place (< the plan's, > found):" >&2
-  { diff "$notes/$3" - <<< "$found" || true; } | { grep -viE 'pass|secret|token|key' || true; } >&2
-  exit 1
-}
-own=$(planned 'steps/60-add-workers/worker-5/hosts-conf.yaml' 'hosts\.yml')
-check 'billing-hosts-conf' 'hosts\.yml' hosts.yml "$own"
-check 'billing-vars-conf' 'group_vars\.yml' group_vars.yml ''
-if [ "$last" -gt 0 ]; then echo "this step was begun before: attempt $last, ${status:-not taken up yet}"; fi
-echo 'no other operation is under way'
-COMMAND
-precondition on=workstation expect='nobody (asks|knows it)' within=60 every=5 note='The machine is not yet registered in the cluster or in etcd' <<'COMMAND'
-set -euo pipefail
-operations=$(kubectl --kubeconfig=/root/.kube/management.yaml --request-timeout=20s get clusteroperations.kubean.io -o jsonpath='{range .items[*]}{.metadata.name} {.spec.cluster} {.status.status}{"\n"}{end}')
-others=$(awk '$2 == "billing" && $3 != "Succeeded" && $3 != "Failed" && $1 !~ /^new-racks-60-worker-5(-0[2-9])?$/ { print $1 }' <<< "$operations")
-read -r last status <<< "$(awk '
-  $2 == "billing" && $1 ~ /^new-racks-60-worker-5(-0[2-9])?$/ {
-    number = $1 == "new-racks-60-worker-5" ? 1 : substr($1, length($1)) + 0
-    if (number > last) { last = number; status = $3 }
-  }
-  END { print last + 0, status }' <<< "$operations")"
-if [ -n "$others" ]; then echo "operations of billing that have not finished: ${others//$'\n'/, }" >&2; exit 1; fi
-if [ "$last" -gt 0 ]; then echo "nobody asks: this step was begun before, attempt $last, ${status:-not taken up yet}"; exit 0; fi
-nodes=$(kubectl --server=https://10.8.0.13:6443 --request-timeout=20s get nodes --no-headers -o custom-columns=NAME:.metadata.name)
-found=$(grep -cxF 'worker-5' <<< "$nodes" || true)
-[ "$found" = 0 ] || { echo 'a node of this name is there; one that is not ready counts as well' >&2; exit 1; }
-same=$(kubectl --server=https://10.8.0.13:6443 --request-timeout=20s get nodes --no-headers -o custom-columns=NAME:.metadata.name,IP:.status.addresses[*].address | awk -v own='10.8.0.35' '{ n = split($2, list, ","); for (i = 1; i <= n; i++) if (list[i] == own) print $1 }')
-[ -z "$same" ] || { echo "10.8.0.35 is a node already, called $same" >&2; exit 1; }
-members=$(ssh -o BatchMode=yes -o ConnectTimeout=10 -o ServerAliveInterval=15 -p 22 root@10.8.0.23 "env -i ETCDCTL_API=3 /usr/local/bin/etcdctl --command-timeout=10s --cacert=/etc/ssl/etcd/ssl/ca.pem --cert=/etc/ssl/etcd/ssl/admin-etcd-3.pem --key=/etc/ssl/etcd/ssl/admin-etcd-3-key.pem --endpoints='https://10.8.0.21:2379,https://10.8.0.22:2379,https://10.8.0.23:2379,https://10.8.0.24:2379,https://10.8.0.25:2379' member list" </dev/null)
-case $members in *', https://10.8.0.35:2380,'*) echo 'https://10.8.0.35:2380 is registered as a member: remove that member by its ID first' >&2; exit 1 ;; esac
-echo 'nobody knows it'
-COMMAND
-precondition on=etcd-3 expect='members, all voting and started' within=60 every=5 note='All other etcd members are healthy voters' <<'COMMAND'
-set -euo pipefail
-etcdctl() { env -i ETCDCTL_API=3 /usr/local/bin/etcdctl --command-timeout=10s --cacert=/etc/ssl/etcd/ssl/ca.pem --cert=/etc/ssl/etcd/ssl/admin-etcd-3.pem --key=/etc/ssl/etcd/ssl/admin-etcd-3-key.pem --endpoints='https://10.8.0.21:2379,https://10.8.0.22:2379,https://10.8.0.23:2379,https://10.8.0.24:2379,https://10.8.0.25:2379' "$@"; }
-etcdctl member list | awk -F', ' -v expected=' https://10.8.0.21:2380 https://10.8.0.22:2380 https://10.8.0.23:2380 https://10.8.0.24:2380 https://10.8.0.25:2380' -v known='' -v besides='https://10.8.0.35:2380' '
-  BEGIN { n = split(expected, list, " "); for (i in list) missing[list[i]] = 1; split(known, list, " "); for (i in list) failed[list[i]] = 1 }
-  $4 == besides { next }
-  $4 in failed && !($4 in missing) { print "has failed: " $3; next }
-  !($4 in missing) { bad = 1; print "the spec knows no such member: " $0; next }
-  $2 != "started" || $6 != "false" { bad = 1; print "not a started voter: " $0 }
-  { delete missing[$4] }
-  END { for (url in missing) { bad = 1; print "no member: " url }; print n + 0, "members" (bad ? "" : ", all voting and started"); exit bad }'
-etcdctl endpoint health
-COMMAND
-precondition on=workstation expect='^ok' within=60 every=5 note='The API is available' <<'COMMAND'
-set -euo pipefail
-kubectl --server=https://10.8.0.13:6443 --request-timeout=20s get --raw=/readyz
-COMMAND
-precondition on=worker-5 expect='this is worker-5' within=60 note='It responds, and is the machine of the plan' <<'COMMAND'
-set -euo pipefail
-ip -o addr show to '10.8.0.35' | grep -q . || { echo 'stop: this machine is not worker-5 (10.8.0.35)' >&2; exit 1; }
-command -v python3 || command -v python || ls /usr/libexec/platform-python
-echo 'this is worker-5'
-COMMAND
+precondition on=workstation within=60 every=5 note='No other operation is running, and the inventory is unchanged since the plan wrote it' \
+  -- kubean_assert_idle new-racks-60-worker-5 own
+precondition on=workstation within=60 every=5 note='The machine is not yet registered in the cluster or in etcd' \
+  -- kubespray_assert_unregistered new-racks-60-worker-5 worker-5 etcd-3 etcd-1,etcd-2,etcd-3,etcd-4,etcd-5
+precondition on=etcd-3 within=60 every=5 note='All other etcd members are healthy voters' \
+  -- etcd_assert_healthy etcd-1,etcd-2,etcd-3,etcd-4,etcd-5 worker-5
+precondition on=workstation within=60 every=5 note='The API is available' \
+  -- api_assert_ready https://10.8.0.13:6443
+precondition on=worker-5 within=60 note='It responds, is the machine of the plan, and has Python' \
+  -- kubespray_assert_python
 
-run on=workstation expect='nothing is (left|touched|cleared away)|half a join is cleared away' within=600 \
-  note='Remove the leftovers of a failed join: because of them, kubespray would treat the machine as joined' <<'COMMAND'
-set -euo pipefail
-operations=$(kubectl --kubeconfig=/root/.kube/management.yaml --request-timeout=20s get clusteroperations.kubean.io -o jsonpath='{range .items[*]}{.metadata.name} {.spec.cluster} {.status.status}{"\n"}{end}')
-others=$(awk '$2 == "billing" && $3 != "Succeeded" && $3 != "Failed" && $1 !~ /^new-racks-60-worker-5(-0[2-9])?$/ { print $1 }' <<< "$operations")
-read -r last status <<< "$(awk '
-  $2 == "billing" && $1 ~ /^new-racks-60-worker-5(-0[2-9])?$/ {
-    number = $1 == "new-racks-60-worker-5" ? 1 : substr($1, length($1)) + 0
-    if (number > last) { last = number; status = $3 }
-  }
-  END { print last + 0, status }' <<< "$operations")"
-if [ -n "$others" ]; then echo "operations of billing that have not finished: ${others//$'\n'/, }" >&2; exit 1; fi
-if [ "$last" -gt 0 ] && [ "$status" != Failed ]; then echo "nothing is touched: attempt $last, ${status:-not taken up yet}"; exit 0; fi
-# The manifest alone counts as well: there kubespray would run `kubeadm reset` (roles/kubernetes/control-plane/tasks/kubeadm-secondary.yml).
-found=$(ssh -o BatchMode=yes -o ConnectTimeout=10 -o ServerAliveInterval=15 -p 22 root@10.8.0.35 'bash -c "ls /var/lib/kubelet/config.yaml /etc/kubernetes/manifests/kube-apiserver.yaml 2>/dev/null || true"' </dev/null)
-case $found in *config.yaml* | *kube-apiserver.yaml*) ;; *) echo 'nothing is left of an earlier attempt'; exit 0 ;; esac
-found=$(ssh -o BatchMode=yes -o ConnectTimeout=10 -o ServerAliveInterval=15 -p 22 root@10.8.0.35 'bash -c "if test -e /etc/kubernetes/kubelet.conf && systemctl is-active --quiet kubelet; then echo it has joined; fi"' </dev/null)
-case $found in *'it has joined'*) echo 'nothing is cleared away: its kubelet runs'; exit 0 ;; esac
-ssh -o BatchMode=yes -o ConnectTimeout=10 -o ServerAliveInterval=15 -p 22 root@10.8.0.35 'bash -s' <<'HALF_JOINED'
-set -euo pipefail
-export PATH="$PATH:/usr/local/sbin:/usr/local/bin:/usr/sbin:/sbin"
-ip -o addr show to '10.8.0.35' | grep -q . || { echo 'stop: this machine is not worker-5 (10.8.0.35)' >&2; exit 1; }
-rm -f /etc/kubernetes/manifests/*
-# The kubelet ends pods whose manifests are gone. When it has stopped, nobody does.
-for _ in $(seq 30); do
-  if ! systemctl is-active --quiet kubelet || [ -z "$(ss -ltn 'sport = :6443' | sed 1d)" ]; then break; fi
-  sleep 2
-done
-if systemctl cat kubelet >/dev/null 2>&1; then systemctl stop kubelet; fi
-for process in /proc/[0-9]*; do
-  if grep -qs kubepods "$process/cgroup"; then kill -9 "${process##*/}" 2>/dev/null || true; fi
-done
-rm -rf /var/lib/kubelet/pki /etc/kubernetes/ssl/*
-rm -f /etc/kubernetes/admin.conf /etc/kubernetes/super-admin.conf /etc/kubernetes/controller-manager.conf /etc/kubernetes/scheduler.conf
-rm -f /etc/kubernetes/kubelet.conf /etc/kubernetes/bootstrap-kubelet.conf
-# Last: it says that there is something to clear away.
-rm -f /var/lib/kubelet/config.yaml
-HALF_JOINED
-echo 'half a join is cleared away'
-COMMAND
-run on=workstation expect='the operator works with the inventory of this step' within=120 note='Add the machine to the inventory' <<'COMMAND'
-set -euo pipefail
-live() { kubectl --kubeconfig=/root/.kube/management.yaml --request-timeout=20s -n kubean-system get configmap "$1" -o jsonpath="{.data.$2}"; }
-planned() { kubectl --kubeconfig=/root/.kube/management.yaml --request-timeout=20s create --dry-run=client -o jsonpath="{.data.$2}" -f "$1"; }
-notes="${REPLANK_RECORD:-$HOME/replank-backups}/new-racks/kubean"
-umask 077
-mkdir -p "$notes"
-wanted=$(planned 'steps/60-add-workers/worker-5/hosts-conf.yaml' 'hosts\.yml')
-found=$(live 'billing-hosts-conf' 'hosts\.yml')
-[ -n "$wanted" ] && [ -n "$found" ] || { echo 'no hosts.yml in the plan, or none in billing-hosts-conf' >&2; exit 1; }
-if [ "$found" != "$wanted" ]; then
-  if [ ! -e "$notes/60-add-workers.worker-5.hosts.yml" ]; then
-    printf '%s\n' "$found" > "$notes/60-add-workers.worker-5.hosts.yml.part"
-    mv "$notes/60-add-workers.worker-5.hosts.yml.part" "$notes/60-add-workers.worker-5.hosts.yml"
-  fi
-  kubectl --kubeconfig=/root/.kube/management.yaml --request-timeout=20s apply --server-side --force-conflicts -f 'steps/60-add-workers/worker-5/hosts-conf.yaml'
-  found=$(live 'billing-hosts-conf' 'hosts\.yml')
-  [ "$found" = "$wanted" ] || { echo 'billing-hosts-conf does not hold what was applied' >&2; exit 1; }
-fi
-printf '%s\n' "$wanted" > "$notes/hosts.yml.part"
-mv "$notes/hosts.yml.part" "$notes/hosts.yml"
-echo 'the operator works with the inventory of this step'
-COMMAND
-run on=workstation expect='has succeeded' within=5520 note='Run the operation that adds it, and wait until it finishes' <<'COMMAND'
-set -euo pipefail
-operations=$(kubectl --kubeconfig=/root/.kube/management.yaml --request-timeout=20s get clusteroperations.kubean.io -o jsonpath='{range .items[*]}{.metadata.name} {.spec.cluster} {.status.status}{"\n"}{end}')
-others=$(awk '$2 == "billing" && $3 != "Succeeded" && $3 != "Failed" && $1 !~ /^new-racks-60-worker-5(-0[2-9])?$/ { print $1 }' <<< "$operations")
-read -r last status <<< "$(awk '
-  $2 == "billing" && $1 ~ /^new-racks-60-worker-5(-0[2-9])?$/ {
-    number = $1 == "new-racks-60-worker-5" ? 1 : substr($1, length($1)) + 0
-    if (number > last) { last = number; status = $3 }
-  }
-  END { print last + 0, status }' <<< "$operations")"
-if [ -n "$others" ]; then echo "operations of billing that have not finished: ${others//$'\n'/, }" >&2; exit 1; fi
-if [ "$last" = 0 ] || [ "$status" = Failed ]; then
-  last=$((last + 1))
-  [ "$last" -le 9 ] || { echo 'nine attempts have failed: find the cause, and delete those operations' >&2; exit 1; }
-  attempt='new-racks-60-worker-5'
-  if [ "$last" -gt 1 ]; then attempt="$attempt-0$last"; fi
-  sed "s/new-racks-60-worker-5/$attempt/g" 'steps/60-add-workers/worker-5/operation.yaml' | kubectl --kubeconfig=/root/.kube/management.yaml --request-timeout=20s create -f -
-else
-  attempt='new-racks-60-worker-5'
-  if [ "$last" -gt 1 ]; then attempt="$attempt-0$last"; fi
-fi
-log_command() { echo "kubectl --kubeconfig=/root/.kube/management.yaml --request-timeout=20s -n kubean-system logs job/kubean-$attempt-job"; }
-job_log() { kubectl --kubeconfig=/root/.kube/management.yaml --request-timeout=20s -n kubean-system logs "job/kubean-$attempt-job" "$@" || true; }
-job_pods() {
-  kubectl --kubeconfig=/root/.kube/management.yaml --request-timeout=20s -n kubean-system get pods -l "job-name=kubean-$attempt-job" -o jsonpath='{range .items[*]}{.status.phase} {.status.containerStatuses[*].state.waiting.reason} {.status.conditions[*].message}{"\n"}{end}'
-}
-next_report=60
-show_progress() {
-  local pods task
-  [ "$SECONDS" -ge "$next_report" ] && pods=$(job_pods) || return 0
-  next_report=$((SECONDS + 60))
-  case $pods in
-    *Running* | *Succeeded* | *Failed*)
-      task=$(job_log --tail=500 2> /dev/null | awk 'match($0, /(TASK|PLAY) \[.*\]/) { last = substr($0, RSTART, RLENGTH) } END { print last }')
-      echo "minute $((SECONDS / 60)), last in its log: ${task:-no task yet}" ;;
-    *)
-      echo "minute $((SECONDS / 60)): the pod of $attempt does not run: ${pods:-the Job has no pod}"
-      [ "$SECONDS" -lt 300 ] || { echo "the pod of $attempt has not started within five minutes: remove the cause, and run this step again to go on waiting" >&2; exit 1; } ;;
-  esac
-}
-show_failure() {
-  local pods log fatal
-  if pods=$(job_pods) && [ -z "$pods" ]; then
-    echo "$attempt has failed, and has no pod. Either the operator rejected it (see the operator's log), or the pod was deleted and the playbook stopped at an unknown task"
-    return
-  fi
-  log=$(job_log --tail=5000)
-  fatal=$(awk '/TASK \[/ { printf "%s", found; found = ""; task = $0 "\n" } /(fatal|failed): \[/ || is_open { found = found task substr($0, 1, 4000) "\n"; task = "" }
-    /(fatal|failed): \[.*[{]$/ { is_open = 1 } /^[}]/ { is_open = 0 }
-    /\.\.\.ignoring/ { found = "" } END { printf "%s", found }' <<< "$log" | tail -n 40)
-  if [ -n "$fatal" ]; then echo "$fatal"; else tail -n 60 <<< "$log"; fi
-  echo "$attempt has failed; all of its log: $(log_command)"
-}
-echo "to follow its log: $(log_command) -f"
-SECONDS=0
-while [ "$SECONDS" -lt 5400 ]; do
-  # A request that fails is repeated; nothing is concluded from it.
-  if answer=$(kubectl --kubeconfig=/root/.kube/management.yaml --request-timeout=20s get clusteroperations.kubean.io "$attempt" --ignore-not-found -o jsonpath='{.metadata.name} {.status.status}'); then
-    case $answer in
-      *' Succeeded') echo "$attempt has succeeded"; exit 0 ;;
-      *' Failed') show_failure >&2; exit 1 ;;
-      '') echo "somebody has deleted $attempt: whether it ended is not known" >&2; exit 1 ;;
-      *' ')
-        if [ "$SECONDS" -ge 300 ]; then
-          echo "the operator has not taken up $attempt within five minutes: it does not run, or it misses something that the operation names; see its log, and kubectl --kubeconfig=/root/.kube/management.yaml --request-timeout=20s describe clusteroperations.kubean.io $attempt" >&2
-          exit 1
-        fi ;;
-      *) show_progress ;;
-    esac
-  fi
-  sleep 10
-done
-echo "$attempt has not ended within 5400 s; run this step again to go on waiting" >&2
-exit 1
-COMMAND
+run on=workstation within=600 note='Remove the leftovers of a failed join: because of them, kubespray would treat the machine as joined' \
+  -- kubespray_clear_failed_join new-racks-60-worker-5 worker-5
+run on=workstation within=120 note='Add the machine to the inventory' \
+  -- kubean_apply hosts.yml
+run on=workstation within=5520 note='Run the operation that adds it, and wait until it finishes' \
+  -- kubean_operate new-racks-60-worker-5 5400
 
-verify on=workstation expect='worker-5 is ready, on' within=300 every=5 \
-  note='The node is Ready and schedulable, and runs the cluster'\''s Kubernetes release' <<'COMMAND'
-set -euo pipefail
-kubectl --server=https://10.8.0.13:6443 --request-timeout=0 wait --for=condition=Ready 'node/worker-5' --timeout=240s
-found=$(kubectl --server=https://10.8.0.13:6443 --request-timeout=20s get node 'worker-5' -o jsonpath='{.status.nodeInfo.kubeletVersion}/{.spec.unschedulable}')
-case $found in
-  'v1.33.8/' | 'v1.33.8+'*/) ;;
-  */true) echo 'it is ready, and takes no pods: kubectl uncordon it when nobody has a reason' >&2; exit 1 ;;
-  *) echo "its kubelet is ${found%/*}, and the cluster runs v1.33.8" >&2; exit 1 ;;
-esac
-# What the node says of its system is what the machine itself says: no kubelet of a former life answers.
-theirs=$(kubectl --server=https://10.8.0.13:6443 --request-timeout=20s get node 'worker-5' -o jsonpath='{.status.nodeInfo.osImage}')
-ours=$(ssh -o BatchMode=yes -o ConnectTimeout=10 -o ServerAliveInterval=15 -p 22 root@10.8.0.35 '. /etc/os-release; echo "$PRETTY_NAME"' </dev/null | tail -n 1)
-[ "$theirs" = "$ours" ] || { echo "the node reports $theirs, and the machine runs $ours" >&2; exit 1; }
-echo "worker-5 is ready, on $ours"
-COMMAND
-verify on=workstation expect='pods of DaemonSets, all ready' within=900 every=15 note='The node'\''s pods of DaemonSets in kube-system are ready' \
-  <<'COMMAND'
-set -euo pipefail
-pods=$(kubectl --server=https://10.8.0.13:6443 --request-timeout=20s -n kube-system get pods --field-selector=spec.nodeName=worker-5 -o jsonpath='{range .items[*]}{.metadata.ownerReferences[0].kind} {.metadata.name} {.status.conditions[?(@.type=="Ready")].status}{"\n"}{end}')
-awk '$1 == "DaemonSet" { n++; if ($3 != "True") { bad = 1; print $2 " is not ready" } } END { print n + 0, "pods of DaemonSets" (bad ? "" : ", all ready"); exit bad }' <<< "$pods"
-COMMAND
+verify on=workstation within=300 every=5 note='The node is Ready and schedulable, and runs the cluster'\''s Kubernetes release' \
+  -- kubespray_assert_node worker-5 v1.33.8
+verify on=workstation within=900 every=15 note='The node'\''s pods of DaemonSets in kube-system are ready' \
+  -- kubespray_assert_daemonsets worker-5
 verify on=workstation within=300 every=2 note='The node has registered, and is Ready' \
   -- node_wait_ready worker-5
 verify on=workstation within=240 every=60 note='A pod with the pod network runs on it; the pod is deleted again' \

@@ -7,330 +7,54 @@ title 'Remove master-1 from the cluster'
 asks 'This step cannot be rolled back. To bring master-1 back, add it as a new machine: compile a plan whose target lists it.'
 setting PLAN_API_SERVER https://10.8.0.13:6443
 
-precondition on=workstation expect='no other operation is under way' within=60 every=5 \
-  note='No other operation is running, and the inventory is unchanged since the plan wrote it' <<'COMMAND'
-set -euo pipefail
-operations=$(kubectl --kubeconfig=/root/.kube/management.yaml --request-timeout=20s get clusteroperations.kubean.io -o jsonpath='{range .items[*]}{.metadata.name} {.spec.cluster} {.status.status}{"\n"}{end}')
-others=$(awk '$2 == "billing" && $3 != "Succeeded" && $3 != "Failed" && $1 !~ /^new-racks-75-master-1(-0[2-9])?$/ { print $1 }' <<< "$operations")
-read -r last status <<< "$(awk '
-  $2 == "billing" && $1 ~ /^new-racks-75-master-1(-0[2-9])?$/ {
-    number = $1 == "new-racks-75-master-1" ? 1 : substr($1, length($1)) + 0
-    if (number > last) { last = number; status = $3 }
-  }
-  END { print last + 0, status }' <<< "$operations")"
-if [ -n "$others" ]; then echo "operations of billing that have not finished: ${others//$'\n'/, }" >&2; exit 1; fi
-live() { kubectl --kubeconfig=/root/.kube/management.yaml --request-timeout=20s -n kubean-system get configmap "$1" -o jsonpath="{.data.$2}"; }
-planned() { kubectl --kubeconfig=/root/.kube/management.yaml --request-timeout=20s create --dry-run=client -o jsonpath="{.data.$2}" -f "$1"; }
-notes="${REPLANK_RECORD:-$HOME/replank-backups}/new-racks/kubean"
-check() {
-  [ -e "$notes/$3" ] || { echo "no $notes/$3: the plan has not put its inventory in place from this workstation; follow it where it was begun, or bring $notes from there" >&2; exit 1; }
-  local found
-  found=$(live "$1" "$2") || exit 1
-  if [ "$found" = "$(cat "$notes/$3")" ]; then return 0; fi
-  if [ -n "$4" ] && [ "$found" = "$4" ]; then return 0; fi
-  echo "$1 was changed since the plan put it in place (< the plan's, > found):" >&2
-  { diff "$notes/$3" - <<< "$found" || true; } | { grep -viE 'pass|secret|token|key' || true; } >&2
-  exit 1
-}
-own=$(planned 'steps/75-swap-control-plane/master-1/hosts-conf.yaml' 'hosts\.yml')
-check 'billing-hosts-conf' 'hosts\.yml' hosts.yml "$own"
-check 'billing-vars-conf' 'group_vars\.yml' group_vars.yml ''
-if [ "$last" -gt 0 ]; then echo "this step was begun before: attempt $last, ${status:-not taken up yet}"; fi
-echo 'no other operation is under way'
-COMMAND
-precondition on=workstation expect='^ok' within=60 every=5 note='The API is available without it' <<'COMMAND'
-set -euo pipefail
-kubectl --server=https://10.8.0.13:6443 --request-timeout=20s get --raw=/readyz
-COMMAND
-precondition on=etcd-3 expect='members, all voting and started' within=60 every=5 note='All other etcd members are healthy voters' <<'COMMAND'
-set -euo pipefail
-etcdctl() { env -i ETCDCTL_API=3 /usr/local/bin/etcdctl --command-timeout=10s --cacert=/etc/ssl/etcd/ssl/ca.pem --cert=/etc/ssl/etcd/ssl/admin-etcd-3.pem --key=/etc/ssl/etcd/ssl/admin-etcd-3-key.pem --endpoints='https://10.8.0.21:2379,https://10.8.0.22:2379,https://10.8.0.23:2379,https://10.8.0.24:2379,https://10.8.0.25:2379' "$@"; }
-etcdctl member list | awk -F', ' -v expected=' https://10.8.0.21:2380 https://10.8.0.22:2380 https://10.8.0.23:2380 https://10.8.0.24:2380 https://10.8.0.25:2380' -v known='' -v besides='https://10.8.0.11:2380' '
-  BEGIN { n = split(expected, list, " "); for (i in list) missing[list[i]] = 1; split(known, list, " "); for (i in list) failed[list[i]] = 1 }
-  $4 == besides { next }
-  $4 in failed && !($4 in missing) { print "has failed: " $3; next }
-  !($4 in missing) { bad = 1; print "the spec knows no such member: " $0; next }
-  $2 != "started" || $6 != "false" { bad = 1; print "not a started voter: " $0 }
-  { delete missing[$4] }
-  END { for (url in missing) { bad = 1; print "no member: " url }; print n + 0, "members" (bad ? "" : ", all voting and started"); exit bad }'
-etcdctl endpoint health
-COMMAND
-precondition on=workstation expect='there is a backup' within=120 note='There is a backup from the last 24 hours' <<'COMMAND'
-set -euo pipefail
-for file in etcd-latest.db kubean.yaml; do
-  test -s "${REPLANK_RECORD:-$HOME/replank-backups}/new-racks/$file" || { echo "no ${REPLANK_RECORD:-$HOME/replank-backups}/new-racks/$file: back up first" >&2; exit 1; }
-done
-[ -n "$(find "${REPLANK_RECORD:-$HOME/replank-backups}/new-racks/etcd-latest.db" -mmin -1440)" ] || { echo 'the snapshot of etcd is older than a day: on etcd-3, as root, take one of now with: env -i ETCDCTL_API=3 /usr/local/bin/etcdctl --command-timeout=300s --cacert=/etc/ssl/etcd/ssl/ca.pem --cert=/etc/ssl/etcd/ssl/admin-etcd-3.pem --key=/etc/ssl/etcd/ssl/admin-etcd-3-key.pem --endpoints=https://10.8.0.23:2379 snapshot save /root/etcd-latest.db; then move that file to ~/replank-backups/new-racks/etcd-latest.db on the workstation' >&2; exit 1; }
-echo 'there is a backup'
-COMMAND
-precondition on=workstation expect='all 12 listed machines answer' within=301 every=10 \
-  note='Every machine of the inventory responds: one that does not would stop every playbook' <<'COMMAND'
-set -euo pipefail
-one() { name=$1; shift 2; "$@" true || { echo "no answer from $name" >&2; return 1; }; }
-export -f one
-list='steps/75-swap-control-plane/master-1/machines'
-grep -v '^#' "$list" | xargs -P 8 -L 1 bash -c 'one "$@"' one
-echo "all $(grep -vc '^#' "$list") listed machines answer"
-COMMAND
-precondition on=workstation expect='no more than before' within=900 every=15 note='No more pods are Pending than before the first removal' <<'COMMAND'
-set -euo pipefail
-notes="${REPLANK_RECORD:-$HOME/replank-backups}/new-racks/kubean"
-pending=$(kubectl --server=https://10.8.0.13:6443 --request-timeout=20s get pods -A --field-selector=status.phase=Pending --no-headers -o custom-columns=NAMESPACE:.metadata.namespace,NAME:.metadata.name)
-count=$(awk 'NF { n++ } END { print n + 0 }' <<< "$pending")
-before=$count
-if [ -e "$notes/pending" ]; then before=$(cat "$notes/pending"); fi
-[ "$count" -le "$before" ] || { printf '%s pods wait for a place, and %s did before the first removal:\n%s\n' "$count" "$before" "$pending" >&2; exit 1; }
-echo "$count pods wait for a place, no more than before"
-COMMAND
-precondition on=workstation expect='pods move, and find room' within=60 every=5 note='The other nodes have room for its pods' <<'COMMAND'
-set -euo pipefail
-moving=$(kubectl --server=https://10.8.0.13:6443 --request-timeout=20s get pods -A --field-selector=spec.nodeName=master-1,status.phase=Running --no-headers -o custom-columns=KIND:.metadata.ownerReferences[0].kind | awk 'NF && $1 != "DaemonSet" && $1 != "Node" { n++ } END { print n + 0 }')
-nodes=$(kubectl --server=https://10.8.0.13:6443 --request-timeout=20s get nodes -o jsonpath='{range .items[*]}{.metadata.name} {.status.allocatable.pods} {.spec.unschedulable}{range .spec.taints[*]} {.key}:{.effect}{end}{"\n"}{end}')
-pods=$(kubectl --server=https://10.8.0.13:6443 --request-timeout=20s get pods -A --field-selector=status.phase=Running --no-headers -o custom-columns=NODE:.spec.nodeName)
-# A node has no room if it is cordoned, or has a taint that this node lacks. The pods here tolerate the taints of this node.
-own=$(awk '$1 == "master-1"' <<< "$nodes")
-room=$({ awk -v own="$own " '$1 != "master-1" && $3 != "true" {
-    for (i = 3; i <= NF; i++) if ($i ~ /:(NoSchedule|NoExecute)$/ && !index(own, " " $i " ")) next
-    print "node", $1, $2
-  }' <<< "$nodes"; awk '{ print "pod", $1 }' <<< "$pods"; } |
-  awk '$1 == "node" { room[$2] = $3 } $1 == "pod" && ($2 in room) { room[$2]-- } END { for (name in room) if (room[name] > 0) sum += room[name]; print sum + 0 }')
-[ "$moving" -le "$room" ] || { echo "$moving pods would move, and there is room for $room" >&2; exit 1; }
-echo "$moving pods move, and find room: $room"
-COMMAND
-precondition on=workstation expect='every pod has somebody who makes it anew' within=60 every=5 \
-  note='It runs no bare pods (pods without a controller): kubespray would delete them for good' <<'COMMAND'
-set -euo pipefail
-pods=$(kubectl --server=https://10.8.0.13:6443 --request-timeout=20s get pods -A --field-selector=spec.nodeName=master-1 --no-headers -o custom-columns=KIND:.metadata.ownerReferences[0].kind,PHASE:.status.phase,NAMESPACE:.metadata.namespace,NAME:.metadata.name)
-bare=$(awk '$1 == "<none>" && $2 != "Succeeded" && $2 != "Failed" { print $3 "/" $4 }' <<< "$pods")
-if [ -n "$bare" ]; then printf 'kubespray drains with --force, which deletes these pods for ever:\n%s\n' "$bare" >&2; exit 1; fi
-echo 'every pod has somebody who makes it anew'
-COMMAND
-precondition on=workstation expect='no volume is bound to it' within=60 every=5 note='No volume is bound to it' <<'COMMAND'
-set -euo pipefail
-bound=$(kubectl --server=https://10.8.0.13:6443 --request-timeout=20s get pv -o jsonpath='{range .items[*]}{.metadata.name}{" "}{.spec.nodeAffinity.required.nodeSelectorTerms[*].matchExpressions[*].values[*]}{"\n"}{end}' |
-  awk '{ for (i = 2; i <= NF; i++) if ($i == "master-1") print $1 }')
-if [ -n "$bound" ]; then printf 'these volumes lie on master-1 and would be lost:\n%s\n' "$bound" >&2; exit 1; fi
-echo 'no volume is bound to it'
-COMMAND
-precondition on=master-1 expect='nobody else loses anything here' within=60 \
-  note='It runs no containers outside Kubernetes and no nginx service: the reset would delete them' <<'COMMAND'
-set -euo pipefail
-ip -o addr show to '10.8.0.11' | grep -q . || { echo 'stop: this machine is not master-1 (10.8.0.11)' >&2; exit 1; }
-if command -v docker > /dev/null && all=$(docker ps -aq --filter name=. 2>/dev/null); then
-  others=$(grep -vxF -f <(docker ps -aq --filter name=^k8s_) <<< "$all" || true)
-  if [ -n "$others" ]; then echo "these containers are of no pod, and would be deleted with their volumes (docker ps -a): ${others//$'\n'/, }" >&2; exit 1; fi
-fi
-if systemctl is-active --quiet nginx; then echo 'an nginx runs here as a service, and /etc/nginx would be deleted' >&2; exit 1; fi
-echo 'nobody else loses anything here'
-COMMAND
+precondition on=workstation within=60 every=5 note='No other operation is running, and the inventory is unchanged since the plan wrote it' \
+  -- kubean_assert_idle new-racks-75-master-1 own
+precondition on=workstation within=60 every=5 note='The API is available without it' \
+  -- api_assert_ready https://10.8.0.13:6443
+precondition on=etcd-3 within=60 every=5 note='All other etcd members are healthy voters' \
+  -- etcd_assert_healthy etcd-1,etcd-2,etcd-3,etcd-4,etcd-5 master-1
+precondition on=workstation within=120 note='There is a backup from the last 24 hours' \
+  -- kubean_assert_recent_backup etcd-3
+precondition on=workstation within=301 every=10 note='Every machine of the inventory responds: one that does not would stop every playbook' \
+  -- workstation_assert_machines
+precondition on=workstation within=900 every=15 note='No more pods are Pending than before the first removal' \
+  -- kubespray_assert_no_more_pending_pods
+precondition on=workstation within=60 every=5 note='The other nodes have room for its pods' \
+  -- node_assert_capacity master-1 master-1
+precondition on=workstation within=60 every=5 note='It runs no bare pods (pods without a controller): kubespray would delete them for good' \
+  -- kubespray_assert_no_bare_pods master-1
+precondition on=workstation within=60 every=5 note='No volume is bound to it' \
+  -- node_assert_no_volumes master-1
+precondition on=master-1 within=60 note='It runs no containers outside Kubernetes and no nginx service: the reset would delete them' \
+  -- kubespray_assert_can_reset
 
-run on=master-3 expect='ok$' within=120 every=5 note='Point the kubeconfigs on master-3 at its own API server, if they name another machine' <<'COMMAND'
-set -euo pipefail
-ip -o addr show to '10.8.0.13' | grep -q . || { echo 'stop: this machine is not master-3 (10.8.0.13)' >&2; exit 1; }
-umask 077
-for file in /etc/kubernetes/admin.conf /etc/kubernetes/super-admin.conf /root/.kube/config; do
-  [ -f "$file" ] || continue
-  awk -v others=' https://10.8.0.11:6443 https://10.8.0.12:6443 https://10.8.0.14:6443 https://10.8.0.15:6443 ' -v own='https://10.8.0.13:6443' '
-    { url = $2; gsub(/["\047]/, "", url) }
-    $1 == "server:" && index(others, " " url " ") { sub(/server:.*/, "server: " own) }
-    { print }' "$file" > "$file.replank-new"
-  if [ "$(cat "$file.replank-new")" != "$(cat "$file")" ]; then
-    kubectl --kubeconfig="$file.replank-new" --request-timeout=20s get --raw=/readyz > /dev/null
-    install -D -m 0600 "$file" "/var/backups/replank/new-racks/75-swap-control-plane.master-1$file"
-    cat "$file.replank-new" > "$file"
-    echo "$file now names https://10.8.0.13:6443"
-  fi
-  rm -f -- "$file.replank-new"
-done
-kubectl --kubeconfig=/etc/kubernetes/admin.conf --request-timeout=20s get --raw=/readyz
-COMMAND
-run on=master-4 expect='ok$' within=120 every=5 note='Point the kubeconfigs on master-4 at its own API server, if they name another machine' <<'COMMAND'
-set -euo pipefail
-ip -o addr show to '10.8.0.14' | grep -q . || { echo 'stop: this machine is not master-4 (10.8.0.14)' >&2; exit 1; }
-umask 077
-for file in /etc/kubernetes/admin.conf /etc/kubernetes/super-admin.conf /root/.kube/config; do
-  [ -f "$file" ] || continue
-  awk -v others=' https://10.8.0.11:6443 https://10.8.0.12:6443 https://10.8.0.13:6443 https://10.8.0.15:6443 ' -v own='https://10.8.0.14:6443' '
-    { url = $2; gsub(/["\047]/, "", url) }
-    $1 == "server:" && index(others, " " url " ") { sub(/server:.*/, "server: " own) }
-    { print }' "$file" > "$file.replank-new"
-  if [ "$(cat "$file.replank-new")" != "$(cat "$file")" ]; then
-    kubectl --kubeconfig="$file.replank-new" --request-timeout=20s get --raw=/readyz > /dev/null
-    install -D -m 0600 "$file" "/var/backups/replank/new-racks/75-swap-control-plane.master-1$file"
-    cat "$file.replank-new" > "$file"
-    echo "$file now names https://10.8.0.14:6443"
-  fi
-  rm -f -- "$file.replank-new"
-done
-kubectl --kubeconfig=/etc/kubernetes/admin.conf --request-timeout=20s get --raw=/readyz
-COMMAND
-run on=master-5 expect='ok$' within=120 every=5 note='Point the kubeconfigs on master-5 at its own API server, if they name another machine' <<'COMMAND'
-set -euo pipefail
-ip -o addr show to '10.8.0.15' | grep -q . || { echo 'stop: this machine is not master-5 (10.8.0.15)' >&2; exit 1; }
-umask 077
-for file in /etc/kubernetes/admin.conf /etc/kubernetes/super-admin.conf /root/.kube/config; do
-  [ -f "$file" ] || continue
-  awk -v others=' https://10.8.0.11:6443 https://10.8.0.12:6443 https://10.8.0.13:6443 https://10.8.0.14:6443 ' -v own='https://10.8.0.15:6443' '
-    { url = $2; gsub(/["\047]/, "", url) }
-    $1 == "server:" && index(others, " " url " ") { sub(/server:.*/, "server: " own) }
-    { print }' "$file" > "$file.replank-new"
-  if [ "$(cat "$file.replank-new")" != "$(cat "$file")" ]; then
-    kubectl --kubeconfig="$file.replank-new" --request-timeout=20s get --raw=/readyz > /dev/null
-    install -D -m 0600 "$file" "/var/backups/replank/new-racks/75-swap-control-plane.master-1$file"
-    cat "$file.replank-new" > "$file"
-    echo "$file now names https://10.8.0.15:6443"
-  fi
-  rm -f -- "$file.replank-new"
-done
-kubectl --kubeconfig=/etc/kubernetes/admin.conf --request-timeout=20s get --raw=/readyz
-COMMAND
-run on=workstation expect='before the first removal' within=60 note='Record how many pods are Pending before the first removal' <<'COMMAND'
-set -euo pipefail
-notes="${REPLANK_RECORD:-$HOME/replank-backups}/new-racks/kubean"
-umask 077
-mkdir -p "$notes"
-if [ ! -e "$notes/pending" ]; then
-  pending=$(kubectl --server=https://10.8.0.13:6443 --request-timeout=20s get pods -A --field-selector=status.phase=Pending --no-headers -o custom-columns=NAME:.metadata.name)
-  awk 'NF { n++ } END { print n + 0 }' <<< "$pending" > "$notes/pending.part"
-  mv "$notes/pending.part" "$notes/pending"
-fi
-echo "before the first removal: $(cat "$notes/pending")"
-COMMAND
+run on=master-3 within=120 every=5 note='Point the kubeconfigs on master-3 at its own API server, if they name another machine' \
+  -- kubespray_use_own_api_server https://10.8.0.13:6443 https://10.8.0.11:6443 https://10.8.0.12:6443 https://10.8.0.14:6443 https://10.8.0.15:6443
+run on=master-4 within=120 every=5 note='Point the kubeconfigs on master-4 at its own API server, if they name another machine' \
+  -- kubespray_use_own_api_server https://10.8.0.14:6443 https://10.8.0.11:6443 https://10.8.0.12:6443 https://10.8.0.13:6443 https://10.8.0.15:6443
+run on=master-5 within=120 every=5 note='Point the kubeconfigs on master-5 at its own API server, if they name another machine' \
+  -- kubespray_use_own_api_server https://10.8.0.15:6443 https://10.8.0.11:6443 https://10.8.0.12:6443 https://10.8.0.13:6443 https://10.8.0.14:6443
+run on=workstation within=60 note='Record which pods are Pending before the first removal' \
+  -- kubespray_save_pending_pods
 run on=workstation within=120 every=5 note='Save how many Ready pods its workloads have' \
   -- node_save_workloads master-1
 run on=workstation within=960 note='Drain the node' \
   -- node_drain master-1
 run on=workstation within=700 note='Wait until the evicted workloads are as ready as before' \
   -- node_wait_for_workloads master-1
-run on=workstation expect='has succeeded' within=7320 note='Run the operation that removes it, and wait until it finishes' <<'COMMAND'
-set -euo pipefail
-operations=$(kubectl --kubeconfig=/root/.kube/management.yaml --request-timeout=20s get clusteroperations.kubean.io -o jsonpath='{range .items[*]}{.metadata.name} {.spec.cluster} {.status.status}{"\n"}{end}')
-others=$(awk '$2 == "billing" && $3 != "Succeeded" && $3 != "Failed" && $1 !~ /^new-racks-75-master-1(-0[2-9])?$/ { print $1 }' <<< "$operations")
-read -r last status <<< "$(awk '
-  $2 == "billing" && $1 ~ /^new-racks-75-master-1(-0[2-9])?$/ {
-    number = $1 == "new-racks-75-master-1" ? 1 : substr($1, length($1)) + 0
-    if (number > last) { last = number; status = $3 }
-  }
-  END { print last + 0, status }' <<< "$operations")"
-if [ -n "$others" ]; then echo "operations of billing that have not finished: ${others//$'\n'/, }" >&2; exit 1; fi
-if [ "$last" = 0 ] || [ "$status" = Failed ]; then
-  last=$((last + 1))
-  [ "$last" -le 9 ] || { echo 'nine attempts have failed: find the cause, and delete those operations' >&2; exit 1; }
-  attempt='new-racks-75-master-1'
-  if [ "$last" -gt 1 ]; then attempt="$attempt-0$last"; fi
-  sed "s/new-racks-75-master-1/$attempt/g" 'steps/75-swap-control-plane/master-1/operation.yaml' | kubectl --kubeconfig=/root/.kube/management.yaml --request-timeout=20s create -f -
-else
-  attempt='new-racks-75-master-1'
-  if [ "$last" -gt 1 ]; then attempt="$attempt-0$last"; fi
-fi
-log_command() { echo "kubectl --kubeconfig=/root/.kube/management.yaml --request-timeout=20s -n kubean-system logs job/kubean-$attempt-job"; }
-job_log() { kubectl --kubeconfig=/root/.kube/management.yaml --request-timeout=20s -n kubean-system logs "job/kubean-$attempt-job" "$@" || true; }
-job_pods() {
-  kubectl --kubeconfig=/root/.kube/management.yaml --request-timeout=20s -n kubean-system get pods -l "job-name=kubean-$attempt-job" -o jsonpath='{range .items[*]}{.status.phase} {.status.containerStatuses[*].state.waiting.reason} {.status.conditions[*].message}{"\n"}{end}'
-}
-next_report=60
-show_progress() {
-  local pods task
-  [ "$SECONDS" -ge "$next_report" ] && pods=$(job_pods) || return 0
-  next_report=$((SECONDS + 60))
-  case $pods in
-    *Running* | *Succeeded* | *Failed*)
-      task=$(job_log --tail=500 2> /dev/null | awk 'match($0, /(TASK|PLAY) \[.*\]/) { last = substr($0, RSTART, RLENGTH) } END { print last }')
-      echo "minute $((SECONDS / 60)), last in its log: ${task:-no task yet}" ;;
-    *)
-      echo "minute $((SECONDS / 60)): the pod of $attempt does not run: ${pods:-the Job has no pod}"
-      [ "$SECONDS" -lt 300 ] || { echo "the pod of $attempt has not started within five minutes: remove the cause, and run this step again to go on waiting" >&2; exit 1; } ;;
-  esac
-}
-show_failure() {
-  local pods log fatal
-  if pods=$(job_pods) && [ -z "$pods" ]; then
-    echo "$attempt has failed, and has no pod. Either the operator rejected it (see the operator's log), or the pod was deleted and the playbook stopped at an unknown task"
-    return
-  fi
-  log=$(job_log --tail=5000)
-  fatal=$(awk '/TASK \[/ { printf "%s", found; found = ""; task = $0 "\n" } /(fatal|failed): \[/ || is_open { found = found task substr($0, 1, 4000) "\n"; task = "" }
-    /(fatal|failed): \[.*[{]$/ { is_open = 1 } /^[}]/ { is_open = 0 }
-    /\.\.\.ignoring/ { found = "" } END { printf "%s", found }' <<< "$log" | tail -n 40)
-  if [ -n "$fatal" ]; then echo "$fatal"; else tail -n 60 <<< "$log"; fi
-  echo "$attempt has failed; all of its log: $(log_command)"
-}
-echo "to follow its log: $(log_command) -f"
-SECONDS=0
-while [ "$SECONDS" -lt 7200 ]; do
-  # A request that fails is repeated; nothing is concluded from it.
-  if answer=$(kubectl --kubeconfig=/root/.kube/management.yaml --request-timeout=20s get clusteroperations.kubean.io "$attempt" --ignore-not-found -o jsonpath='{.metadata.name} {.status.status}'); then
-    case $answer in
-      *' Succeeded') echo "$attempt has succeeded"; exit 0 ;;
-      *' Failed') show_failure >&2; exit 1 ;;
-      '') echo "somebody has deleted $attempt: whether it ended is not known" >&2; exit 1 ;;
-      *' ')
-        if [ "$SECONDS" -ge 300 ]; then
-          echo "the operator has not taken up $attempt within five minutes: it does not run, or it misses something that the operation names; see its log, and kubectl --kubeconfig=/root/.kube/management.yaml --request-timeout=20s describe clusteroperations.kubean.io $attempt" >&2
-          exit 1
-        fi ;;
-      *) show_progress ;;
-    esac
-  fi
-  sleep 10
-done
-echo "$attempt has not ended within 7200 s; run this step again to go on waiting" >&2
-exit 1
-COMMAND
-run on=workstation expect='the operator works with the inventory of this step' within=120 note='Remove master-1 from the inventory' <<'COMMAND'
-set -euo pipefail
-live() { kubectl --kubeconfig=/root/.kube/management.yaml --request-timeout=20s -n kubean-system get configmap "$1" -o jsonpath="{.data.$2}"; }
-planned() { kubectl --kubeconfig=/root/.kube/management.yaml --request-timeout=20s create --dry-run=client -o jsonpath="{.data.$2}" -f "$1"; }
-notes="${REPLANK_RECORD:-$HOME/replank-backups}/new-racks/kubean"
-umask 077
-mkdir -p "$notes"
-wanted=$(planned 'steps/75-swap-control-plane/master-1/hosts-conf.yaml' 'hosts\.yml')
-found=$(live 'billing-hosts-conf' 'hosts\.yml')
-[ -n "$wanted" ] && [ -n "$found" ] || { echo 'no hosts.yml in the plan, or none in billing-hosts-conf' >&2; exit 1; }
-if [ "$found" != "$wanted" ]; then
-  if [ ! -e "$notes/75-swap-control-plane.master-1.hosts.yml" ]; then
-    printf '%s\n' "$found" > "$notes/75-swap-control-plane.master-1.hosts.yml.part"
-    mv "$notes/75-swap-control-plane.master-1.hosts.yml.part" "$notes/75-swap-control-plane.master-1.hosts.yml"
-  fi
-  kubectl --kubeconfig=/root/.kube/management.yaml --request-timeout=20s apply --server-side --force-conflicts -f 'steps/75-swap-control-plane/master-1/hosts-conf.yaml'
-  found=$(live 'billing-hosts-conf' 'hosts\.yml')
-  [ "$found" = "$wanted" ] || { echo 'billing-hosts-conf does not hold what was applied' >&2; exit 1; }
-fi
-printf '%s\n' "$wanted" > "$notes/hosts.yml.part"
-mv "$notes/hosts.yml.part" "$notes/hosts.yml"
-echo 'the operator works with the inventory of this step'
-COMMAND
+run on=workstation within=7320 note='Run the operation that removes it, and wait until it finishes' \
+  -- kubean_operate new-racks-75-master-1 7200
+run on=workstation within=120 note='Remove master-1 from the inventory' \
+  -- kubean_apply hosts.yml
 
-verify on=workstation expect='nodes called master-1: 0' within=60 every=5 note='The Node object is gone and does not come back' <<'COMMAND'
-set -euo pipefail
-sleep 10
-nodes=$(kubectl --server=https://10.8.0.13:6443 --request-timeout=20s get nodes --no-headers -o custom-columns=NAME:.metadata.name)
-found=$(grep -cxF 'master-1' <<< "$nodes" || true)
-echo "nodes called master-1: $found"
-[ "$found" = 0 ]
-COMMAND
-verify on=master-1 expect='nothing of the cluster runs here' within=60 every=5 note='No component of the cluster runs on it any more' <<'COMMAND'
-set -euo pipefail
-ip -o addr show to '10.8.0.11' | grep -q . || { echo 'stop: this machine is not master-1 (10.8.0.11)' >&2; exit 1; }
-if systemctl is-active --quiet kubelet; then echo 'the kubelet still runs' >&2; exit 1; fi
-ports='6443 10250'
-for port in $ports; do
-  taken=$(ss -ltnp "sport = :$port" | sed 1d)
-  [ -z "$taken" ] || { echo "something still listens on port $port: $taken" >&2; exit 1; }
-done
-echo 'nothing of the cluster runs here'
-COMMAND
-verify on=workstation expect='the endpoints' within=180 every=5 \
-  note='The API is available, and the endpoints of the `kubernetes` Service do not include this machine' <<'COMMAND'
-set -euo pipefail
-kubectl --server=https://10.8.0.13:6443 --request-timeout=20s get --raw=/readyz
-published=$(kubectl --server=https://10.8.0.13:6443 --request-timeout=20s get endpoints kubernetes -n default -o jsonpath='{.subsets[*].addresses[*].ip}' 2>/dev/null)
-case " $published " in
-  *' 10.8.0.11 '*) echo "the endpoints are $published" >&2; exit 1 ;;
-  '  ') echo 'the Service has no endpoints' >&2; exit 1 ;;
-esac
-echo "the endpoints are $published"
-COMMAND
+verify on=workstation within=60 every=5 note='The Node object is gone and does not come back' \
+  -- node_assert_stays_absent master-1
+verify on=master-1 within=60 every=5 note='No component of the cluster runs on it any more' \
+  -- kubespray_assert_stopped 6443 10250
+verify on=workstation within=180 every=5 note='The API is available' \
+  -- api_assert_ready https://10.8.0.13:6443
+verify on=workstation within=180 every=5 note='The endpoints of the `kubernetes` Service do not include this machine' \
+  -- api_assert_endpoint 10.8.0.11 absent
 }
 # shellcheck source=/dev/null
 source "$(dirname "$0")/../../../lib/load.sh"

@@ -5,31 +5,16 @@ commands() {
 step 90-clean-up/worker-2
 title 'Clean up worker-2'
 asks 'This step cannot be rolled back. worker-2 can join again only as a new machine.'
+setting PLAN_API_SERVER https://10.8.0.13:6443
 
-precondition on=workstation expect='nodes called worker-2: 0' within=60 every=5 note='The Node object is gone' <<'COMMAND'
-set -euo pipefail
-nodes=$(kubectl --server=https://10.8.0.13:6443 --request-timeout=20s get nodes --no-headers -o custom-columns=NAME:.metadata.name)
-found=$(grep -cxF 'worker-2' <<< "$nodes" || true)
-echo "nodes called worker-2: $found"
-[ "$found" = 0 ]
-COMMAND
+precondition on=workstation within=60 every=5 note='The Node object is gone' \
+  -- node_assert_absent worker-2
 
-run on=workstation expect='is off' within=120 note='It is still off' <<'COMMAND'
-set -euo pipefail
-# All ports at once: each that is silent takes five seconds.
-answering=$(for port in 22 10250 6443 2379 2380; do (if timeout 5 bash -c ": </dev/tcp/10.8.0.32/$port" 2>/dev/null; then echo "$port"; fi) & done; wait)
-if [ -n "$answering" ]; then echo "10.8.0.32 answers at port ${answering//$'\n'/, }: it runs, and must be off" >&2; exit 1; fi
-if command -v ping > /dev/null && ping -c 2 -W 2 '10.8.0.32' > /dev/null 2>&1; then echo '10.8.0.32 answers a ping: it must be off, or nobody else may have its address' >&2; exit 1; fi
-echo 'worker-2 is off; wipe its disk before it is used again'
-COMMAND
+run on=workstation within=120 note='It is still off; wipe its disk before it is used again' \
+  -- fence_assert_silent worker-2
 
-verify on=workstation expect='nodes called worker-2: 0' within=60 every=5 note='The cluster has no node of this name' <<'COMMAND'
-set -euo pipefail
-nodes=$(kubectl --server=https://10.8.0.13:6443 --request-timeout=20s get nodes --no-headers -o custom-columns=NAME:.metadata.name)
-found=$(grep -cxF 'worker-2' <<< "$nodes" || true)
-echo "nodes called worker-2: $found"
-[ "$found" = 0 ]
-COMMAND
+verify on=workstation within=60 every=5 note='The cluster has no node of this name' \
+  -- node_assert_absent worker-2
 }
 # shellcheck source=/dev/null
 source "$(dirname "$0")/../../../lib/load.sh"

@@ -4,49 +4,21 @@
 commands() {
 step 20-back-up/control-plane
 title 'Back up the units and files of the control plane'
+setting PLAN_API_SERVER http://10.17.33.30:8080
 
-precondition on=workstation expect='^ok' within=60 every=5 note='The API responds' <<'COMMAND'
-set -euo pipefail
-curl --globoff --silent --show-error --fail --max-time 20 --write-out '\n' http://10.17.33.30:8080/healthz
-COMMAND
+precondition on=workstation within=60 every=5 note='The API responds' \
+  -- api_assert_ready http://10.17.33.30:8080
 
-run on=workstation within=300 note='Copy the units and the files that they read' <<'COMMAND'
-set -euo pipefail
-umask 077
-mkdir -p "${REPLANK_RECORD:-$HOME/replank-backups}/relocate-master"
-ssh -o BatchMode=yes -o ConnectTimeout=10 -o ServerAliveInterval=15 -p 22 root@10.17.33.30 "bash -s" > "${REPLANK_RECORD:-$HOME/replank-backups}/relocate-master/master-old.tar.gz.part" <<'THERE'
-set -euo pipefail
-export PATH="$PATH:/usr/local/sbin:/usr/local/bin:/usr/sbin:/sbin"
-{
-  for unit in kube-apiserver kube-controller kube-scheduler kube-proxy flanneld; do
-    # An optional file that is not there is none of this unit's.
-    systemctl show -p FragmentPath -p DropInPaths -p EnvironmentFiles "$unit" | sed 's/^[A-Za-z]*=//' | tr ' ' '\n' | sed -n 's/^\///p' |
-      while read -r file; do if [ -e "/$file" ]; then printf '%s\n' "$file"; fi; done
-  done
-} | tar -C / -czf - --files-from -
-THERE
-mv "${REPLANK_RECORD:-$HOME/replank-backups}/relocate-master/master-old.tar.gz.part" "${REPLANK_RECORD:-$HOME/replank-backups}/relocate-master/master-old.tar.gz"
-COMMAND
-run on=workstation within=300 note='Save the nodes, Services, endpoints and replication controllers of the cluster' <<'COMMAND'
-set -euo pipefail
-umask 077
-for kind in nodes services endpoints rc; do
-  timeout 60 kubectl --server=http://10.17.33.30:8080 get "$kind" --all-namespaces -o yaml > "${REPLANK_RECORD:-$HOME/replank-backups}/relocate-master/$kind.yaml.part"
-  mv "${REPLANK_RECORD:-$HOME/replank-backups}/relocate-master/$kind.yaml.part" "${REPLANK_RECORD:-$HOME/replank-backups}/relocate-master/$kind.yaml"
-done
-COMMAND
+run on=workstation within=300 note='Copy the units and the files that they read' \
+  -- binaries_back_up master-old kube-apiserver,kube-controller,kube-scheduler,kube-proxy,flanneld
+run on=workstation within=300 note='Save the nodes, Services, endpoints and replication controllers of the cluster' \
+  -- binaries_back_up_objects
 
-verify on=workstation expect='is whole' within=120 note='The copy can be read, and has the unit of the API server' <<'COMMAND'
-set -euo pipefail
-names=$(tar -tzf "${REPLANK_RECORD:-$HOME/replank-backups}/relocate-master/master-old.tar.gz")
-grep -q 'kube-apiserver' <<< "$names"
-echo 'the copy is whole'
-COMMAND
+verify on=workstation within=120 note='The copy can be read, and has the unit of the API server' \
+  -- binaries_assert_backup master-old kube-apiserver
 
-rollback on=workstation within=120 <<'COMMAND'
-set -euo pipefail
-echo 'nothing to undo'
-COMMAND
+rollback on=workstation within=120 \
+  -- nothing_to_undo
 }
 # shellcheck source=/dev/null
 source "$(dirname "$0")/../../../lib/load.sh"

@@ -3,16 +3,17 @@
 # Caused by /spec/target/controlPlane/0 of the spec. Change the spec, not this file.
 # Runs on a node, as root, with `apply` or `undo`. Both may be repeated. The last line of the output is the result.
 set -euo pipefail
+# The PATH of a login lacks /usr/sbin on Enterprise Linux 7, and that of sudo lacks /usr/local/bin.
 export PATH="$PATH:/usr/local/sbin:/usr/local/bin:/usr/sbin:/sbin"
 # If the ssh connection breaks, the script still runs to its end: the node is changed, or restored.
 trap '' PIPE HUP
-# A kubeconfig holds a key.
+# A kubeconfig contains a key.
 umask 077
 kept=/var/backups/replank/relocate-master/65-repoint-clients.l-33-39
 files=(/etc/sysconfig/kubelet /etc/sysconfig/kube-proxy /etc/sysconfig/flanneld)
 units=(kubelet kube-proxy flanneld)
 
-# Whether each address is where the spec says. A flag whose name only ends in the same way is another flag.
+# Whether each address is in the place that the spec gives. A flag whose name only ends in the same way is another flag.
 has_flag() { grep -Eq "^ *$2=(.*[ '\"])?--?$3[= ]" "$1" || { echo "$1 has no $2 with --$3"; return 1; }; }
 has_value() {
   grep -Eq "^ *$2=" "$1" || { echo "$1 has no $2"; return 1; }
@@ -81,16 +82,18 @@ undo() {
   rm -rf -- "$kept.undone" && mv "$kept" "$kept.undone"
 }
 
+get() { curl --globoff --silent --show-error --fail --max-time 20 "$1"; }
+
 subnet() { grep -hs '^FLANNEL_SUBNET=' /run/flannel/subnet.env || true; }
 
 case ${1:-} in
   apply)
     # Nothing is changed on a node that could not reach its new addresses.
-    [ "$(curl --globoff --silent --show-error --fail --max-time 20 --write-out '\n' http://10.17.33.20:8080/healthz || true)" = ok ] || { echo 'not changed: the API does not answer here'; exit 1; }
-    curl --globoff --silent --fail --max-time 10 --output /dev/null 'http://10.17.33.21:4012/version' || { echo 'not changed: etcd does not answer here'; exit 1; }
-    fits || { echo 'not changed: a file is not as the spec says'; exit 1; }
+    [ "$(get 'http://10.17.33.20:8080/healthz' || true)" = ok ] || { echo 'not changed: no response from the API'; exit 1; }
+    get 'http://10.17.33.21:4012/version' > /dev/null || { echo 'not changed: no response from etcd'; exit 1; }
+    fits || { echo 'not changed: a file does not match the spec'; exit 1; }
     before=$(subnet)
-    keep || { echo 'not changed: nothing could be kept'; exit 1; }
+    keep || { echo 'not changed: the backup failed'; exit 1; }
     if change && restart && is_changed && [ "$(subnet)" = "$before" ]; then
       echo 'repointed'
     elif undo; then

@@ -7,25 +7,13 @@ title 'Clean up master-old'
 asks 'This step cannot be rolled back. The configuration, keys and data of the cluster on master-old are deleted. master-old can join again only as a new '\
 'machine.'
 
-precondition on=master-old expect='nothing runs' within=120 note='No component of the control plane runs here' <<'COMMAND'
-set -euo pipefail
-ip -o addr show to '10.17.33.30' | grep -q . || { echo 'stop: this machine is not master-old (10.17.33.30)' >&2; exit 1; }
-for unit in kube-apiserver kube-controller kube-scheduler; do
-  if systemctl is-active --quiet "$unit"; then echo "$unit still runs" >&2; exit 1; fi
-done
-echo 'nothing runs'
-COMMAND
+precondition on=master-old within=120 note='No component of the control plane runs here' \
+  -- units_assert_stopped kube-apiserver kube-controller kube-scheduler
 
-run on=master-old within=240 note='Delete the disabled units' <<'COMMAND'
-set -euo pipefail
-ip -o addr show to '10.17.33.30' | grep -q . || { echo 'stop: this machine is not master-old (10.17.33.30)' >&2; exit 1; }
-rm -f '/var/backups/replank/relocate-master/52-hand-over-control-plane.master-new.kube-apiserver.service'
-rm -f '/var/backups/replank/relocate-master/52-hand-over-control-plane.master-new.kube-controller.service'
-rm -f '/var/backups/replank/relocate-master/52-hand-over-control-plane.master-new.kube-scheduler.service'
-rm -f '/var/backups/replank/relocate-master/52-hand-over-control-plane.master-new.kube-proxy.service'
-rm -f '/var/backups/replank/relocate-master/52-hand-over-control-plane.master-new.flanneld.service'
-if systemctl is-active --quiet flanneld; then echo 'flanneld runs on for others on this machine: it has to know members of etcd that are there'; fi
-COMMAND
+run on=master-old within=240 note='Delete the disabled units' \
+  -- units_delete_retired 52-hand-over-control-plane/master-new kube-apiserver kube-controller kube-scheduler kube-proxy flanneld
+run on=master-old within=120 note='List what stays on the machine' \
+  -- binaries_report_leftovers flanneld
 run on=master-old within=120 note='Remove the names of the cluster from /etc/hosts' \
   -- hosts_write_block
 run on=workstation within=900 note='Move the backups of all plans to the workstation, and delete the snapshots of etcd among them' \
