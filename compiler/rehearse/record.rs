@@ -51,8 +51,8 @@ impl Entry<'_> {
         let mut lines = self.output.lines().rev().filter(|line| !line.trim().is_empty());
         let last = lines.next().unwrap_or("nothing was printed");
         let last = last.strip_prefix("failed: ").unwrap_or(last);
-        // After the message of a library function, the runner prints only the name of the call.
-        if last.contains(' ') { last } else { lines.next().unwrap_or(last) }
+        // After the message of a library function, the runner prints only the name of the call, or the status of `fail`.
+        if last.contains(' ') && !last.ends_with("found 97") { last } else { lines.next().unwrap_or(last) }
     }
 }
 

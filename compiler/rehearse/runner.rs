@@ -6,6 +6,7 @@ use std::sync::atomic::{AtomicBool, Ordering};
 use std::time::Duration;
 
 use crate::render::document::{Command, StepDocument};
+use crate::render::library::call_line;
 
 use super::chore::Chore;
 use super::finding::{Finding, Kind, Result, Stop};
@@ -157,7 +158,8 @@ fn judge(stage: &Stage<'_>, step: &StepDocument, kind: Kind, entries: &[Entry<'_
     if let Some(entry) = entries.iter().find(|entry| entry.failed) {
         let about = entry.command.note.as_ref().map_or(String::new(), |note| format!(" ({})", note.en));
         let what = format!("{} on {}{about} failed: {}", entry.name, entry.command.on, entry.reason());
-        let details = format!("--- command\n{}\n--- output\n{}{}", entry.command.shell.trim_end(), entry.output, stage.logs());
+        let command = entry.command.call.as_deref().map_or_else(|| entry.command.shell.trim_end().to_owned(), call_line);
+        let details = format!("--- command\n{command}\n--- output\n{}{}", entry.output, stage.logs());
         return Err(Stop::plan(&step.id, kind, what, details));
     }
     Ok(())

@@ -1,7 +1,7 @@
 //! A command of a plan as a script in which every branch comes, one after the other, so that each program in it is called at least once.
 //!
 //! The text of each statement stays as it is written, for bash to read. What goes is what chooses between statements: conditions are asked and
-//! not heeded, loops go round once, and nothing ends the script. Before each statement `at` is set to its number; after it, `ended` is told how
+//! not heeded, loops go round once unless they are over arguments, and nothing ends the script. Before each statement `at` is set to its number; after it, `ended` is told how
 //! it ended. Library functions that lead to no call of a tried program stay as they are, and so do the wrappers of those programs.
 
 use std::collections::BTreeSet;
@@ -29,7 +29,10 @@ pub struct Script {
 }
 
 /// Functions that only add options to a program. A failure is judged where they are called.
-pub const WRAPPERS: [&str; 4] = ["kube", "kube_at", "etcd_ctl", "etcd2_ctl"];
+const WRAPPERS: [&str; 6] = ["kube", "kube_at", "kubean_kubectl", "onecloud_kube", "etcd_ctl", "etcd2_ctl"];
+
+/// Functions whose branches exclude each other: one would get the values of another.
+const WHOLE: [&str; 2] = ["kubean_find_attempt", "volume_delete_workload"];
 
 /// Functions that `before.sh` defines in its own way.
 const REPLACED: [&str; 5] = ["strict_mode", "fail", "wait_until", "assert_host", "into_machine"];
@@ -38,7 +41,10 @@ const REPLACED: [&str; 5] = ["strict_mode", "fail", "wait_until", "assert_host",
 static CALLERS: std::sync::LazyLock<BTreeSet<&str>> = std::sync::LazyLock::new(|| {
     let mut found = BTreeSet::from(PROGRAMS);
     loop {
-        let calls = |text: &str| text.split(|next: char| !next.is_ascii_alphanumeric() && next != '_').any(|word| found.contains(word));
+        // A word with a leading underscore ends the name of a function that a setting selects.
+        let is_caller =
+            |word: &str| found.contains(word) || (word.starts_with('_') && word.len() > 1 && found.iter().any(|name| name.ends_with(word)));
+        let calls = |text: &str| text.split(|next: char| !next.is_ascii_alphanumeric() && next != '_').any(is_caller);
         let more: Vec<&str> = functions().iter().filter(|(_, function)| calls(function.definition)).map(|(name, _)| *name).collect();
         let before = found.len();
         found.extend(more);
@@ -135,7 +141,8 @@ impl Writer {
                 (self.group(&arms.iter().map(|(_, body)| (body, is_tested)).collect::<Vec<_>>()), after(statement, "esac"))
             }
             Command::For { name, words, body } => {
-                let text = format!("for {name} in {}; do\n{}\nbreak\ndone", words.join(" "), self.body(body, is_tested));
+                let end = if words.iter().any(|word| word.starts_with("\"$@") || word.starts_with("\"${@")) { "" } else { "break\n" };
+                let text = format!("for {name} in {}; do\n{}\n{end}done", words.join(" "), self.body(body, is_tested));
                 (text, after(statement, "done"))
             }
             Command::While { condition, body } => {
@@ -164,7 +171,7 @@ impl Writer {
 }
 
 fn is_kept(function: &str) -> bool {
-    WRAPPERS.contains(&function) || (functions().contains_key(function) && !CALLERS.contains(function))
+    WRAPPERS.contains(&function) || WHOLE.contains(&function) || (functions().contains_key(function) && !CALLERS.contains(function))
 }
 
 /// Whether the statement only ends something, or would make a failure end the script.

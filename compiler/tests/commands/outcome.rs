@@ -147,6 +147,6 @@ pub fn calls_kubectl(shell: &str) -> bool {
 /// Whether the statement itself starts kubectl, and does not only name it.
 fn starts_kubectl(text: &str) -> bool {
     // A team's own commands are given a kubectl that knows whom to ask.
-    let names = ["echo ", "printf ", "#", "command kubectl"].iter().any(|word| text.trim_start().starts_with(word));
+    let names = ["echo ", "fail ", "printf ", "#", "command kubectl"].iter().any(|word| text.trim_start().starts_with(word));
     !names && super::templates::starts_kubectl(text)
 }

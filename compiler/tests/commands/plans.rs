@@ -49,6 +49,7 @@ fn others() -> Vec<(&'static str, Tree)> {
         ("kubeadm behind a load balancer of others", tree(&cluster(Front::Unmanaged, "abc", "bcd").text())),
         ("static pods", tree(&cluster(Front::Haproxy, "abc", "bcd").in_pods().text())),
         ("binaries v1.19", of(systemd::at_release("v1.19.16").files)),
+        ("binaries whose etcd moves", of(systemd::small_moves::only_etcd().files)),
         ("k3s behind a load balancer", tree(&BEHIND.replace("lb.example.org", "192.0.2.50"))),
         ("a server of ocboot that leaves", tree(&leaves.text())),
         ("kubeadm, a worker that joins", removals::plan("kubeadm v1.27", "nothing → worker")),

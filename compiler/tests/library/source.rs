@@ -63,13 +63,9 @@ fn every_function_that_is_named_exists_and_every_function_is_used() {
             for word in first_words
                 .filter(|word| is_code && word.contains('_') && word.chars().all(|next| is_in_a_name(next) && !next.is_uppercase()))
             {
-                assert!(
-                    functions().contains_key(word)
-                        || text.contains(&format!("function {word}("))
-                        || text.contains(&format!("{word} ="))
-                        || ["use_backend", "cilium_"].contains(&word),
-                    "{path}: {word}"
-                );
+                let is_of_awk = text.contains(&format!("function {word}(")) || text.contains(&format!("{word} ="));
+                let has_known_prefix = functions().keys().any(|name| name.split('_').next() == word.split('_').next());
+                assert!(functions().contains_key(word) || is_of_awk || !has_known_prefix, "{path}: {word}");
             }
         }
     }

@@ -5,7 +5,7 @@ mod hand_over;
 mod handed_out;
 mod mistakes;
 mod node_script;
-mod small_moves;
+pub mod small_moves;
 
 use crate::kubeadm::compiled::{Compiled, changed, of};
 

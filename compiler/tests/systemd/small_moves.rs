@@ -30,7 +30,7 @@ fn only_the_master() -> Compiled {
     compiled("new", ["old-1", "old-2", "old-3"], &RISKS[..1], &["new-1", "new-2", "new-3"])
 }
 
-fn only_etcd() -> Compiled {
+pub fn only_etcd() -> Compiled {
     compiled(
         "old",
         ["new-1", "new-2", "new-3"],
