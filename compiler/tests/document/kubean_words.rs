@@ -32,9 +32,9 @@ fn a_kubeconfig_that_is_pointed_away_for_a_while_says_until_when() {
     assert!(aside.contains("master-1 will be removed from the cluster and join again later"), "{aside}");
     assert!(aside.contains("until step `85-settle-control-plane/workstation`"), "{aside}");
     assert!(aside.contains("every other kubeconfig that names master-1"), "{aside}");
-    assert!(!aside.contains("no control plane by then"), "{aside}");
+    assert!(!aside.contains("no longer be a control plane"), "{aside}");
     let back = said(&plan, "85-settle-control-plane/workstation");
-    assert!(back.contains("as it does when the migration is finished") && !back.contains("no control plane by then"), "{back}");
+    assert!(back.contains("as it does when the migration is finished") && !back.contains("no longer be a control plane"), "{back}");
 }
 
 #[test]

@@ -48,7 +48,7 @@ fn a_member_of_an_earlier_run_is_not_deleted() {
 
 #[test]
 fn a_member_of_an_earlier_run_does_not_pass_for_a_step_that_was_begun() {
-    let question = commands(&plan(&[]), ADD, "preconditions", "The data directory is empty");
+    let question = commands(&plan(&[]), ADD, "preconditions", "The data directory of etcd is empty");
     for (begun_after, expected) in [(false, true), (true, false)] {
         let machine = with_member(begun_after);
         machine.write("state/MainPID", "1");

@@ -74,7 +74,7 @@ fn a_snapshot_that_could_not_be_read_back_is_found_before_it_is_taken() {
 #[test]
 fn who_leads_behind_the_v2_api_says_so_itself() {
     let plan = crate::systemd::example();
-    let give_away = commands(&plan, "80-swap-etcd/etcd-old-1", "run", "Restart it if it is the leader");
+    let give_away = commands(&plan, "80-swap-etcd/etcd-old-1", "run", "Restart the etcd member if it is the leader");
     let mut machine = Machine::new();
     let pid = machine.start_etcd("etcd", "data", &["--enable-v2"], &[]);
     machine.is_service(pid);

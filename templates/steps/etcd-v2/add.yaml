@@ -12,10 +12,10 @@ preconditions:
     call: etcd2_assert_healthy {{ etcd.voters | names }} {{ here.name }}
     timeoutSeconds: 60
     retryEverySeconds: 5
-  - note: {en: "The data directory is empty", zh: "数据目录为空"}
+  - note: {en: "The data directory of etcd is empty", zh: "数据目录为空"}
     on: "{{ here.name }}"
     call: etcd_assert_can_start etcd
-  - note: {en: "It can reach the peer port of every member", zh: "它能连接每个成员的 peer 端口"}
+  - note: {en: "The machine can reach the peer port of every member", zh: "它能连接每个成员的 peer 端口"}
     on: "{{ here.name }}"
     call: assert_reaches_machines {{ etcd.voters | names }} {{ etcd.peer_port }}
     timeoutSeconds: 120
@@ -24,7 +24,7 @@ run:
     on: "{{ etcd.witness.name }}"
     call: etcd2_snapshot
     timeoutSeconds: 600
-  - note: {en: "Create the data directory", zh: "创建数据目录"}
+  - note: {en: "Create the data directory of etcd", zh: "创建数据目录"}
     on: "{{ here.name }}"
     call: etcd_create_data_directory
   - ship: etcd.service
@@ -32,7 +32,7 @@ run:
     on: "{{ etcd.witness.name }}"
     call: etcd_add_member {{ here.name }} {{ etcd.voters | names }} {{ joiner.name | quoted }}
     timeoutSeconds: 600
-  - note: {en: "Start it at once: until it runs, it counts as a voter that is down", zh: "立即启动：启动之前，它相当于一个已宕机的投票成员"}
+  - note: {en: "Start etcd at once: until it runs, it counts as a voter that is down", zh: "立即启动：启动之前，它相当于一个已宕机的投票成员"}
     on: "{{ here.name }}"
     call: etcd_service_start
     timeoutSeconds: 180
@@ -47,7 +47,7 @@ rollback:
     on: "{{ etcd.witness.name }}"
     call: etcd_remove_member {{ here.name }} {{ etcd.voters | names }}
     timeoutSeconds: 600
-  - note: {en: "The members are the same as before this step", zh: "成员与执行本步骤之前相同"}
+  - note: {en: "etcd has the same members as before this step", zh: "成员与执行本步骤之前相同"}
     on: "{{ etcd.witness.name }}"
     call: etcd2_assert_writable {{ etcd.voters | names }}
     timeoutSeconds: 120

@@ -22,21 +22,21 @@ preconditions:
     on: "{{ item.machine.name }}"
     call: etcd_assert_data_directory
 run:
-  - note: {en: "Copy the data", zh: "复制数据"}
+  - note: {en: "Copy the data of etcd with `etcdctl backup`, and save all keys as JSON", zh: "复制数据"}
     on: "{{ here.name }}"
     call: etcd2_back_up
     timeoutSeconds: 900
-  - note: {en: "Copy it to the workstation", zh: "复制到操作机"}
+  - note: {en: "Copy the backup to the workstation", zh: "复制到操作机"}
     on: workstation
     call: etcd_fetch_snapshot {{ here.name }} etcd-v2.tar.gz
     timeoutSeconds: 600
 verify:
-  - note: {en: "Both copies are identical", zh: "两份备份一致"}
+  - note: {en: "The backup on the workstation has the same checksum as the original", zh: "两份备份一致"}
     on: workstation
     call: etcd_assert_snapshot_fetched {{ here.name }} etcd-v2.tar.gz
     timeoutSeconds: 300
 rollback:
-  - note: {en: "Nothing in the cluster was changed; the copies may stay", zh: "集群未做任何变更，备份可以保留"}
+  - note: {en: "Nothing in the cluster was changed; the backups are kept", zh: "集群未做任何变更，备份可以保留"}
     on: workstation
     call: nothing_to_undo
 leaves:

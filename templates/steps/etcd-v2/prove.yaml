@@ -24,5 +24,5 @@ rollback:
     call: nothing_to_undo
 trouble:
   - symptom: {en: "`expected the same keys on all etcd members` appears again and again", zh: "反复出现 `expected the same keys on all etcd members`"}
-    action: {en: "A member may lag behind for a moment: run the command again after two seconds. If the message keeps appearing, stop here and do not clean up anything. Compare the output of `/v2/keys/?recursive=true` on each member.", zh: "某个成员可能暂时滞后：请隔两秒重新执行该命令。若仍持续出现，请立即停止，不要清理任何内容，并对比各成员 `/v2/keys/?recursive=true` 的输出。"}
+    action: {en: "A member may lag behind for a moment, so the check is repeated for ten minutes. If it still fails, stop here and do not clean up anything. Compare the output of `/v2/keys/?recursive=true` on each member.", zh: "某个成员可能暂时滞后：因此该检查会重试十分钟。若仍然失败，请立即停止，不要清理任何内容，并对比各成员 `/v2/keys/?recursive=true` 的输出。"}
 pause: {en: "Yes.", zh: "可以。"}

@@ -5,7 +5,7 @@ why:
   zh: "{% if has_failed %}{{ here.name }} 没有响应，却仍计入法定人数（quorum）：在移除它之前，etcd 可容忍的故障少一个，也不接受新成员。本步骤不在该机器上执行任何命令。{% else %}已没有任何组件使用该成员。若它是 leader，先重启它，让其他成员当选：v2 API 无法移交 leader，而直接移除 leader 造成的写入中断比一次选举更长。确认其余成员在没有它的情况下运行正常后，再删除它的 unit 与数据，否则旧成员被误启动时，可能另起一个空的同名集群。{% endif %}"
 preconditions:
   - when: has_failed
-    note: {en: "A person has confirmed that it is off, and nothing responds at its address", zh: "已有人确认它处于关机状态，且其地址没有响应"}
+    note: {en: "You have confirmed that the machine is off, and nothing responds at its address", zh: "已有人确认它处于关机状态，且其地址没有响应"}
     on: workstation
     call: fence_assert_off {{ here.name }}
     timeoutSeconds: 120
@@ -20,11 +20,11 @@ run:
     call: etcd2_snapshot
     timeoutSeconds: 600
   - when: "!has_failed"
-    note: {en: "Restart it if it is the leader, so that another member becomes leader", zh: "若它是 leader，则重启它，让其他成员当选"}
+    note: {en: "Restart the etcd member if it is the leader, so that another member becomes leader", zh: "若它是 leader，则重启它，让其他成员当选"}
     on: "{{ here.name }}"
     call: etcd2_give_up_leadership {{ etcd.voters | names }}
     timeoutSeconds: 900
-  - note: {en: "Remove the member", zh: "移除成员"}
+  - note: {en: "Remove the member from etcd", zh: "移除成员"}
     on: "{{ etcd.witness.name }}"
     call: etcd_remove_member {{ here.name }} {{ etcd.others | names }}
     timeoutSeconds: 600
@@ -39,7 +39,7 @@ run:
     call: etcd_uninstall {{ etcd.others | names }}
     timeoutSeconds: 180
 verify:
-  - note: {en: "It is not a member any more", zh: "它已不再是成员"}
+  - note: {en: "The machine is not an etcd member any more", zh: "它已不再是成员"}
     on: "{{ etcd.witness.name }}"
     call: etcd_assert_not_member {{ here.name }} {{ etcd.others | names }}
     timeoutSeconds: 120
@@ -57,7 +57,7 @@ trouble:
     action: {en: "Run the step again from its preconditions. Nothing is deleted as long as the cluster still lists the member.", zh: "从前置检查开始重新执行。只要集群仍列出该成员，就不会删除任何内容。"}
   - when: "!has_failed"
     symptom: {en: "{{ here.name }} does not respond", zh: "{{ here.name }} 无响应"}
-    action: {en: "The member can be removed without the machine. Make sure that the machine is off and stays off, skip the commands that run on it, and continue. Clean it up when it is back.", zh: "移除该成员不需要这台机器响应。确认它已关机且不会自行启动，跳过在该机器上执行的命令，然后继续；待其恢复后再清理。"}
+    action: {en: "The member can be removed without the machine. Make sure that the machine is off and stays off, run only the commands for the other machines (`bash run.sh show STEP` prints them), and finish with `bash run.sh done STEP`. Clean the machine up when it responds again.", zh: "移除该成员不需要这台机器响应。确认它已关机且不会自行启动，只执行其他机器上的命令（`bash run.sh show STEP` 可将其打印出来），再以 `bash run.sh done STEP` 结束本步骤；待其恢复后再清理。"}
 pause: {en: "Yes, after the verification.", zh: "可以，须在验证通过之后。"}
 unlike:
   en: "{% if has_failed %}Adding the replacement first. The failed member still counts, so that the new one raises the quorum before it has started.{% else %}Checking `isLeader=true` only once, before the first change. Another member may be the leader minutes later, and removing a leader stops all writes for longer than an election.{% endif %}"

@@ -12,7 +12,7 @@ preconditions:
     call: etcd_assert_healthy {{ etcd.voters | names }} {{ here.name }}
     timeoutSeconds: 60
     retryEverySeconds: 5
-  - note: {en: "The data directory is empty", zh: "数据目录为空"}
+  - note: {en: "The data directory of etcd is empty", zh: "数据目录为空"}
     on: "{{ here.name }}"
     call: etcd_assert_can_start {{ 'etcdctl' if etcd.pod else 'etcd' }}
 run:
@@ -24,7 +24,7 @@ run:
     on: "{{ etcd.witness.name }}"
     call: etcd_add_member {{ here.name }} {{ etcd.voters | names }} {{ joiner.name }}{{ ' --learner' if learner }}
     timeoutSeconds: 300
-  - note: {en: "Create the data directory", zh: "创建数据目录"}
+  - note: {en: "Create the data directory of etcd", zh: "创建数据目录"}
     on: "{{ here.name }}"
     call: etcd_create_data_directory
   - when: "!etcd.pod"
@@ -41,7 +41,7 @@ run:
     call: on_machines {{ etcd.voters | names }} assert_reaches {{ here.address }} {{ etcd.peer_port }}
     timeoutSeconds: 180
   - when: learner
-    note: {en: "Promote it to a voter as soon as it has caught up", zh: "数据同步完成后，将其提升为投票成员"}
+    note: {en: "Promote the learner to a voter as soon as it has caught up", zh: "数据同步完成后，将其提升为投票成员"}
     on: "{{ etcd.witness.name }}"
     call: etcd_promote_member {{ here.name }} {{ etcd.voters | names }}
     timeoutSeconds: 900
@@ -62,7 +62,7 @@ rollback:
     on: "{{ etcd.witness.name }}"
     call: etcd_remove_member {{ here.name }} {{ etcd.voters | names }}
     timeoutSeconds: 300
-  - note: {en: "The members are the same as before this step", zh: "成员与执行本步骤之前相同"}
+  - note: {en: "etcd has the same members as before this step", zh: "成员与执行本步骤之前相同"}
     on: "{{ etcd.witness.name }}"
     call: etcd_assert_writable {{ etcd.voters | names }}
     timeoutSeconds: 60
@@ -80,11 +80,11 @@ trouble:
   - symptom: {en: "`couldn't find local name`, `member count is unequal`, `PeerURLs: no match found`", zh: "日志出现 `couldn't find local name`、`member count is unequal` 或 `PeerURLs: no match found`"}
     action: {en: "The cluster does not have the {{ etcd.voters.count }} members for which this plan was made. Run the rollback, and compare the output of `member list` with the members in the commands of this step.", zh: "集群成员与本计划所依据的 {{ etcd.voters.count }} 个成员不符。请执行回滚，并将 `member list` 的输出与本步骤命令中列出的成员对照。"}
   - symptom: {en: "etcd is active, but another member cannot reach its peer port", zh: "etcd 已启动，但其他成员无法连接其 peer 端口"}
-    action: {en: "A firewall on {{ here.name }} allows outgoing connections and blocks incoming ones, so the member cannot receive a snapshot. Open port {{ etcd.peer_port }} and run the command again.", zh: "{{ here.name }} 的防火墙允许出站但阻止入站，新成员因此无法接收快照。请开放端口 {{ etcd.peer_port }}，然后重新执行该命令。"}
+    action: {en: "A firewall on {{ here.name }} allows outgoing connections and blocks incoming ones, so the member cannot receive a snapshot. Open port {{ etcd.peer_port }} and run this step again.", zh: "{{ here.name }} 的防火墙允许出站但阻止入站，新成员因此无法接收快照。请开放端口 {{ etcd.peer_port }}，然后重新执行本步骤。"}
 pause:
   en: "{% if joined.count == 2 %}Yes, for as long as you accept that etcd has two members, neither of which may fail.{% else %}Yes, after the verification.{% endif %} Not while the member is registered and cannot vote yet."
   zh: "{% if joined.count == 2 %}可以短暂暂停：期间 etcd 有两个成员，任何一个都不能故障。{% else %}可以，须在验证通过之后。{% endif %}成员已注册、尚不能投票期间不可暂停。"
 mayPause: "{% if joined.count == 2 %}degraded{% endif %}"
 unlike:
-  en: "Creating all unit files in advance with the list of the old members. Each new member then exits because its own name is not in the list, and later members also fail because the number of members differs."
-  zh: "事先用旧成员列表一次生成所有 unit 文件。这样每个新成员都会因列表中没有自己而退出，后续成员还会因成员数量不符而无法加入。"
+  en: "Creating all {% if etcd.pod %}manifests{% else %}unit files{% endif %} in advance with the list of the old members. Each new member then exits because its own name is not in the list, and later members also fail because the number of members differs."
+  zh: "事先用旧成员列表一次生成所有{% if etcd.pod %}清单{% else %} unit 文件{% endif %}。这样每个新成员都会因列表中没有自己而退出，后续成员还会因成员数量不符而无法加入。"

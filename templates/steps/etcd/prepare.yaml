@@ -39,7 +39,7 @@ run:
     call: etcd_set_aside
     timeout: "{% if etcd.pod %}240{% else %}120{% endif %}"
   - when: etcd.pod
-    note: {en: "Pull the image", zh: "拉取镜像"}
+    note: {en: "Pull the etcd image", zh: "拉取镜像"}
     on: "{{ here.name }}"
     call: etcd_pod_pull {{ etcd.pod.image }}
     timeoutSeconds: 900
@@ -56,7 +56,7 @@ verify:
     note: {en: "The ports of etcd are free", zh: "etcd 的端口空闲"}
     on: "{{ here.name }}"
     call: assert_ports_free {{ etcd.client_port }} {{ etcd.peer_port }}
-  - note: {en: "The version is the same as the cluster's", zh: "版本与集群一致"}
+  - note: {en: "The installed version of etcd is that of the cluster", zh: "版本与集群一致"}
     on: workstation
     call: etcd_assert_same_version {{ etcd.witness.name }} {{ here.name }} {{ etcd.oldest }} {{ 'etcdctl version' if etcd.pod else 'etcd --version' }}
     retryEverySeconds: 5

@@ -1,11 +1,11 @@
 # Removes one etcd member: moves the leader away from it, removes it by the ID that the cluster reports, stops it, and makes sure that it cannot start again.
 title: {en: "Remove {{ here.name }} from etcd", zh: "将 {{ here.name }} 移出 etcd"}
 why:
-  en: "{% if has_failed %}{{ here.name }} does not respond, but still counts for quorum. Until it is removed, etcd tolerates one failure fewer and accepts no new member. This step runs nothing on the machine.{% else %}No component is configured with this member any more. If it is the leader, the leader is first moved to {{ heir.machine.name }}, which stays: removing a leader stops all writes for about seven seconds. Once the other members work without it, its {% if etcd.pod %}manifest{% else %}unit{% endif %} and data are deleted as well, because an old member that is started by accident can form a separate, empty cluster.{% endif %}"
+  en: "{% if has_failed %}{{ here.name }} does not respond, but still counts for quorum. Until it is removed, etcd tolerates one failure fewer and accepts no new member. This step runs nothing on the machine.{% else %}No component is configured with this member any more. If it is the leader, the leader is first moved to {{ heir.machine.name }}, which remains a member: removing a leader stops all writes for about seven seconds. Once the other members work without it, its {% if etcd.pod %}manifest{% else %}unit{% endif %} and data are deleted as well, because an old member that is started by accident can form a separate, empty cluster.{% endif %}"
   zh: "{% if has_failed %}{{ here.name }} 没有响应，却仍计入法定人数（quorum）：在移除它之前，etcd 可容忍的故障少一个，也不接受新成员。本步骤不在该机器上执行任何命令。{% else %}已没有任何组件使用该成员。若它是 leader，先把 leader 移交给保留的 {{ heir.machine.name }}：直接移除 leader 会使写入中断约七秒。确认其余成员在没有它的情况下运行正常后，再删除它的{% if etcd.pod %}静态 Pod 清单{% else %} unit {% endif %}与数据，否则旧成员被误启动时，可能另起一个空的同名集群。{% endif %}"
 preconditions:
   - when: has_failed
-    note: {en: "A person has confirmed that it is off, and nothing responds at its address", zh: "已有人确认它处于关机状态，且其地址没有响应"}
+    note: {en: "You have confirmed that the machine is off, and nothing responds at its address", zh: "已有人确认它处于关机状态，且其地址没有响应"}
     on: workstation
     call: fence_assert_off {{ here.name }}
     timeoutSeconds: 120
@@ -20,11 +20,11 @@ run:
     call: etcd_snapshot
     timeoutSeconds: 600
   - when: "!has_failed"
-    note: {en: "Move the leader to a member that stays, if necessary", zh: "如有必要，将 leader 移交给保留的成员"}
+    note: {en: "Move the leader to a remaining member, if necessary", zh: "如有必要，将 leader 移交给保留的成员"}
     on: "{{ etcd.witness.name }}"
     call: etcd_move_leader {{ here.name }} {{ etcd.others | names }} {{ heir.machine.name }}
     timeoutSeconds: 240
-  - note: {en: "Remove the member", zh: "移除成员"}
+  - note: {en: "Remove the member from etcd", zh: "移除成员"}
     on: "{{ etcd.witness.name }}"
     call: etcd_remove_member {{ here.name }} {{ etcd.others | names }}
     timeoutSeconds: 300
@@ -39,7 +39,7 @@ run:
     call: etcd_uninstall {{ etcd.others | names }}
     timeout: "{% if etcd.pod %}240{% else %}120{% endif %}"
 verify:
-  - note: {en: "It is not a member any more", zh: "它已不是成员"}
+  - note: {en: "The machine is not an etcd member any more", zh: "它已不是成员"}
     on: "{{ etcd.witness.name }}"
     call: etcd_assert_not_member {{ here.name }} {{ etcd.others | names }}
     timeoutSeconds: 60
@@ -56,8 +56,8 @@ trouble:
     action: {en: "Run the step again from its preconditions. Nothing is deleted as long as the cluster still lists the member.", zh: "从前置检查开始重新执行。只要集群仍列出该成员，就不会删除任何内容。"}
   - when: "!has_failed"
     symptom: {en: "{{ here.name }} does not respond", zh: "{{ here.name }} 无响应"}
-    action: {en: "The member can be removed without the machine. Make sure that the machine is off and stays off, skip the commands that run on it, and continue. Clean it up when it is back.", zh: "移除该成员不需要这台机器响应。确认它已关机且不会自行启动，跳过在该机器上执行的命令，然后继续；待其恢复后再清理。"}
+    action: {en: "The member can be removed without the machine. Make sure that the machine is off and stays off, run only the commands for the other machines (`bash run.sh show STEP` prints them), and finish with `bash run.sh done STEP`. Clean the machine up when it responds again.", zh: "移除该成员不需要这台机器响应。确认它已关机且不会自行启动，只执行其他机器上的命令（`bash run.sh show STEP` 可将其打印出来），再以 `bash run.sh done STEP` 结束本步骤；待其恢复后再清理。"}
 pause: {en: "Yes, after the verification.", zh: "可以，须在验证通过之后。"}
 unlike:
-  en: "{% if has_failed %}Adding the replacement first. The failed member still counts, so that the new one raises the quorum before it has started.{% else %}Removing members without checking which one is the leader, and leaving their units enabled and their data in place. Writes stop for seconds, and an old member that starts again can form a separate, empty cluster.{% endif %}"
-  zh: "{% if has_failed %}先加入替代的成员。故障成员仍计入法定人数，因此新成员尚未启动就已抬高法定人数。{% else %}移除成员前不看谁是 leader，也不停用 unit、不删除数据。结果是写入中断数秒，而旧成员再次启动时可能另起一个空集群。{% endif %}"
+  en: "{% if has_failed %}Adding the replacement first. The failed member still counts, so that the new one raises the quorum before it has started.{% else %}Removing members without checking which one is the leader, and leaving their {% if etcd.pod %}manifests{% else %}units enabled{% endif %} and their data in place. Writes stop for seconds, and an old member that starts again can form a separate, empty cluster.{% endif %}"
+  zh: "{% if has_failed %}先加入替代的成员。故障成员仍计入法定人数，因此新成员尚未启动就已抬高法定人数。{% else %}移除成员前不看谁是 leader，也不{% if etcd.pod %}移走清单{% else %}停用 unit{% endif %}、不删除数据。结果是写入中断数秒，而旧成员再次启动时可能另起一个空集群。{% endif %}"

@@ -4,7 +4,7 @@ title:
   en: "{% if etcd.pod %}Restart etcd on {{ here.name }} with its final manifest{% else %}Write the final etcd unit on {{ here.name }}{% endif %}"
   zh: "{% if etcd.pod %}以最终的静态 Pod 清单重启 {{ here.name }} 上的 etcd{% else %}在 {{ here.name }} 上写入最终的 etcd unit{% endif %}"
 why:
-  en: "{% if etcd.pod %}The manifest must list the final members and say that the cluster exists. If the member existed before this plan, everything else in the manifest stays as it is. etcd reads the member list only when its data directory is empty; if the manifest still says `new` or lists removed members then, the member may form a separate cluster or fail to start. The kubelet restarts the member when its manifest changes. Only one member is therefore changed at a time, and all members must be healthy voters before and after. If this member is the leader, the leader is moved to another member first.{% else %}The unit must list the final members and say that the cluster exists. etcd reads the member list only when its data directory is empty; if the unit still says `new` or lists removed machines then, the member may form a separate cluster or fail to start. The running process is not affected.{% endif %}"
+  en: "{% if etcd.pod %}The manifest must list the final members and have the cluster state `existing`. If the member existed before this plan, everything else in the manifest stays as it is. etcd reads the member list only when its data directory is empty; if the manifest still contains `new` or lists removed members then, the member may form a separate cluster or fail to start. The kubelet restarts the member when its manifest changes. Only one member is therefore changed at a time, and all members must be healthy voters before and after. If this member is the leader, the leader is moved to another member first.{% else %}The unit must list the final members and have the cluster state `existing`. etcd reads the member list only when its data directory is empty; if the unit still contains `new` or lists removed machines then, the member may form a separate cluster or fail to start. The running process is not affected.{% endif %}"
   zh: "{% if etcd.pod %}静态 Pod 清单应列出最终成员，并声明集群已存在；对于本计划之前就有的成员，清单的其余内容保持原样。etcd 只在数据目录为空时读取成员列表；届时若清单仍写着 `new` 或仍列着已移除的成员，该成员可能另起一个集群，或无法启动。清单一有变化，kubelet 就会重启该成员，因此每次只改一个成员，且前后都须确认所有成员都是投票成员且状态健康。若该成员是 leader，先将 leader 移交给其他成员。{% else %}unit 应列出最终成员，并声明集群已存在。etcd 只在数据目录为空时读取成员列表；届时若 unit 仍写着 `new` 或仍列着已移除的机器，该成员可能另起一个集群，或无法启动。运行中的进程不受影响。{% endif %}"
 risk:
   en: "{% if etcd.pod %}The member on {{ here.name }} is down for the few seconds of its restart, and etcd tolerates one failure fewer meanwhile.{% endif %}"
@@ -61,7 +61,7 @@ run:
     call: etcd_service_enable_unit
 verify:
   - when: etcd.pod
-    note: {en: "It runs with the final member list", zh: "它以最终成员列表运行"}
+    note: {en: "etcd runs with the final member list", zh: "它以最终成员列表运行"}
     on: "{{ here.name }}"
     call: etcd_pod_assert_member_list {{ initial_cluster }}
     timeoutSeconds: 60
@@ -94,7 +94,7 @@ trouble:
     action: {en: "The other members still have quorum, so there is time. The last lines of the member's log are above this message; `journalctl -u kubelet` shows whether the kubelet rejected the manifest. Run the rollback, and change no other member before this one votes again.", zh: "其余成员仍满足法定人数（quorum），不必着急。该提示上方是该成员日志的最后几行；`journalctl -u kubelet` 会显示 kubelet 是否拒绝了清单。请执行回滚；在该成员恢复投票之前，不要变更其他成员。"}
   - when: etcd.pod
     symptom: {en: "The step was interrupted", zh: "步骤中途中断"}
-    action: {en: "Do not begin with the preconditions: they also check this member, and fail while it is down. Run the commands again from the one that {% if ships_pod %}copies{% else %}writes{% endif %} the new manifest. They stop the member if it still runs, and start it with the new manifest.", zh: "不要从前置检查开始：前置检查也会检查该成员，在它停止期间无法通过。请从{% if ships_pod %}复制{% else %}写入{% endif %}新清单的命令开始重新执行：若该成员仍在运行，会先停止它，再以新清单启动。"}
+    action: {en: "Run the step again. If this member is down, the preconditions fail: run the rollback first, which starts the member with its previous manifest.", zh: "重新执行本步骤。若该成员已停止，前置检查无法通过：请先回滚，回滚会以原清单启动该成员。"}
   - symptom: {en: "`expected the etcd member …`, or its data is in another directory", zh: "`expected the etcd member …`，或其数据位于其他目录"}
     action: {en: "The spec does not match the etcd that is running (member name, ports, dataDir). Leave the {% if etcd.pod %}manifest{% else %}unit{% endif %} on the machine as it is, correct the spec, and compile the plan again.", zh: "spec 文件与实际运行的 etcd 不符（成员名、端口或 dataDir）。不要改动机器上的{% if etcd.pod %}静态 Pod 清单{% else %} unit{% endif %}，请更正 spec 文件，重新生成计划。"}
 pause: {en: "Yes{% if etcd.pod %}, after the verification{% endif %}.", zh: "可以{% if etcd.pod %}，须在验证通过之后{% endif %}。"}

@@ -1,7 +1,7 @@
 # A hook: a step of the team's own. Its commands are those of the spec; like all others, they stop at the first error.
 title: {en: "{{ title_en }}", zh: "{{ title_zh }}"}
 why:
-  en: "The team that owns this cluster added this step in the spec."
+  en: "This step is a hook: its commands come from the spec."
   zh: "该步骤由负责该集群的团队在 spec 中加入。"
 preconditions:
   - {each: before, on: "{{ item.on }}", shell: "{% if item.shell is not startingwith('set -euo pipefail') %}set -euo pipefail\n{% endif %}{{ item.shell }}", expect: "{{ item.expect or '' }}", timeout: "{{ item.timeout }}", retry: "{{ item.retry or '' }}"}

@@ -12,7 +12,7 @@ preconditions:
     call: etcd_assert_healthy {{ etcd.voters | names }} {{ here.name }}
     timeoutSeconds: 60
     retryEverySeconds: 5
-  - note: {en: "It can reach the other servers, and has no data of another cluster", zh: "可以连接其他 server，且没有其他集群的数据"}
+  - note: {en: "The machine can reach the other servers, and has no data of another cluster", zh: "可以连接其他 server，且没有其他集群的数据"}
     on: "{{ here.name }}"
     call: k3s_assert_can_join {{ etcd.voters | names }} {{ join_host }} {{ join_port }}
     timeoutSeconds: 60
@@ -97,12 +97,12 @@ leaves:
 trouble:
   - symptom: {en: "`Node password rejected, duplicate hostname`", zh: "`Node password rejected, duplicate hostname`"}
     action: {en: "The cluster still has the password of an earlier node with this name. Run the step again: it deletes that password as long as no node of this name exists.", zh: "集群中仍保留着同名旧节点的密码。请重新执行本步骤：只要集群中没有同名节点，本步骤就会删除旧密码。"}
-  - symptom: {en: "It stays a learner", zh: "一直停留在 learner"}
+  - symptom: {en: "The new etcd member remains a learner", zh: "一直停留在 learner"}
     action: {en: "k3s promotes it when it has copied the data. Look at `journalctl -u {{ service }}` there: usual causes are a slow disk, or a peer port that can be reached from one side only. If it does not become a voter, run the rollback.", zh: "数据追平后，k3s 会将其提升为投票成员。请在该机器上查看 `journalctl -u {{ service }}`：常见原因是磁盘过慢，或 peer 端口只有单向可达。若始终没有成为投票成员，请执行回滚。"}
   - symptom: {en: "The step was interrupted", zh: "步骤中途中断"}
     action: {en: "Run it again from its preconditions. If k3s on {{ here.name }} keeps restarting, run the rollback first, then the step again.", zh: "从前置检查开始重新执行。若 {{ here.name }} 上的 k3s 反复重启，请先执行回滚，再重做本步骤。"}
 pause: {en: "{% if joined.count == 2 %}Yes, for as long as you accept that etcd has two members, neither of which may fail.{% else %}Yes, after the verification.{% endif %}", zh: "{% if joined.count == 2 %}可以短暂暂停：期间 etcd 有两个成员，任何一个都不能故障。{% else %}可以，须在验证通过之后。{% endif %}"}
 mayPause: "{% if joined.count == 2 %}degraded{% endif %}"
 unlike:
-  en: "Going on as soon as the node appears in the cluster. Its etcd member may still be a learner, which does not count for quorum."
+  en: "Continuing as soon as the node appears in the cluster. Its etcd member may still be a learner, which does not count for quorum."
   zh: "节点一出现在集群中就继续后面的操作。此时它的 etcd 成员可能仍是 learner，不计入法定人数。"

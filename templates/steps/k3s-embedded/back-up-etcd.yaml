@@ -30,17 +30,17 @@ run:
     on: "{{ here.name }}"
     call: k3s_snapshot {{ asked or '' }}
     timeoutSeconds: 600
-  - note: {en: "Copy it to the workstation", zh: "复制到操作机"}
+  - note: {en: "Copy the backup to the workstation", zh: "复制到操作机"}
     on: workstation
     call: etcd_fetch_snapshot {{ here.name }}
     timeoutSeconds: 600
 verify:
-  - note: {en: "Both copies are identical", zh: "两份快照一致"}
+  - note: {en: "The backup on the workstation has the same checksum as the original", zh: "两份快照一致"}
     on: workstation
     call: etcd_assert_snapshot_fetched {{ here.name }}
     timeoutSeconds: 300
 rollback:
-  - note: {en: "Nothing in the cluster was changed; the backups may stay", zh: "集群未做任何变更；备份可以保留"}
+  - note: {en: "Nothing in the cluster was changed; the backups are kept", zh: "集群未做任何变更；备份可以保留"}
     on: workstation
     call: nothing_to_undo
 leaves:
@@ -53,10 +53,10 @@ trouble:
   - symptom: {en: "`expected a program that checks snapshots`", zh: "`expected a program that checks snapshots`（无法校验快照）"}
     action: {en: "From v3.6 on, etcdctl cannot check snapshots. etcdutl can, and is in the same release archive of etcd. Copy it to {{ etcd.bin }} on {{ here.name }}, and start this step again.", zh: "自 v3.6 起，etcdctl 不再支持校验快照，改由同一发布包中的 etcdutl 提供。请将它放入 {{ here.name }} 的 {{ etcd.bin }}，然后重做本步骤。"}
   - symptom: {en: "`expected an etcd version that does not revive removed members`, or the hashes differ", zh: "`expected an etcd version that does not revive removed members`，或哈希不一致"}
-    action: {en: "Nothing has been changed yet. Upgrade etcd first, one member at a time. If the hashes still differ at the same revision, a member has lost writes: find the member that agrees with no other, and replace it before you continue.", zh: "尚未变更任何内容。请先逐个成员升级 etcd。若同一修订版本下哈希仍不一致，说明某个成员丢失了写入：找出与其他成员都不一致的那个，先更换它再继续。"}
+    action: {en: "Nothing has been changed yet. Upgrade etcd first, one member at a time. If the hashes still differ at the same revision, a member has lost writes: find the member whose hash matches no other, and replace it before you continue.", zh: "尚未变更任何内容。请先逐个成员升级 etcd。若同一修订版本下哈希仍不一致，说明某个成员丢失了写入：找出与其他成员都不一致的那个，先更换它再继续。"}
   - symptom: {en: "`snapshot status` reports a hash mismatch, or the disk is full", zh: "`snapshot status` 报告校验不符，或磁盘已满"}
     action: {en: "Free some disk space and run this step again. Do not continue without a snapshot that passes the check.", zh: "腾出磁盘空间后重做本步骤。没有通过校验的快照，不得继续。"}
 pause: {en: "Yes, for as long as you like. Take the snapshot again if more than an hour passes.", zh: "可以，时间不限。若超过一小时，请重新创建快照。"}
 unlike:
-  en: "Removing the failed server before a snapshot exists. If another member fails then, there is nothing to restore the cluster from."
-  zh: "还没有快照就移除已故障的 server。此时若再有成员故障，就没有可用于恢复集群的数据。"
+  en: "{% if etcd.failed.count %}Removing the failed server{% else %}Changing the members of etcd{% endif %} before a snapshot exists. If a member fails then, there is nothing to restore the cluster from."
+  zh: "还没有快照就{% if etcd.failed.count %}移除已故障的 server{% else %}变更 etcd 成员{% endif %}。此时若有成员故障，就没有可用于恢复集群的数据。"

@@ -9,7 +9,7 @@ preconditions:
     call: etcd_assert_healthy {{ after | names }} {{ here.name }}
     timeoutSeconds: 60
     retryEverySeconds: 5
-  - note: {en: "The API is available without it", zh: "没有该节点时 API 仍可用"}
+  - note: {en: "The API is available without {{ here.name }}", zh: "没有该节点时 API 仍可用"}
     on: workstation
     call: api_assert_ready {{ api.url }}
     timeoutSeconds: 60
@@ -19,7 +19,7 @@ preconditions:
     call: node_assert_capacity {{ here.name }} {{ leaving | names }}
     timeoutSeconds: 60
     retryEverySeconds: 5
-  - note: {en: "No volume is bound to this node", zh: "没有绑定到该节点的卷"}
+  - note: {en: "No local PersistentVolume is bound to the node", zh: "没有绑定到该节点的卷"}
     on: workstation
     call: node_assert_no_volumes {{ here.name }}
     timeoutSeconds: 60
@@ -40,7 +40,7 @@ run:
     call: etcd_snapshot
     timeoutSeconds: 600
   - when: heir
-    note: {en: "Move the leader of etcd to a member that stays, if necessary", zh: "如有必要，将 etcd 的 leader 移交给不下线的成员"}
+    note: {en: "Move the leader of etcd to a remaining member, if necessary", zh: "如有必要，将 etcd 的 leader 移交给不下线的成员"}
     on: "{{ etcd.witness.name }}"
     call: etcd_move_leader {{ here.name }} {{ after | names }} {{ heir.machine.name }}
     timeoutSeconds: 240
@@ -90,9 +90,9 @@ noWayBack:
   zh: "被移除成员的身份与数据不可再用。{% if comes_back %}后续步骤会将 {{ here.name }} 作为新机器重新加入。{% else %}若要让 {{ here.name }} 重新加入集群，请以包含它的 target 重新生成计划：它会作为新的 server 加入。{% endif %}"
 trouble:
   - symptom: {en: "The drain does not finish, or fails because of a pod without a controller", zh: "drain 一直不结束，或因存在没有控制器的 Pod 而报错"}
-    action: {en: "A PodDisruptionBudget or a bare pod blocks the drain. Solve it for that pod; `--force` would delete a bare pod for good. You can cancel this step until its member is removed from etcd: on the workstation, `xargs -r {{ api.kubectl }} uncordon < ~/replank-backups/{{ migration }}/{{ step | replace('/', '.') }}.cordoned`, and on {{ here.name }}, `rm -f /run/systemd/system/{{ service }}.service.d/replank.conf; systemctl daemon-reload; systemctl enable {{ service }}`.", zh: "排空被 PodDisruptionBudget 或没有控制器的 Pod 阻挡。请针对该 Pod 处理；`--force` 会将没有控制器的 Pod 永久删除。在从 etcd 中移除该成员之前，可以撤销本步骤：在操作机上执行 `xargs -r {{ api.kubectl }} uncordon < ~/replank-backups/{{ migration }}/{{ step | replace('/', '.') }}.cordoned`，并在 {{ here.name }} 上执行 `rm -f /run/systemd/system/{{ service }}.service.d/replank.conf; systemctl daemon-reload; systemctl enable {{ service }}`。"}
+    action: {en: "A PodDisruptionBudget or a pod without a controller blocks the drain. Fix that for the pod in the message; `--force` would delete a pod without a controller permanently. You can cancel this step until its member is removed from etcd: on the workstation, `xargs -r {{ api.kubectl }} uncordon < ~/replank-backups/{{ migration }}/{{ step | replace('/', '.') }}.cordoned`, and on {{ here.name }}, `rm -f /run/systemd/system/{{ service }}.service.d/replank.conf; systemctl daemon-reload; systemctl enable {{ service }}`.", zh: "排空被 PodDisruptionBudget 或没有控制器的 Pod 阻挡。请针对该 Pod 处理；`--force` 会将没有控制器的 Pod 永久删除。在从 etcd 中移除该成员之前，可以撤销本步骤：在操作机上执行 `xargs -r {{ api.kubectl }} uncordon < ~/replank-backups/{{ migration }}/{{ step | replace('/', '.') }}.cordoned`，并在 {{ here.name }} 上执行 `rm -f /run/systemd/system/{{ service }}.service.d/replank.conf; systemctl daemon-reload; systemctl enable {{ service }}`。"}
   - symptom: {en: "`expected no local PersistentVolume`: volumes are bound to the node", zh: "`expected no local PersistentVolume`：有卷绑定在该节点上"}
-    action: {en: "A drain does not move them. Declare them under `storage` in the spec, or move the data by the means of the application, as a hook before this phase. Then compile the plan again.", zh: "排空节点不会迁移这些卷。请在 spec 的 `storage` 中声明，或用应用自身的方式迁移数据（作为该阶段之前的 hook），然后重新生成计划。"}
+    action: {en: "A drain does not move them. Declare them under `storage` in the spec, or move the data with the application's own tools, as a hook before this phase. Then compile the plan again.", zh: "排空节点不会迁移这些卷。请在 spec 的 `storage` 中声明，或用应用自身的方式迁移数据（作为该阶段之前的 hook），然后重新生成计划。"}
   - symptom: {en: "The step was interrupted", zh: "步骤中途中断"}
     action: {en: "Run it again: what is already drained, removed or deleted is skipped.", zh: "重新执行即可：已排空、已移除或已删除的部分会被跳过。"}
 pause: {en: "{% if after.count == 2 %}Yes, for as long as you accept that etcd has only two members, neither of which may fail.{% else %}Yes, after the verification.{% endif %}", zh: "{% if after.count == 2 %}可以短暂暂停：期间 etcd 只有两个成员，任何一个都不能故障，时间以你们能接受这一风险为限。{% else %}可以，须在验证通过之后。{% endif %}"}

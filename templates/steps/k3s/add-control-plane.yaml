@@ -1,10 +1,10 @@
 # Adds a k3s server whose datastore is an external etcd.
 title: {en: "Add {{ here.name }} as a control plane", zh: "将 {{ here.name }} 作为控制平面节点加入"}
 why:
-  en: "Its API server stores its data in {{ datastore }}: the client ports of etcd members that stay. It gets the token of the running servers, because the CA keys of the cluster are encrypted with it.{% if certificate_address %} Its certificate includes the virtual IP before any client uses that address.{% endif %}"
+  en: "Its API server stores its data in {{ datastore }}: the client ports of etcd members that are part of the target. It gets the token of the running servers, because the CA keys of the cluster are encrypted with it.{% if certificate_address %} Its certificate includes the virtual IP before any client uses that address.{% endif %}"
   zh: "其 API server 的数据存放于 {{ datastore }}：使用 etcd 客户端端口，且只包含不会下线的成员。它使用现有 server 的 token，因为集群的 CA 私钥用该 token 加密。{% if certificate_address %}在客户端使用虚拟 IP 之前，其证书已包含该地址。{% endif %}"
 preconditions:
-  - note: {en: "It can reach the datastore", zh: "可以连接数据存储"}
+  - note: {en: "The machine can reach the datastore", zh: "可以连接数据存储"}
     on: "{{ here.name }}"
     call: k3s_assert_datastore {{ datastore_members | names }}
     timeoutSeconds: 60

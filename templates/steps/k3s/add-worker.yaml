@@ -1,10 +1,10 @@
 # Adds a k3s agent.
 title: {en: "Add {{ here.name }} as a worker", zh: "将 {{ here.name }} 作为工作节点加入"}
 why:
-  en: "It joins through {{ join_url }}, an address that stays valid after the migration."
+  en: "It joins through {{ join_url }}, an address that remains valid after the migration."
   zh: "它通过 {{ join_url }} 加入，该地址在迁移后仍然有效。"
 preconditions:
-  - note: {en: "It can reach that address", zh: "可以连接该地址"}
+  - note: {en: "The machine can reach the join address", zh: "可以连接该地址"}
     on: "{{ here.name }}"
     call: assert_reaches {{ join_address }} {{ join_port }}
     timeoutSeconds: 60
@@ -42,5 +42,5 @@ trouble:
     action: {en: "Run it again from its preconditions.", zh: "从前置检查开始重新执行。"}
 pause: {en: "Yes, after the verification.", zh: "可以，须在验证通过之后。"}
 unlike:
-  en: "Joining agents through the first old server, which is removed later: an agent that loses its state then has no server to connect to. Another mistake is to look for a kubeconfig on an agent, which never has one."
-  zh: "让 agent 通过第一台旧 server 加入，而该 server 随后会被移除：agent 一旦丢失状态，就没有可连接的 server。另一个错误是在 agent 上查找 kubeconfig：agent 上从来没有这个文件。"
+  en: "Joining agents through a server that is removed later: an agent that loses its state then has no server to connect to. Another mistake is to look for a kubeconfig on an agent, which never has one."
+  zh: "让 agent 通过一台随后会被移除的 server 加入：agent 一旦丢失状态，就没有可连接的 server。另一个错误是在 agent 上查找 kubeconfig：agent 上从来没有这个文件。"

@@ -15,7 +15,7 @@ preconditions:
     call: k3s_assert_settings {{ item.name }} {{ service }} leaves
     timeoutSeconds: 60
   - when: asks_agents
-    note: {en: "{% if are_repointed %}The agents that get another join address later also match the spec{% else %}The agents that stay join at an address that stays valid{% endif %}", zh: "{% if are_repointed %}稍后更换加入地址的 agent 也与 spec 一致{% else %}保留的 agent 所用的加入地址迁移后仍然有效{% endif %}"}
+    note: {en: "{% if are_repointed %}The agents that get another join address later also match the spec{% else %}The remaining agents join at an address that remains valid{% endif %}", zh: "{% if are_repointed %}稍后更换加入地址的 agent 也与 spec 一致{% else %}保留的 agent 所用的加入地址迁移后仍然有效{% endif %}"}
     on: workstation
     call: k3s_assert_agent_settings{{ ' joins' if not are_repointed }}
     timeoutSeconds: 1800
@@ -38,7 +38,7 @@ verify:
     on: workstation
     call: k3s_assert_backup {{ here.name }}
 rollback:
-  - note: {en: "Nothing in the cluster was changed; the backup may stay", zh: "集群未做任何变更；备份可以保留"}
+  - note: {en: "Nothing in the cluster was changed; the backup is kept", zh: "集群未做任何变更；备份可以保留"}
     on: workstation
     call: nothing_to_undo
 leaves:
@@ -49,6 +49,6 @@ trouble:
     action: {en: "The certificate of the servers does not include that address. Add the address as `tls-san` to /etc/rancher/k3s/config.yaml on each server, and restart k3s there, one server at a time. Then start this step again.", zh: "各 server 的证书不包含该地址。请在每台 server 的 /etc/rancher/k3s/config.yaml 中以 `tls-san` 加入该地址，并逐台重启 k3s，然后重做本步骤。"}
   - symptom: {en: "`not in the spec`: k3s runs with an option that the spec lacks", zh: "`not in the spec`：spec 缺少 k3s 正在使用的选项"}
     action: {en: "All servers must run with the same options, including those that join. Add the option to `serverConfig`, or to `machineConfig` if it belongs to one machine. Compile the plan again, and start with the new plan. Proxy settings and other environment variables belong in /etc/default/k3s, which the unit reads and the install script does not change. With an external datastore, k3s itself does not check any of this.", zh: "所有 server（包括新加入的）必须使用相同的选项。请把该选项加入 `serverConfig`；若只属于一台机器，则加入 `machineConfig`。然后重新生成计划，再按新计划执行。代理等环境变量应写入 /etc/default/k3s：unit 会读取它，安装脚本不会改动它。使用外部数据存储时，k3s 自身不做此类检查。"}
-  - symptom: {en: "A path is missing", zh: "缺少某个路径"}
+  - symptom: {en: "A file is missing (`expected the file …`, `expected … in the backup`)", zh: "缺少某个文件（`expected the file …`、`expected … in the backup`）"}
     action: {en: "k3s on {{ here.name }} was not installed by its install script, or keeps its data elsewhere. Find the token before you continue: without it, no server can join.", zh: "{{ here.name }} 上的 k3s 不是由安装脚本安装的，或数据存放在其他位置。请先找到 token 再继续：没有它，任何 server 都无法加入。"}
 pause: {en: "Yes.", zh: "可以。"}

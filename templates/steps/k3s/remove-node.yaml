@@ -4,7 +4,7 @@ why:
   en: "Its pods move to the other nodes. Then k3s stops there, and only then is the Node object deleted: a kubelet that still runs would register the node again.{% if is_server %} The API server of this machine stops as well; the others continue to serve.{% endif %}"
   zh: "先把它的 Pod 迁移到其他节点，再停止 k3s，最后才删除节点：仍在运行的 kubelet 会重新注册节点。{% if is_server %}该机器上的 API server 也随之停止，其余 API server 继续服务。{% endif %}"
 preconditions:
-  - note: {en: "The API is available without it", zh: "没有该节点时 API 仍可用"}
+  - note: {en: "The API is available without {{ here.name }}", zh: "没有该节点时 API 仍可用"}
     on: workstation
     call: api_assert_ready {{ api.url }}
     timeoutSeconds: 60
@@ -14,7 +14,7 @@ preconditions:
     call: node_assert_capacity {{ here.name }} {{ leaving | names }}
     timeoutSeconds: 60
     retryEverySeconds: 5
-  - note: {en: "No volume is bound to this node", zh: "没有绑定到该节点的卷"}
+  - note: {en: "No local PersistentVolume is bound to the node", zh: "没有绑定到该节点的卷"}
     on: workstation
     call: node_assert_no_volumes {{ here.name }}
     timeoutSeconds: 60
@@ -63,12 +63,12 @@ leaves:
   - "~/replank-backups/{{ migration }}"
 trouble:
   - symptom: {en: "`expected no local PersistentVolume`: volumes are bound to the node", zh: "`expected no local PersistentVolume`：有卷绑定在该节点上"}
-    action: {en: "A drain does not move them. Move the data by the means of the application, as a hook before this phase, and compile the plan again.", zh: "排空节点不会迁移这些卷。请用应用自身的方式迁移数据，作为该阶段之前的 hook 写入 spec，然后重新生成计划。"}
+    action: {en: "A drain does not move them. Move the data with the application's own tools, as a hook before this phase, and compile the plan again.", zh: "排空节点不会迁移这些卷。请用应用自身的方式迁移数据，作为该阶段之前的 hook 写入 spec，然后重新生成计划。"}
   - symptom: {en: "The drain does not finish, or fails because of a pod without a controller", zh: "drain 一直不结束，或因存在没有控制器的 Pod 而报错"}
-    action: {en: "A PodDisruptionBudget or a bare pod blocks the drain. Solve it for that pod; `--force` would delete a bare pod for good. To give up, run the rollback.", zh: "排空被 PodDisruptionBudget 或没有控制器的 Pod 阻挡。请针对该 Pod 处理；`--force` 会将没有控制器的 Pod 永久删除。如要放弃，请执行回滚。"}
+    action: {en: "A PodDisruptionBudget or a pod without a controller blocks the drain. Fix that for the pod in the message; `--force` would delete a pod without a controller permanently. To give up, run the rollback.", zh: "排空被 PodDisruptionBudget 或没有控制器的 Pod 阻挡。请针对该 Pod 处理；`--force` 会将没有控制器的 Pod 永久删除。如要放弃，请执行回滚。"}
   - symptom: {en: "The step was interrupted", zh: "步骤中途中断"}
     action: {en: "Run it again: draining a drained node and deleting a deleted one change nothing.", zh: "重新执行即可：对已排空或已删除的节点重复操作不会有影响。"}
 pause: {en: "Yes, after the verification.", zh: "可以，须在验证通过之后。"}
 unlike:
-  en: "Deleting the node by its etcd member ID, which is not the name of a node, or leaving k3s running on the removed machine. The node then registers again, or its API server keeps serving without anyone monitoring it."
-  zh: "用 etcd 成员 ID 删除节点（它不是节点名），或不停止已下线机器上的 k3s。结果是节点重新注册，或其 API server 在无人维护的情况下继续提供服务。"
+  en: "Deleting the Node object, and leaving k3s running on the machine. The node then registers again{% if is_server %}, and its API server keeps serving unmonitored{% endif %}."
+  zh: "只删除 Node 对象，不停止该机器上的 k3s。结果是节点重新注册{% if is_server %}，其 API server 也会在无人维护的情况下继续提供服务{% endif %}。"

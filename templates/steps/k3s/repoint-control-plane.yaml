@@ -1,14 +1,14 @@
 # Configures a k3s server that stays from the spec, and restarts it alone.
 title: {en: "Restart the API server of {{ here.name }} with the configuration of the plan", zh: "按计划中的配置重启 {{ here.name }} 的 API server"}
 why:
-  en: "{% if datastore %}It stores its data in {{ datastore }}, so that its configuration names no machine that will be removed{% if certificate_address %}, and its certificate includes {{ certificate_address }}{% endif %}{% else %}Its certificate must include {{ certificate_address }}, and its configuration must name only servers that stay{% endif %}. {% if api.machine.name == here.name %}It is the only server, so the API is unavailable while it restarts{% else %}Only this server restarts; the others continue to serve{% endif %}. From now on its whole configuration comes from the spec. The step therefore checks first that the spec leaves nothing out."
+  en: "{% if datastore %}It stores its data in {{ datastore }}, so that its configuration names no machine that will be removed{% if certificate_address %}, and its certificate includes {{ certificate_address }}{% endif %}{% else %}Its certificate must include {{ certificate_address }}, and its configuration must name only servers of the target{% endif %}. {% if api.machine.name == here.name %}It is the only server, so the API is unavailable while it restarts{% else %}Only this server restarts; the others continue to serve{% endif %}. From now on its whole configuration comes from the spec. The step therefore checks first that the spec leaves nothing out."
   zh: "{% if datastore %}它的数据存放于 {{ datastore }}，因此其配置不再引用即将下线的机器{% if certificate_address %}，证书也包含 {{ certificate_address }}{% endif %}{% else %}其证书须包含 {{ certificate_address }}，其配置只能引用不会下线的 server{% endif %}。{% if api.machine.name == here.name %}它是唯一的 server，重启期间 API 不可用{% else %}只重启这一台，其余 server 继续服务{% endif %}。此后它的全部配置都由 spec 给出，因此先检查 spec 没有遗漏。"
 risk:
   en: "During the restart, one API server fewer is available{% if not datastore %}, and etcd has one member fewer{% endif %}.{% if certificate_address %} If this machine holds the virtual IP, it releases the address first: no machine holds it for up to a second, then another candidate takes it, if there is one.{% endif %}"
   zh: "重启期间少一台可用的 API server{% if not datastore %}，etcd 也少一个成员{% endif %}。{% if certificate_address %}若该机器持有虚拟 IP，会先行释放：该地址最多中断一秒，随后漂移到其他候选节点（若有）。{% endif %}"
 preconditions:
   - when: datastore
-    note: {en: "It can reach the datastore", zh: "它可访问数据存储"}
+    note: {en: "The machine can reach the datastore", zh: "它可访问数据存储"}
     on: "{{ here.name }}"
     call: assert_reaches_machines {{ datastore_members | names }} {{ etcd.client_port }}
     timeoutSeconds: 60

@@ -1,10 +1,10 @@
 # Configures a k3s agent that stays with a join address that stays.
 title: {en: "Point the worker {{ here.name }} at the new address", zh: "将工作节点 {{ here.name }} 指向新地址"}
 why:
-  en: "The address at which it joined may belong to a machine that will be removed. A running agent knows all servers, but loses that list with its state; then only the configured address counts. From now on, that is {{ join_url }}."
+  en: "The address at which it joined may belong to a machine that will be removed. A running agent caches the addresses of all servers. If it loses that cache, it connects only to the configured address. From now on, that is {{ join_url }}."
   zh: "它加入时使用的地址可能属于即将下线的机器。运行中的 agent 知道所有 server，但一旦丢失状态，就只能使用配置中的地址。此后该地址为 {{ join_url }}。"
 preconditions:
-  - note: {en: "It can reach that address", zh: "可以连接该地址"}
+  - note: {en: "The machine can reach the join address", zh: "可以连接该地址"}
     on: "{{ here.name }}"
     call: assert_reaches {{ join_address }} {{ join_port }}
     timeoutSeconds: 60
@@ -42,5 +42,5 @@ leaves:
   - "/var/backups/replank/{{ migration }}"
 trouble:
   - symptom: {en: "The agent does not become active", zh: "agent 未能启动"}
-    action: {en: "Its pods keep running meanwhile. Read the log above; if the cause is not clear, run the rollback.", zh: "该节点上的 Pod 仍在运行。请查看上面的日志；若原因不明，请执行回滚。"}
+    action: {en: "Its pods keep running meanwhile. Read the log that the command has printed; if the cause is not clear, run the rollback.", zh: "该节点上的 Pod 仍在运行。请查看上面的日志；若原因不明，请执行回滚。"}
 pause: {en: "Yes, after the verification.", zh: "可以，须在验证通过之后。"}

@@ -1,6 +1,6 @@
 # Checks a machine that will get the manifest of kube-vip.
 preconditions:
-  - note: {en: "It has the network interface that kube-vip uses, in the network of its address", zh: "具有 kube-vip 使用的网卡，且与其地址位于同一网络"}
+  - note: {en: "The machine has the network interface that kube-vip uses, in the network of its address", zh: "具有 kube-vip 使用的网卡，且与其地址位于同一网络"}
     on: workstation
     call: kube_vip_assert_possible {{ api.machine.name }} {{ here.name }}
     timeoutSeconds: 60

@@ -4,7 +4,7 @@ why:
   en: "{{ here.name }} gets the CA certificates and keys and the service account key from {{ api.machine.name }}, and joins through {{ kubeadm.endpoint }} with `kubeadm join` for a control plane. kubeadm adds its etcd member {% if learner %}as a learner, which does not count for quorum until it has all data{% else %}as a voter{% endif %}."
   zh: "{{ here.name }} 从 {{ api.machine.name }} 取得 CA 证书与私钥以及 service account 密钥，再通过 {{ kubeadm.endpoint }} 以控制平面方式执行 `kubeadm join`。kubeadm 将其 etcd 成员{% if learner %}作为 learner 加入，在同步全部数据之前不计入法定人数{% else %}作为投票成员加入{% endif %}。"
 risk:
-  en: "{% if not learner %}Until the new member has started, it counts for quorum without helping it.{% if etcd.others.count == 1 %} etcd and the API stand still during that time. If the member does not start, the join ends after five minutes: read beforehand what to do when etcd has lost its quorum.{% endif %}{% endif %}"
+  en: "{% if not learner %}Until the new member has started, it counts for quorum but cannot vote.{% if etcd.others.count == 1 %} etcd and the API are unavailable during that time. If the member does not start, the join ends after five minutes: read beforehand what to do when etcd has lost its quorum.{% endif %}{% endif %}"
   zh: "{% if not learner %}新成员在启动之前已计入法定人数，却无法参与投票。{% if etcd.others.count == 1 %}其间 etcd 与 API 停止服务。若该成员无法启动，加入会在五分钟后结束：请事先阅读 etcd 失去法定人数时的处理方法。{% endif %}{% endif %}"
 preconditions:
   - note: {en: "All other members are voters and healthy", zh: "其余成员都是投票成员且状态健康"}
@@ -12,7 +12,7 @@ preconditions:
     call: etcd_assert_healthy {{ etcd.others | names }} {{ here.name }}
     timeoutSeconds: 60
     retryEverySeconds: 5
-  - note: {en: "It is not part of a cluster yet, and reaches the API at {{ kubeadm.endpoint }}", zh: "它尚未加入任何集群，且可通过 {{ kubeadm.endpoint }} 访问 API"}
+  - note: {en: "The machine is not part of a cluster yet, and reaches the API at {{ kubeadm.endpoint }}", zh: "它尚未加入任何集群，且可通过 {{ kubeadm.endpoint }} 访问 API"}
     on: "{{ here.name }}"
     call: stacked_assert_can_join
     timeoutSeconds: 60
@@ -67,7 +67,7 @@ leaves:
   - "{{ etcd.data_dir }}"
 trouble:
   - symptom: {en: "`expected kubeadm join to succeed`, or the step was interrupted", zh: "`expected kubeadm join to succeed`，或步骤中途中断"}
-    action: {en: "Read kubeadm's output and, on {{ here.name }}, `journalctl -u kubelet` and `crictl logs` of etcd. Fix the cause and run this step again: it first removes what the attempt has left. Never run `kubeadm reset` yourself: it can delete the data of a member that still counts.", zh: "请查看 kubeadm 的输出，以及 {{ here.name }} 上的 `journalctl -u kubelet` 与 etcd 的 `crictl logs`。排除原因后重新执行本步骤：它会先清除上次尝试的残留。不要自行执行 `kubeadm reset`：它可能删除仍计入法定人数的成员的数据。"}
+    action: {en: "Read kubeadm's output and, on {{ here.name }}, `journalctl -u kubelet` and `crictl logs` of etcd. Fix the cause and run this step again: it first removes what the attempt has left. Never run `kubeadm reset` yourself: it can delete the data of a member that still counts for quorum.", zh: "请查看 kubeadm 的输出，以及 {{ here.name }} 上的 `journalctl -u kubelet` 与 etcd 的 `crictl logs`。排除原因后重新执行本步骤：它会先清除上次尝试的残留。不要自行执行 `kubeadm reset`：它可能删除仍计入法定人数的成员的数据。"}
   - symptom: {en: "`expected the started etcd voters`, or `etcd cluster is not healthy`", zh: "`expected the started etcd voters` 或 `etcd cluster is not healthy`"}
     action: {en: "etcd lists a member that is down, or a learner of an earlier join. Repair its machine; if there is none any more, remove it with `etcdctl member remove` and the ID that was printed.", zh: "etcd 中有已停止的成员，或此前加入时遗留的 learner。请修复其机器；若该机器已不存在，请用 `etcdctl member remove` 加上输出中的 ID 将其移除。"}
   - symptom: {en: "The node does not become Ready", zh: "节点未能就绪"}

@@ -1,11 +1,11 @@
 # Checks a machine on which kubeadm will start a member. One that the others cannot reach costs etcd its quorum (kubernetes/kubeadm#2275).
 preconditions:
-  - note: {en: "It has no etcd data, its etcd ports are free, and it reaches every control plane", zh: "没有 etcd 数据，etcd 端口空闲，且可连接所有控制平面节点"}
+  - note: {en: "The machine has no etcd data, its etcd ports are free, and it reaches every control plane", zh: "没有 etcd 数据，etcd 端口空闲，且可连接所有控制平面节点"}
     on: "{{ here.name }}"
     call: stacked_assert_possible {{ etcd.others | names }}
     timeoutSeconds: 120
   - each: etcd.others.list
-    note: {en: "No firewall keeps {{ item.machine.name }} from its etcd ports", zh: "{{ item.machine.name }} 到其 etcd 端口的连接未被防火墙拦截"}
+    note: {en: "No firewall blocks connections from {{ item.machine.name }} to the etcd ports of {{ here.name }}", zh: "{{ item.machine.name }} 到其 etcd 端口的连接未被防火墙拦截"}
     on: "{{ item.machine.name }}"
     call: stacked_assert_not_filtered {{ here.name }}
     timeoutSeconds: 60

@@ -9,7 +9,7 @@ preconditions:
     call: etcd_assert_healthy {{ etcd.others | names }} {{ here.name }}
     timeoutSeconds: 60
     retryEverySeconds: 5
-  - note: {en: "The API is available without it", zh: "没有该节点时 API 仍可用"}
+  - note: {en: "The API is available without {{ here.name }}", zh: "没有该节点时 API 仍可用"}
     on: workstation
     call: api_assert_ready {{ api.url }}
     timeoutSeconds: 60
@@ -19,13 +19,13 @@ preconditions:
     call: node_assert_capacity {{ here.name }} {{ leaving | names }}
     timeoutSeconds: 60
     retryEverySeconds: 5
-  - note: {en: "No volume is bound to it", zh: "没有绑定到该节点的卷"}
+  - note: {en: "No local PersistentVolume is bound to the node", zh: "没有绑定到该节点的卷"}
     on: workstation
     call: node_assert_no_volumes {{ here.name }}
     timeoutSeconds: 60
     retryEverySeconds: 5
 run:
-  - note: {en: "Cordon the nodes that leave", zh: "将即将下线的节点设为禁止调度"}
+  - note: {en: "Cordon the nodes that will be removed", zh: "将即将下线的节点设为禁止调度"}
     on: workstation
     call: node_cordon {{ leaving | names }}
     timeoutSeconds: 300
@@ -88,7 +88,7 @@ trouble:
   - symptom: {en: "`expected no local PersistentVolume`: volumes are bound to the node", zh: "`expected no local PersistentVolume`：有卷绑定在该节点上"}
     action: {en: "A drain does not move their data. Move the data with the application's own tools, as a hook before this phase, and compile again.", zh: "排空节点不会迁移这些卷的数据。请用应用自身的工具迁移数据，作为该阶段之前的 hook 加入 spec，并重新生成计划。"}
   - symptom: {en: "The drain does not finish, or fails because of a pod without a controller", zh: "drain 一直不结束，或因存在没有控制器的 Pod 而报错"}
-    action: {en: "A PodDisruptionBudget or a bare pod (a pod without a controller) blocks the drain. Solve this for that pod; `--force` would delete a bare pod for good. To stop here instead, uncordon the node.", zh: "排空被 PodDisruptionBudget 或裸 Pod（没有控制器的 Pod）阻挡。请针对该 Pod 处理；`--force` 会将裸 Pod 永久删除。若要放弃，请对该节点执行 uncordon。"}
+    action: {en: "A PodDisruptionBudget or a pod without a controller blocks the drain. Fix that for the pod in the message; `--force` would delete a pod without a controller permanently. To stop here instead, uncordon the nodes that this step has cordoned.", zh: "排空被 PodDisruptionBudget 或裸 Pod（没有控制器的 Pod）阻挡。请针对该 Pod 处理；`--force` 会将裸 Pod 永久删除。若要放弃，请对本步骤 cordon 过的节点执行 uncordon。"}
   - symptom: {en: "The step was interrupted", zh: "步骤中途中断"}
     action: {en: "Run this step again: what is already done is skipped.", zh: "重新执行本步骤即可：已完成的部分会跳过。"}
 pause: {en: "{% if etcd.others.count == 2 %}Yes, for as long as you accept that etcd has only two members, neither of which may fail.{% else %}Yes, after the verification.{% endif %}", zh: "{% if etcd.others.count == 2 %}可以短暂暂停：期间 etcd 只有两个成员，任何一个都不能故障。{% else %}可以，须在验证通过之后。{% endif %}"}

@@ -1,7 +1,7 @@
 # Sets up another control plane with kubeadm's own phases and the cluster's own configuration.
 title: {en: "{% if was_worker %}Promote {{ here.name }} to control plane{% else %}Add {{ here.name }} as a control plane{% endif %}", zh: "{% if was_worker %}将 {{ here.name }} 提升为控制平面节点{% else %}将 {{ here.name }} 作为控制平面节点加入{% endif %}"}
 why:
-  en: "{% if was_worker %}{{ here.name }} is a worker today. Its pods move to other nodes first, because it will not run them any more. {% else %}{{ here.name }} joins the cluster. {% endif %}It gets the CA certificates and keys and the service account key, and no other file, from {{ api.machine.name }}; kubeadm issues new certificates for the machine's own names and the endpoint of the API. Its API server uses these etcd members, which all stay: {{ datastore }}."
+  en: "{% if was_worker %}{{ here.name }} is a worker today. Its pods move to other nodes first, because it will not run them any more. {% else %}{{ here.name }} joins the cluster. {% endif %}It gets the CA certificates and keys and the service account key, and no other file, from {{ api.machine.name }}; kubeadm issues new certificates for the machine's own names and the API endpoint. Its API server uses these etcd members, which are all part of the target: {{ datastore }}."
   zh: "{% if was_worker %}{{ here.name }} 目前是工作节点。它今后不再运行这些 Pod，因此先将其迁移到其他节点。{% else %}{{ here.name }} 加入集群。{% endif %}只从 {{ api.machine.name }} 复制 CA 证书与私钥以及 service account 密钥，不复制其他文件；kubeadm 会为该机器自身的名称与 API 地址签发新证书。其 API server 使用以下 etcd 成员，它们均不会下线：{{ datastore }}。"
 preconditions:
   - note: {en: "The API is available", zh: "API 可用"}
@@ -9,12 +9,12 @@ preconditions:
     call: api_assert_ready {{ api.url }}
     timeoutSeconds: 60
     retryEverySeconds: 5
-  - note: {en: "It is not a control plane yet, and reaches the datastore", zh: "它尚不是控制平面节点，且可连接数据存储"}
+  - note: {en: "The machine is not a control plane yet, and reaches the datastore", zh: "它尚不是控制平面节点，且可连接数据存储"}
     on: "{{ here.name }}"
     call: control_plane_assert_can_start {{ datastore_members | names }}
     timeoutSeconds: 60
   - when: was_worker
-    note: {en: "It reaches the API at its endpoint, and the certificate covers that address", zh: "它可通过 API 地址访问 API，且证书包含该地址"}
+    note: {en: "The machine reaches the API at its endpoint, and the certificate covers that address", zh: "它可通过 API 地址访问 API，且证书包含该地址"}
     on: "{{ here.name }}"
     call: api_assert_responds {{ kubeadm.endpoint }} {{ kubeadm.certificates }}/ca.crt
     timeoutSeconds: 60
@@ -26,7 +26,7 @@ preconditions:
     timeoutSeconds: 60
     retryEverySeconds: 5
   - when: was_worker
-    note: {en: "No volume is bound to it", zh: "没有绑定到该节点的卷"}
+    note: {en: "No local PersistentVolume is bound to the node", zh: "没有绑定到该节点的卷"}
     on: workstation
     call: node_assert_no_volumes {{ here.name }}
     timeoutSeconds: 60
@@ -38,7 +38,7 @@ run:
     call: control_plane_save_marks {{ here.name }}
     retryEverySeconds: 5
   - when: was_worker
-    note: {en: "Cordon the nodes that become control planes or leave", zh: "将即将成为控制平面或下线的节点设为禁止调度"}
+    note: {en: "Cordon the nodes that become control planes or will be removed", zh: "将即将成为控制平面或下线的节点设为禁止调度"}
     on: workstation
     call: node_cordon {{ leaving | names }}
     timeoutSeconds: 300
@@ -64,7 +64,7 @@ run:
     call: control_plane_start {{ certificate_address }}
     timeoutSeconds: 420
   - when: was_worker
-    note: {en: "Point its kubelet at the endpoint of the API instead of a single control plane", zh: "将其 kubelet 改为使用 API 地址，不再依赖单个控制平面节点"}
+    note: {en: "Point its kubelet at the API endpoint instead of a single control plane", zh: "将其 kubelet 改为使用 API 地址，不再依赖单个控制平面节点"}
     on: "{{ here.name }}"
     call: kubelet_repoint {{ kubeadm.endpoint }}
     timeoutSeconds: 180
@@ -84,7 +84,7 @@ verify:
     on: workstation
     call: api_assert_ready {{ own_url }}
     retryEverySeconds: 5
-  - note: {en: "Its certificate covers the endpoint of the API", zh: "证书已包含 API 地址"}
+  - note: {en: "Its certificate covers the API endpoint", zh: "证书已包含 API 地址"}
     on: "{{ here.name }}"
     call: api_assert_certificate_covers {{ certificate_address }} {{ api.port }}
     timeoutSeconds: 60
@@ -119,7 +119,7 @@ leaves:
 trouble:
   - symptom: {en: "`expected an apiserver.crt that covers …`", zh: "`expected an apiserver.crt that covers …`（证书不包含该地址）"}
     action: {en: "kubeadm never overwrites a certificate. Move apiserver.crt and apiserver.key out of {{ kubeadm.certificates }} on {{ here.name }}, and run this step again. `kubeadm certs renew` does not help: it keeps the old names.", zh: "kubeadm 不会覆盖已有证书。请将 {{ here.name }} 上 {{ kubeadm.certificates }} 中的 apiserver.crt 与 apiserver.key 移到别处，再重新执行本步骤。`kubeadm certs renew` 不起作用：它会沿用旧的名称。"}
-  - symptom: {en: "The certificate at the endpoint of the API does not cover that address", zh: "通过 API 地址访问时，证书不包含该地址"}
+  - symptom: {en: "The certificate at the API endpoint does not cover that address", zh: "通过 API 地址访问时，证书不包含该地址"}
     action: {en: "The certificates of the current control planes were issued without this address. On one control plane after the other: add {{ certificate_address }} to `apiServer.certSANs` in the cluster's own configuration, move apiserver.crt and apiserver.key out of {{ kubeadm.certificates }}, run `kubeadm init phase certs apiserver --config FILE`, and stop its kube-apiserver with `crictl stop`; the kubelet starts it again. Then run this step again.", zh: "现有控制平面节点的证书签发时不含该地址。请逐台处理：在集群自身配置的 `apiServer.certSANs` 中加入 {{ certificate_address }}，将 {{ kubeadm.certificates }} 中的 apiserver.crt 与 apiserver.key 移到别处，执行 `kubeadm init phase certs apiserver --config FILE`，再用 `crictl stop` 停止其 kube-apiserver，kubelet 会重新启动它。随后重新执行本步骤。"}
   - symptom: {en: "The API server does not become ready", zh: "API server 未就绪"}
     action: {en: "Read its log: `crictl ps -a --name kube-apiserver`, then `crictl logs <id>`. Usually the certificate files for etcd are the wrong ones, or the configuration names a file that this machine does not have (audit policy, encryption): copy it from {{ api.machine.name }}.", zh: "请查看其日志：`crictl ps -a --name kube-apiserver`，再 `crictl logs <id>`。常见原因是 etcd 证书文件不对，或配置中引用了该机器上没有的文件（审计策略、加密配置）：请从 {{ api.machine.name }} 复制。"}

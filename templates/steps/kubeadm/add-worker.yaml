@@ -4,7 +4,7 @@ why:
   en: "It joins through {{ join_url }}, an address that remains valid after the migration, with a token that is valid for one hour."
   zh: "它通过 {{ join_url }} 加入，该地址在迁移后仍然有效；所用 token 一小时后失效。"
 preconditions:
-  - note: {en: "It reaches the API at this address", zh: "它可通过该地址访问 API"}
+  - note: {en: "The machine reaches the API at the join address", zh: "它可通过该地址访问 API"}
     on: "{{ here.name }}"
     call: api_assert_responds {{ join_url }}
     timeoutSeconds: 60

@@ -25,7 +25,7 @@ verify:
     on: workstation
     call: control_plane_assert_backup {{ item.name }}
 rollback:
-  - note: {en: "The cluster was not changed; the copies may stay", zh: "集群未做任何变更；备份可以保留"}
+  - note: {en: "The cluster was not changed; the backups are kept", zh: "集群未做任何变更；备份可以保留"}
     on: workstation
     call: nothing_to_undo
 leaves:

@@ -1,10 +1,10 @@
 # Turns a control plane that stays into a worker.
 title: {en: "Demote {{ here.name }} to worker", zh: "将 {{ here.name }} 降级为工作节点"}
 why:
-  en: "{% if not kubeadm.kube_vip %}The endpoint of the API no longer routes to {{ here.name }}. {% endif %}Its API server still uses etcd members that leave next, so it is stopped before them. The node stays in the cluster, and its pods keep running. The keys of the cluster are deleted from the machine."
-  zh: "{% if not kubeadm.kube_vip %}API 地址已不再指向 {{ here.name }}。{% endif %}它的 API server 仍在使用接下来要移除的 etcd 成员，因此先停止它。节点保留在集群中，其上的 Pod 继续运行。集群的密钥会从该机器上删除。"
+  en: "{% if not kubeadm.kube_vip %}The API endpoint no longer routes to {{ here.name }}. {% endif %}Its API server is stopped before any etcd member that it uses is removed. The node stays in the cluster, and its pods keep running. The keys of the cluster are deleted from the machine."
+  zh: "{% if not kubeadm.kube_vip %}API 地址已不再指向 {{ here.name }}。{% endif %}它的 API server 会在其所用的任何 etcd 成员被移除之前停止。节点保留在集群中，其上的 Pod 继续运行。集群的密钥会从该机器上删除。"
 preconditions:
-  - note: {en: "The API is available without it", zh: "没有该节点时 API 仍可用"}
+  - note: {en: "The API is available without {{ here.name }}", zh: "没有该节点时 API 仍可用"}
     on: workstation
     call: api_assert_ready {{ api.url }}
     timeoutSeconds: 60
@@ -14,7 +14,7 @@ preconditions:
     call: keepalived_assert_stopped
     timeoutSeconds: 60
     retryEverySeconds: 5
-  - note: {en: "It reaches the API at its endpoint", zh: "它可通过 API 的统一入口访问集群"}
+  - note: {en: "The machine reaches the API at its endpoint", zh: "它可通过 API 的统一入口访问集群"}
     on: "{{ here.name }}"
     call: api_assert_responds {{ join_url }} {{ kubeadm.certificates }}/ca.crt
     timeoutSeconds: 60
@@ -24,7 +24,7 @@ run:
     on: workstation
     call: control_plane_backup_for_demotion {{ here.name }}
     timeoutSeconds: 120
-  - note: {en: "Point its kubelet at the endpoint of the API", zh: "其 kubelet 改用 API 地址"}
+  - note: {en: "Point its kubelet at the API endpoint", zh: "其 kubelet 改用 API 地址"}
     on: "{{ here.name }}"
     call: kubelet_set_server {{ join_url }}
     timeoutSeconds: 180

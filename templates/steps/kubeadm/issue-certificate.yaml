@@ -4,7 +4,7 @@ why:
   en: "The new certificate covers the machine's own names{% for name in names %}, `{{ name }}`{% endfor %}.{% if dropped %} It no longer covers `{{ dropped | join('`, `') }}`: clients that use such a name will fail.{% endif %} It is issued beside the old one, and replaces it only if no other name is lost. The API server reloads it without a restart."
   zh: "新证书包含该机器自身的名称{% for name in names %}、`{{ name }}`{% endfor %}。{% if dropped %}不再包含 `{{ dropped | join('`、`') }}`：使用这些名称的客户端将无法连接。{% endif %}新证书先在别处签发，确认没有丢失其他名称后才替换旧证书。API server 无需重启即可重新加载。"
 preconditions:
-  - note: {en: "It has the CA key", zh: "其上有 CA 私钥"}
+  - note: {en: "The machine has the CA key", zh: "其上有 CA 私钥"}
     on: "{{ here.name }}"
     call: assert_files {{ kubeadm.certificates }}/ca.key
   - note: {en: "Its API server is ready", zh: "其 API server 就绪"}
@@ -39,10 +39,10 @@ leaves:
   - "/var/backups/replank/{{ migration }}"
 trouble:
   - symptom: {en: "`expected a new certificate with all names of the old one`", zh: "`expected a new certificate with all names of the old one`（新证书会丢失名称）"}
-    action: {en: "They were added without the cluster's configuration. The old certificate is still in use. Add them to `target.certSANs` under `kubeadm`, and compile again.", zh: "这些名称当初没有写入集群配置。旧证书仍在使用。请将其加入 `kubeadm` 下的 `target.certSANs`，并重新生成计划。"}
+    action: {en: "These names were added to the certificate without the cluster's configuration. The old certificate is still in use. Add them to `target.certSANs` under `kubeadm`, and compile again.", zh: "这些名称当初没有写入集群配置。旧证书仍在使用。请将其加入 `kubeadm` 下的 `target.certSANs`，并重新生成计划。"}
   - symptom: {en: "`expected the API server to serve the certificate on its disk`", zh: "`expected the API server to serve the certificate on its disk`（仍在使用旧证书）"}
-    action: {en: "It has not reloaded the file. Stop its container with `crictl stop`; the kubelet starts it again. Then run this step again.", zh: "API server 没有重新加载该文件。请用 `crictl stop` 停止其容器，kubelet 会重新启动它。然后重新执行本步骤。"}
+    action: {en: "The API server has not reloaded the file. Stop its container with `crictl stop`; the kubelet starts it again. Then run this step again.", zh: "API server 没有重新加载该文件。请用 `crictl stop` 停止其容器，kubelet 会重新启动它。然后重新执行本步骤。"}
 pause: {en: "Yes, after the verification.", zh: "可以，须在验证通过之后。"}
 unlike:
-  en: "Using `kubeadm certs renew`. It copies the names of the old certificate, whatever the configuration says."
+  en: "Using `kubeadm certs renew`. It copies the names of the old certificate, regardless of the configuration."
   zh: "使用 `kubeadm certs renew`。无论配置如何，它都会沿用旧证书中的名称。"

@@ -1,6 +1,6 @@
-# Where only workers change: compares the little that the spec says of the control plane with the cluster.
+# Where only workers change: compares the few control plane settings of the spec with the cluster.
 why:
-  en: "This plan changes only workers, and takes no backup. It does not look at the members of etcd or into the load balancer: the ledger counts on them as the spec lists them."
+  en: "This plan changes only workers, and takes no backup. It checks neither the etcd members nor the load balancer: the figures in the review assume that they are as the spec lists them."
   zh: "本计划只变更工作节点，不做备份，也不检查 etcd 成员与负载均衡的内部配置：集群状态表以 spec 中所列为准。"
 preconditions:
   - note: {en: "The control planes are those in the spec, and run {{ kubeadm.version }}", zh: "控制平面节点与 spec 一致，且运行 {{ kubeadm.version }}"}
@@ -8,7 +8,7 @@ preconditions:
     call: kubeadm_assert_control_planes {{ servers | names }}
     timeoutSeconds: 60
     retryEverySeconds: 5
-  - note: {en: "The cluster sends new nodes to {{ kubeadm.endpoint }}", zh: "集群让新节点连接 {{ kubeadm.endpoint }}"}
+  - note: {en: "cluster-info directs new nodes to {{ kubeadm.endpoint }}", zh: "集群让新节点连接 {{ kubeadm.endpoint }}"}
     on: workstation
     call: kubeadm_assert_cluster_info {{ kubeadm.endpoint }}
     timeoutSeconds: 60

@@ -9,13 +9,13 @@ preconditions:
     call: api_assert_ready {{ api.url }}
     timeoutSeconds: 60
     retryEverySeconds: 5
-  - note: {en: "It responds at {{ join_url }}, with a certificate for that address", zh: "可通过 {{ join_url }} 访问，且证书包含该地址"}
+  - note: {en: "The API responds at {{ join_url }}, with a certificate for that address", zh: "可通过 {{ join_url }} 访问，且证书包含该地址"}
     on: "{{ here.name }}"
     call: api_assert_responds {{ join_url }} {{ kubeadm.certificates }}/ca.crt
     timeoutSeconds: 60
     retryEverySeconds: 5
 run:
-  - note: {en: "Back up the current content", zh: "备份当前内容"}
+  - note: {en: "Back up the objects that this step changes", zh: "备份当前内容"}
     on: workstation
     call: objects_backup kube-system/configmap/kubeadm-config kube-public/configmap/cluster-info{% for each in monitoring %} {{ each.namespace }}/endpoints/{{ each.name }}{% endfor %}
     timeoutSeconds: 120
@@ -29,7 +29,7 @@ run:
     on: workstation
     call: kubeadm_write_cluster_status
     timeoutSeconds: 60
-  - note: {en: "Point cluster-info at the endpoint of the API", zh: "将 cluster-info 指向 API 地址"}
+  - note: {en: "Point cluster-info at the API endpoint", zh: "将 cluster-info 指向 API 地址"}
     on: workstation
     call: configmap_set_server kube-public cluster-info kubeconfig {{ join_url }}
     timeoutSeconds: 120
@@ -39,7 +39,7 @@ run:
     call: endpoints_set {{ item.namespace }} {{ item.name }} {{ item.addresses | quoted }} {{ item.ports | quoted }}
     timeoutSeconds: 60
 verify:
-  - note: {en: "cluster-info names the endpoint of the API", zh: "cluster-info 指向 API 地址"}
+  - note: {en: "cluster-info names the API endpoint", zh: "cluster-info 指向 API 地址"}
     on: workstation
     call: kubeadm_assert_cluster_info {{ join_url }}
     timeoutSeconds: 60
@@ -57,7 +57,7 @@ verify:
     timeoutSeconds: 60
     retryEverySeconds: 5
 rollback:
-  - note: {en: "Restore the previous content", zh: "恢复原有内容"}
+  - note: {en: "Restore the objects from their backups", zh: "恢复原有内容"}
     on: workstation
     call: objects_restore kube-system/configmap/kubeadm-config kube-public/configmap/cluster-info{% for each in monitoring %} {{ each.namespace }}/endpoints/{{ each.name }}{% endfor %}
     timeoutSeconds: 120

@@ -1,6 +1,6 @@
 # Checks early that a machine which joins gets through a load balancer that the plan does not manage.
 preconditions:
-  - note: {en: "It reaches the API at {{ kubeadm.endpoint }}", zh: "可通过 {{ kubeadm.endpoint }} 访问 API"}
+  - note: {en: "The machine reaches the API at {{ kubeadm.endpoint }}", zh: "可通过 {{ kubeadm.endpoint }} 访问 API"}
     on: "{{ here.name }}"
     call: api_assert_responds {{ kubeadm.endpoint }}
     timeoutSeconds: 30

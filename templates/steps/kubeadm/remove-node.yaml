@@ -4,7 +4,7 @@ why:
   en: "The pods of {{ here.name }} move to other nodes; then kubeadm resets the machine, and the Node object is deleted.{% if is_server %} Its API server stops; the others continue to serve.{% endif %}{% if is_member %} The machine is still an etcd member: the member, its data and its certificates are not touched.{% endif %}"
   zh: "先将 {{ here.name }} 上的 Pod 迁移到其他节点，再由 kubeadm 重置该机器，最后删除节点。{% if is_server %}它的 API server 会停止，其余的继续提供服务。{% endif %}{% if is_member %}该机器此时仍是 etcd 成员：该成员及其数据与证书均保留。{% endif %}"
 preconditions:
-  - note: {en: "The API is available without it", zh: "没有该节点时 API 仍可用"}
+  - note: {en: "The API is available without {{ here.name }}", zh: "没有该节点时 API 仍可用"}
     on: workstation
     call: api_assert_ready {{ api.url }}
     timeoutSeconds: 60
@@ -14,13 +14,13 @@ preconditions:
     call: node_assert_capacity {{ here.name }} {{ leaving | names }}
     timeoutSeconds: 60
     retryEverySeconds: 5
-  - note: {en: "No volume is bound to it", zh: "没有绑定到该节点的卷"}
+  - note: {en: "No local PersistentVolume is bound to the node", zh: "没有绑定到该节点的卷"}
     on: workstation
     call: node_assert_no_volumes {{ here.name }}
     timeoutSeconds: 60
     retryEverySeconds: 5
 run:
-  - note: {en: "Cordon the nodes that leave", zh: "将即将下线的节点设为禁止调度"}
+  - note: {en: "Cordon the nodes that will be removed", zh: "将即将下线的节点设为禁止调度"}
     on: workstation
     call: node_cordon {{ leaving | names }}
     timeoutSeconds: 300
@@ -63,7 +63,7 @@ trouble:
   - symptom: {en: "`expected no local PersistentVolume`: volumes are bound to the node", zh: "`expected no local PersistentVolume`：有卷绑定在该节点上"}
     action: {en: "A drain does not move their data. Move the data with the application's own tools, as a hook before this phase, and compile again.", zh: "排空节点不会迁移这些卷的数据。请用应用自身的工具迁移数据，作为该阶段之前的 hook 加入 spec，并重新生成计划。"}
   - symptom: {en: "The drain does not finish, or fails because of a pod without a controller", zh: "drain 一直不结束，或因存在没有控制器的 Pod 而报错"}
-    action: {en: "A PodDisruptionBudget or a bare pod (a pod without a controller) blocks the drain. Solve this for that pod; `--force` would delete a bare pod for good. To stop here instead, uncordon the node.", zh: "排空被 PodDisruptionBudget 或裸 Pod（没有控制器的 Pod）阻挡。请针对该 Pod 处理；`--force` 会将裸 Pod 永久删除。若要放弃，请对该节点执行 uncordon。"}
+    action: {en: "A PodDisruptionBudget or a pod without a controller blocks the drain. Fix that for the pod in the message; `--force` would delete a pod without a controller permanently. To stop here instead, uncordon the nodes that this step has cordoned.", zh: "排空被 PodDisruptionBudget 或裸 Pod（没有控制器的 Pod）阻挡。请针对该 Pod 处理；`--force` 会将裸 Pod 永久删除。若要放弃，请对本步骤 cordon 过的节点执行 uncordon。"}
   - symptom: {en: "The step was interrupted", zh: "步骤中途中断"}
     action: {en: "Run this step again: what is already done is skipped.", zh: "重新执行本步骤即可：已完成的部分会跳过。"}
 pause: {en: "Yes, after the verification.", zh: "可以，须在验证通过之后。"}

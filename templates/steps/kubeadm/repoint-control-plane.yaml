@@ -1,7 +1,7 @@
-# Gives the API server of a control plane that stays other etcd members, and a certificate that covers the endpoint of the API.
-title: {en: "Point the API server of {{ here.name }} at the etcd members that stay", zh: "将 {{ here.name }} 的 API server 指向保留的 etcd 成员"}
+# Gives the API server of a control plane that stays other etcd members, and a certificate that covers the API endpoint.
+title: {en: "Point the API server of {{ here.name }} at the etcd members of the target", zh: "将 {{ here.name }} 的 API server 指向保留的 etcd 成员"}
 why:
-  en: "{{ here.name }} stays, and its API server must use the etcd members that stay. The API servers are restarted with their new lists one at a time; {% if api.machine.name == here.name %}there is no other, so the API is unavailable during the restart{% else %}the others serve meanwhile{% endif %}. This one gets {{ datastore }}. kubeadm writes its manifest again from the cluster's configuration. The first step of the plan has compared the two; a flag that someone has added to the manifest by hand since then is lost."
+  en: "{{ here.name }} remains a control plane, and its API server must use the etcd members of the target. The API servers are restarted with their new lists one at a time; {% if api.machine.name == here.name %}there is no other, so the API is unavailable during the restart{% else %}the others serve meanwhile{% endif %}. This one gets {{ datastore }}. kubeadm writes its manifest again from the cluster's configuration. The first step of the plan has compared the two; a flag that was added to the manifest by hand since then is lost."
   zh: "{{ here.name }} 保留，其 API server 须使用保留的 etcd 成员。各 API server 逐台重启并换用新的成员列表；{% if api.machine.name == here.name %}没有其他 API server，其间 API 不可用{% else %}其间由其他控制平面节点提供服务{% endif %}。本机改为使用 {{ datastore }}。kubeadm 会按集群自身的配置重新生成静态 Pod 清单。计划的第一步已比较过两者；此后手工添加到清单中的参数会丢失。"
 preconditions:
   - note: {en: "{% if api.machine.name == here.name %}The API is available{% else %}Another API server is available{% endif %}", zh: "{% if api.machine.name == here.name %}API 可用{% else %}另有 API server 可用{% endif %}"}
@@ -9,10 +9,10 @@ preconditions:
     call: api_assert_ready {{ api.url }}
     timeoutSeconds: 60
     retryEverySeconds: 5
-  - note: {en: "It has the manifest of an API server", zh: "其上有 API server 的清单"}
+  - note: {en: "The machine has the manifest of an API server", zh: "其上有 API server 的清单"}
     on: "{{ here.name }}"
     call: assert_files /etc/kubernetes/manifests/kube-apiserver.yaml
-  - note: {en: "It reaches the datastore", zh: "它可连接数据存储"}
+  - note: {en: "The machine reaches the datastore", zh: "它可连接数据存储"}
     on: "{{ here.name }}"
     call: assert_reaches_machines {{ datastore_members | names }} {{ etcd.client_port }}
     timeoutSeconds: 60
@@ -22,7 +22,7 @@ run:
     call: control_plane_backup_server
   - ship: kubeadm.yaml
   - include: load-balancer/take-out
-  - note: {en: "Issue a new certificate if the current one does not cover the endpoint of the API, and write the manifest again", zh: "若证书不包含 API 地址则签发新证书，并重新生成静态 Pod 清单"}
+  - note: {en: "Issue a new certificate if the current one does not cover the API endpoint, and write the manifest again", zh: "若证书不包含 API 地址则签发新证书，并重新生成静态 Pod 清单"}
     on: "{{ here.name }}"
     call: control_plane_repoint {{ datastore_members | names }} {{ certificate_address }}{{ ' keepalived_pause' if lets_go }}
     timeoutSeconds: 540
@@ -37,12 +37,12 @@ verify:
     call: control_plane_assert_uses {{ datastore_members | names }}
     timeoutSeconds: 120
     retryEverySeconds: 5
-  - note: {en: "Its certificate covers the endpoint of the API", zh: "证书包含 API 地址"}
+  - note: {en: "Its certificate covers the API endpoint", zh: "证书包含 API 地址"}
     on: "{{ here.name }}"
     call: api_assert_certificate_covers {{ certificate_address }} {{ api.port }}
     timeoutSeconds: 60
     retryEverySeconds: 5
-  - note: {en: "The `kubernetes` Service lists it again", zh: "`kubernetes` Service 已重新包含该 API server"}
+  - note: {en: "The `kubernetes` Service lists this API server again", zh: "`kubernetes` Service 已重新包含该 API server"}
     on: workstation
     call: api_assert_endpoint {{ here.address }} present
     timeoutSeconds: 120

@@ -1,7 +1,7 @@
 # Points Calico, which keeps its data in the cluster's etcd, at other etcd members.
 title: {en: "Point Calico at the new etcd members", zh: "将 Calico 指向新的 etcd 成员"}
 why:
-  en: "Calico keeps its data in etcd, and some of the members that it uses leave. calico-node and calico-kube-controllers read the list of members from one ConfigMap when they start; calico-node then also writes the CNI configuration of its node, which pods need that start later. So both are restarted before the first member is removed. The new list is {{ endpoints }}. The traffic of running pods is not interrupted."
+  en: "Calico keeps its data in etcd, and some of the members that it uses will be removed. calico-node and calico-kube-controllers read the list of members from one ConfigMap when they start; calico-node then also writes the CNI configuration of its node, which pods need that start later. So both are restarted before the first member is removed. The new list is {{ endpoints }}. The traffic of running pods is not interrupted."
   zh: "Calico 的数据保存在 etcd 中，而它使用的部分成员即将下线。calico-node 与 calico-kube-controllers 在启动时从同一个 ConfigMap 读取成员列表；calico-node 启动时还会重写所在节点的 CNI 配置，之后启动的 Pod 依赖它。因此在移除第一个成员之前，两者都要重启。新的列表为 {{ endpoints }}。运行中 Pod 的流量不受影响。"
 preconditions:
   - note: {en: "Calico is healthy on all nodes, and its DaemonSet uses RollingUpdate", zh: "Calico 在所有节点上运行正常，且其 DaemonSet 的更新策略为 RollingUpdate"}

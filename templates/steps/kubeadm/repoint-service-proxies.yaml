@@ -1,4 +1,4 @@
-# Points kube-proxy on all nodes at the endpoint of the API.
+# Points kube-proxy on all nodes at the API endpoint.
 title: {en: "Point kube-proxy at {{ join_url }}", zh: "将 kube-proxy 指向 {{ join_url }}"}
 why:
   en: "kube-proxy reads its ConfigMap when it starts. The ConfigMap gets the address that remains valid after the migration, and kube-proxy is restarted node by node. Rules that are in place keep working meanwhile."

@@ -1,10 +1,10 @@
-# Points the kubelet of a node that stays at the endpoint of the API.
+# Points the kubelet of a node that stays at the API endpoint.
 title: {en: "Point the kubelet of {{ here.name }} at {{ join_url }}", zh: "将 {{ here.name }} 的 kubelet 指向 {{ join_url }}"}
 why:
-  en: "The kubelet of {{ here.name }} may use an address that will not stay.{% if own_url %} If it uses the API server of its own machine, it keeps that.{% endif %} The certificates of all API servers behind the new address cover that address by now. Running pods are not affected by the restart of the kubelet."
+  en: "The kubelet of {{ here.name }} may use an address that will stop working.{% if own_url %} If it uses the API server of its own machine, it keeps that.{% endif %} The certificates of all API servers behind the new address cover that address by now. Running pods are not affected by the restart of the kubelet."
   zh: "{{ here.name }} 的 kubelet 可能在使用即将失效的地址。{% if own_url %}若它使用本机的 API server，则保持不变。{% endif %}新地址背后各 API server 的证书均已包含该地址。重启 kubelet 不影响运行中的 Pod。"
 preconditions:
-  - note: {en: "It reaches the API at the new address, and the certificate is trusted", zh: "它可通过新地址访问 API，且证书可信"}
+  - note: {en: "The machine reaches the API at the new address, and the certificate is trusted", zh: "它可通过新地址访问 API，且证书可信"}
     on: "{{ here.name }}"
     call: api_assert_responds {{ join_url }} {{ kubeadm.certificates }}/ca.crt
     timeoutSeconds: 60

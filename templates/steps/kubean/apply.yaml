@@ -72,5 +72,5 @@ trouble:
 pause: {en: "Yes, after the verification.", zh: "可以，须在验证通过之后。"}
 disruptions: apiInterrupted
 unlike:
-  en: "Changing the inventory without applying it to the machines that stay. The proxies on the workers then keep sending requests to a control plane that has been removed."
+  en: "Changing the inventory without applying it to the remaining machines. The proxies on the workers then keep sending requests to a control plane that has been removed."
   zh: "只修改主机清单，却不应用到保留的机器。工作节点上的代理会继续把请求发往已移除的控制平面节点。"

@@ -14,17 +14,17 @@ run:
     on: "{{ here.name }}"
     call: etcd_back_up
     timeoutSeconds: 600
-  - note: {en: "Copy it to the workstation", zh: "将快照复制到操作机"}
+  - note: {en: "Copy the backup to the workstation", zh: "将快照复制到操作机"}
     on: workstation
     call: etcd_fetch_snapshot {{ here.name }}
     timeoutSeconds: 600
 verify:
-  - note: {en: "Both copies are identical", zh: "两份快照一致"}
+  - note: {en: "The backup on the workstation has the same checksum as the original", zh: "两份快照一致"}
     on: workstation
     call: etcd_assert_snapshot_fetched {{ here.name }}
     timeoutSeconds: 300
 rollback:
-  - note: {en: "The cluster was not changed; the copies may stay", zh: "集群未做任何变更；备份可以保留"}
+  - note: {en: "The cluster was not changed; the backups are kept", zh: "集群未做任何变更；备份可以保留"}
     on: workstation
     call: nothing_to_undo
 leaves:

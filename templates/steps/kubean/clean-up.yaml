@@ -21,7 +21,7 @@ run:
   - {when: "!has_failed", include: node/remove-kubeconfigs}
   - {when: "!has_failed", include: machine/move-backups}
   - when: has_failed
-    note: {en: "It is still off; wipe its disk before it is used again", zh: "它仍处于关机状态；再次使用前请清空其磁盘"}
+    note: {en: "The machine is still off; wipe its disk before it is used again", zh: "它仍处于关机状态；再次使用前请清空其磁盘"}
     on: workstation
     call: fence_assert_silent {{ here.name }}
     timeoutSeconds: 120

@@ -4,7 +4,7 @@ why:
   en: "Machines without internet access install packages from {{ kubean.repository }}. If an operation finds no packages there, it fails, and by then the machine has already left the cluster."
   zh: "离线机器从 {{ kubean.repository }} 安装软件包。若执行操作时才发现缺少软件包，操作会失败，而机器此时已经离开集群。"
 preconditions:
-  - note: {en: "The files to import and the import program are there", zh: "待导入的文件与导入程序齐备"}
+  - note: {en: "The files to import and the import program exist", zh: "待导入的文件与导入程序齐备"}
     on: workstation
     call: packages_assert_can_import {{ kubean.repository | quoted }}{% if import %} {{ import.tool }} {{ import.os_packages | quoted }} {{ import.iso | quoted }}{% endif %}
     timeoutSeconds: 300
@@ -21,7 +21,7 @@ verify:
     call: packages_assert_served{% for urls in probe_urls %} {{ urls | join(' ') | quoted }}{% endfor %}
     timeoutSeconds: 180
 rollback:
-  - note: {en: "No running component was changed; the packages may stay", zh: "未改动任何运行中的组件；软件包可以保留"}
+  - note: {en: "No running component was changed; the packages are kept", zh: "未改动任何运行中的组件；软件包可以保留"}
     on: workstation
     call: nothing_to_undo
 trouble:

@@ -27,7 +27,7 @@ preconditions:
     call: api_assert_ready {{ api.url }}
     timeoutSeconds: 60
     retryEverySeconds: 5
-  - note: {en: "It responds, is the machine of the plan, and has Python", zh: "它可以响应，正是计划中的机器，且装有 Python"}
+  - note: {en: "The machine responds, has the address from the spec, and has Python", zh: "它可以响应，正是计划中的机器，且装有 Python"}
     on: "{{ here.name }}"
     call: kubespray_assert_python
     timeoutSeconds: 60
@@ -72,7 +72,7 @@ verify:
     timeoutSeconds: 300
     retryEverySeconds: 5
   - when: comes_back
-    note: {en: "It has all the labels and taints that it had before", zh: "原有的标签与污点齐全"}
+    note: {en: "The machine has all the labels and taints that it had before", zh: "原有的标签与污点齐全"}
     on: workstation
     call: kubespray_assert_labels {{ here.name }}
     timeoutSeconds: 120

@@ -12,7 +12,7 @@ preconditions:
     call: kubean_assert_idle {{ operation.name }}{% if operation.changes_inventory_after %} own{% endif %}
     timeoutSeconds: 60
     retryEverySeconds: 5
-  - note: {en: "The API is available without it", zh: "没有该节点时 API 仍可用"}
+  - note: {en: "The API is available without {{ here.name }}", zh: "没有该节点时 API 仍可用"}
     on: workstation
     call: api_assert_ready {{ api.url }}
     timeoutSeconds: 60
@@ -24,7 +24,7 @@ preconditions:
     retryEverySeconds: 5
   - {include: kubean/recent-backup}
   - when: os
-    note: {en: "It still runs the operating system that is to be replaced", zh: "它仍在运行待更换的操作系统"}
+    note: {en: "The machine still runs the operating system that is to be replaced", zh: "它仍在运行待更换的操作系统"}
     on: "{{ here.name }}"
     call: kubespray_assert_system is-not {{ os.id }} {{ os.version }}
     timeoutSeconds: 60
@@ -40,7 +40,7 @@ preconditions:
     timeoutSeconds: 900
     retryEverySeconds: 15
   - when: has_failed
-    note: {en: "It is off: nothing responds at its address, and its node is not Ready", zh: "它已关机：其地址无任何响应，节点未就绪"}
+    note: {en: "The machine is off: nothing responds at its address, and its node is not Ready", zh: "它已关机：其地址无任何响应，节点未就绪"}
     on: workstation
     call: kubespray_assert_off {{ here.name }}
     timeoutSeconds: 120
@@ -52,19 +52,19 @@ preconditions:
     timeoutSeconds: 60
     retryEverySeconds: 5
   - when: drains
-    note: {en: "It runs no bare pods (pods without a controller): kubespray would delete them for good", zh: "该节点上没有裸 Pod（不受控制器管理）：kubespray 会将其永久删除"}
+    note: {en: "The machine runs no bare pods (pods without a controller): kubespray would delete them permanently", zh: "该节点上没有裸 Pod（不受控制器管理）：kubespray 会将其永久删除"}
     on: workstation
     call: kubespray_assert_no_bare_pods {{ here.name }}
     timeoutSeconds: 60
     retryEverySeconds: 5
   - when: is_node
-    note: {en: "No volume is bound to it", zh: "没有绑定到该节点的卷"}
+    note: {en: "No local PersistentVolume is bound to the node", zh: "没有绑定到该节点的卷"}
     on: workstation
     call: node_assert_no_volumes {{ here.name }}{% if recovered_later %} {{ recovered_later | names }}{% endif %}
     timeoutSeconds: 60
     retryEverySeconds: 5
   - when: "!has_failed"
-    note: {en: "It runs no containers outside Kubernetes and no nginx service: the reset would delete them", zh: "该机器上没有 Kubernetes 以外的容器，也没有 nginx 服务：reset 会将其删除"}
+    note: {en: "The machine runs no containers outside Kubernetes and no nginx service: the reset would delete them", zh: "该机器上没有 Kubernetes 以外的容器，也没有 nginx 服务：reset 会将其删除"}
     on: "{{ here.name }}"
     call: kubespray_assert_can_reset
     timeoutSeconds: 60
@@ -88,7 +88,7 @@ run:
     timeoutSeconds: 600
     retryEverySeconds: 10
   - when: heir
-    note: {en: "If it is the etcd leader, move the leader to a member that stays", zh: "若它是 etcd 的 leader，则将 leader 移交给保留的成员"}
+    note: {en: "If it is the etcd leader, move the leader to a remaining member", zh: "若它是 etcd 的 leader，则将 leader 移交给保留的成员"}
     on: "{{ etcd.witness.name }}"
     call: etcd_move_leader {{ here.name }} {{ etcd.others | names }} {{ heir }}
     timeoutSeconds: 240
@@ -109,7 +109,7 @@ verify:
     timeoutSeconds: 60
     retryEverySeconds: 5
   - when: is_member
-    note: {en: "It is not an etcd member any more", zh: "它已不是 etcd 成员"}
+    note: {en: "The machine is not an etcd member any more", zh: "它已不是 etcd 成员"}
     on: "{{ etcd.witness.name }}"
     call: etcd_assert_not_member {{ here.name }} {{ after | names }}
     timeoutSeconds: 120
@@ -164,5 +164,5 @@ trouble:
 pause: {en: "{% if comes_back and is_member %}Yes, for a short time: etcd has only {{ after.count }} members meanwhile. Pause only for as long as you accept that risk.{% else %}Yes, after the verification.{% endif %}", zh: "{% if comes_back and is_member %}可以短暂暂停：期间 etcd 只有 {{ after.count }} 个成员，时间以你们能接受这一风险为限。{% else %}可以，须在验证通过之后。{% endif %}"}
 mayPause: "{% if comes_back and is_member %}degraded{% endif %}"
 unlike:
-  en: "{% if is_member %}Removing an etcd member without checking that the others are healthy. If another member is down, etcd may lose quorum.{% else %}Removing the next machine before this operation has finished. Pods then move to a node that is about to leave as well.{% endif %}"
+  en: "{% if is_member %}Removing an etcd member without checking that the others are healthy. If another member is down, etcd may lose quorum.{% else %}Removing the next machine before this operation has finished. Pods then move to a node that is about to be removed as well.{% endif %}"
   zh: "{% if is_member %}未确认其余成员健康就移除 etcd 成员。若此时另有成员故障，etcd 可能失去多数。{% else %}本次操作尚未完成就移除下一台机器。Pod 会迁移到同样即将下线的节点上。{% endif %}"

@@ -4,7 +4,7 @@ why:
   en: "{{ here.name }} will join the cluster. This step looks for everything that would make kubespray fail halfway. When the machine joins, its host name becomes {{ here.name }}, and firewalld, ufw and swap are switched off."
   zh: "{{ here.name }} 将加入集群。凡可能使 kubespray 中途失败的问题，都在此时提前检查。加入时其主机名会改为 {{ here.name }}，并关闭 firewalld、ufw 与 swap。"
 preconditions:
-  - note: {en: "It is the machine of the plan", zh: "确认是计划中的机器"}
+  - note: {en: "The machine has the address from the spec", zh: "确认是计划中的机器"}
     on: "{{ here.name }}"
     call: assert_host {{ here.name }}
 run:
@@ -18,20 +18,20 @@ verify:
     timeoutSeconds: 60
     retryEverySeconds: 5
   - when: os
-    note: {en: "It runs {{ os.name }}", zh: "操作系统为 {{ os.name }}"}
+    note: {en: "The machine runs {{ os.name }}", zh: "操作系统为 {{ os.name }}"}
     on: "{{ here.name }}"
     call: kubespray_assert_system is {{ os.id }} {{ os.version }}
-  - note: {en: "It has Python, and enough disk space", zh: "装有 Python，且磁盘空间充足"}
+  - note: {en: "The machine has Python, and enough disk space", zh: "装有 Python，且磁盘空间充足"}
     on: "{{ here.name }}"
     call: kubespray_assert_requirements
-  - note: {en: "It has no leftovers of another cluster", zh: "没有其他集群的残留"}
+  - note: {en: "The machine has no leftovers of another cluster", zh: "没有其他集群的残留"}
     on: "{{ here.name }}"
     call: kubespray_assert_no_cluster
   - when: gets_proxy
-    note: {en: "It runs no nginx service", zh: "没有以服务方式运行的 nginx"}
+    note: {en: "The machine runs no nginx service", zh: "没有以服务方式运行的 nginx"}
     on: "{{ here.name }}"
     call: kubespray_assert_no_nginx
-  - note: {en: "Its clock agrees with the workstation's clock", zh: "时钟与操作机一致"}
+  - note: {en: "The clocks of {{ here.name }} and the workstation differ by at most 2 s", zh: "时钟与操作机一致"}
     on: workstation
     call: assert_clock {{ here.name }}
     timeoutSeconds: 30

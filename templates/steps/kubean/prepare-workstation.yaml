@@ -1,6 +1,6 @@
 # Checks kubean's operator, which runs in another cluster, and its objects for the cluster that is migrated.
 why:
-  en: "kubean's operator, which runs in another cluster, makes all changes to the machines. Before it gets any work, this step checks that it is the operator of the spec, that it manages this cluster, and that it uses the image that deployed the cluster."
+  en: "kubean's operator, which runs in another cluster, makes all changes to the machines. Before the first operation, this step checks that it is the operator of the spec, that it manages this cluster, and that it uses the image that deployed the cluster."
   zh: "所有对机器的变更都由另一个集群中的 kubean operator 执行。在交给它任何操作之前，先确认它就是 spec 中的 operator、管理的正是本集群，且使用当初部署集群的镜像。"
 preconditions:
   - note: {en: "The operator does not run in the cluster that is migrated", zh: "operator 不在被迁移的集群中运行"}

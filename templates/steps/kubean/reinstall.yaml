@@ -2,7 +2,7 @@
 preconditions:
   - {include: kubean/recent-backup}
 verify:
-  - note: {en: "It has what kubespray needs to install Kubernetes", zh: "具备 kubespray 安装 Kubernetes 所需的条件"}
+  - note: {en: "The machine has what kubespray needs to install Kubernetes", zh: "具备 kubespray 安装 Kubernetes 所需的条件"}
     on: "{{ here.name }}"
     call: kubespray_assert_requirements
     timeoutSeconds: 60

@@ -15,13 +15,13 @@ run:
     call: kubean_apply hosts.yml
     timeoutSeconds: 120
 verify:
-  - note: {en: "The new order is in effect", zh: "确认新顺序已生效"}
+  - note: {en: "The inventory of the operator has the new order", zh: "确认新顺序已生效"}
     on: workstation
     call: kubean_assert_order
     timeoutSeconds: 60
     retryEverySeconds: 5
 rollback:
-  - note: {en: "Restore the previous order", zh: "恢复原来的顺序"}
+  - note: {en: "Restore the previous inventory", zh: "恢复原来的顺序"}
     on: workstation
     call: kubean_restore hosts.yml
     timeoutSeconds: 120
@@ -29,7 +29,7 @@ leaves:
   - "~/replank-backups/{{ migration }}"
 trouble:
   - symptom: {en: "The ConfigMap was changed after the plan wrote it (`expected … as the plan wrote it`)", zh: "ConfigMap 在计划写入之后被改动（`expected … as the plan wrote it`）"}
-    action: {en: "Someone else is changing this cluster, possibly through a console. Find out what was changed. When the machines are in the state that the plan expects, restore {{ kubean.hosts_conf }} from ~/replank-backups/{{ migration }}/kubean/hosts.yml.", zh: "有人正在同时变更本集群，可能是通过控制台。请查明改动了什么；确认机器状态符合计划后，用 ~/replank-backups/{{ migration }}/kubean/hosts.yml 恢复 {{ kubean.hosts_conf }}。"}
+    action: {en: "The cluster is being changed outside this plan, possibly through a console. Find out what was changed. When the machines are in the state that the plan expects, restore {{ kubean.hosts_conf }} from ~/replank-backups/{{ migration }}/kubean/hosts.yml.", zh: "有人正在同时变更本集群，可能是通过控制台。请查明改动了什么；确认机器状态符合计划后，用 ~/replank-backups/{{ migration }}/kubean/hosts.yml 恢复 {{ kubean.hosts_conf }}。"}
 pause: {en: "Yes.", zh: "可以。"}
 unlike:
   en: "Changing the order in a group that kubespray does not read, or with a tool that sorts the keys again. The old first machine then stays first, and is removed while kubespray still reads from it."

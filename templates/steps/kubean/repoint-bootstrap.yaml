@@ -26,7 +26,7 @@ verify:
     timeoutSeconds: 60
     retryEverySeconds: 5
 rollback:
-  - note: {en: "Restore the previous content", zh: "恢复原有内容"}
+  - note: {en: "Restore both ConfigMaps", zh: "恢复原有内容"}
     on: workstation
     call: bootstrap_restore
     timeoutSeconds: 120
@@ -34,7 +34,7 @@ leaves:
   - "~/replank-backups/{{ migration }}"
 trouble:
   - symptom: {en: "The CA certificate differs (`expected the CA certificate of the cluster in cluster-info`)", zh: "CA 证书不一致（`expected the CA certificate of the cluster in cluster-info`）"}
-    action: {en: "Someone has replaced the CA, which this plan never does. Find out when and why before any machine joins.", zh: "有人更换了 CA，而本计划从不这样做。在任何机器加入之前，请先查明更换的时间与原因。"}
+    action: {en: "The CA was replaced, which this plan never does. Find out when and why before any machine joins.", zh: "有人更换了 CA，而本计划从不这样做。在任何机器加入之前，请先查明更换的时间与原因。"}
   - symptom: {en: "One of the ConfigMaps contains another address and was not changed (`… stays as it is`)", zh: "某个 ConfigMap 指向其他地址，未被修改（`… stays as it is`）"}
     action: {en: "The address belongs neither to {{ to.name }} nor to another machine of this plan: it is a load balancer or a name. That is correct as long as it points to a control plane that runs.", zh: "该地址既不属于 {{ to.name }}，也不属于本计划中的其他机器，而是负载均衡器或域名。只要它指向正在运行的控制平面节点即可。"}
 pause: {en: "Yes.", zh: "可以。"}

@@ -1,6 +1,6 @@
 # Checks that the current load balancers serve nothing that would be lost when the plan reconfigures or stops them.
 why:
-  en: "The plan {% if balancer.is_whole %}replaces the whole configuration of {{ balancer.name }} on machines that stay, and stops {{ balancer.name }} on those that are removed or demoted{% else %}replaces {{ balancer.file }} on machines that stay, and empties it on those that are removed or demoted{% endif %}. Anything else that is served from there must be moved elsewhere first."
+  en: "The plan {% if balancer.is_whole %}replaces the whole configuration of {{ balancer.name }} on the remaining control planes, and stops {{ balancer.name }} on those that are removed or demoted{% else %}replaces {{ balancer.file }} on the remaining control planes, and empties it on those that are removed or demoted{% endif %}. Anything else that is served from there must be moved elsewhere first."
   zh: "计划会{% if balancer.is_whole %}在保留的机器上替换整个 {{ balancer.name }} 配置，并在被移除或降级的机器上停止 {{ balancer.name }}{% else %}在保留的机器上替换 {{ balancer.file }}，并在被移除或降级的机器上将其清空{% endif %}。由此提供的其他服务必须事先迁走。"
 preconditions:
   - each: balancers

@@ -1,13 +1,13 @@
 # Gives a running load balancer a new list of API servers.
 title: {en: "Point {{ balancer.name }} on {{ here.name }} to {% for m in upstreams %}{{ m.name }}{% if not loop.last %}, {% endif %}{% endfor %}", zh: "将 {{ here.name }} 上的 {{ balancer.name }} 指向 {% for m in upstreams %}{{ m.name }}{% if not loop.last %}、{% endif %}{% endfor %}"}
 why:
-  en: "The list of API servers to which {{ balancer.name }} on {{ here.name }} forwards changes. All API servers of the new list already run. Reloading {{ balancer.name }} refuses no new connection."
+  en: "The list of API servers to which {{ balancer.name }} on {{ here.name }} forwards changes. All API servers of the new list already run. No new connection is refused during the reload."
   zh: "{{ here.name }} 上 {{ balancer.name }} 所指向的 API server 列表有变化。新列表中的 API server 均已提供服务。重新加载 {{ balancer.name }} 不会拒绝新连接。"
 risk:
   en: "{% if balancer.is_whole %}Ten seconds after the reload, {{ balancer.name }} closes every connection from before it. Kubelets and controllers reconnect; `kubectl exec`, `port-forward` and `logs -f` end.{% endif %}"
   zh: "{% if balancer.is_whole %}重新加载十秒后，{{ balancer.name }} 会关闭此前的所有连接。kubelet 与控制器会自动重连；`kubectl exec`、`port-forward` 与 `logs -f` 会中断。{% endif %}"
 preconditions:
-  - note: {en: "It reaches all API servers of the new list", zh: "它可访问新列表中的所有 API server"}
+  - note: {en: "The machine reaches all API servers of the new list", zh: "它可访问新列表中的所有 API server"}
     on: "{{ here.name }}"
     call: api_assert_servers_respond {{ upstreams | names }}
     timeoutSeconds: 60
@@ -18,7 +18,7 @@ preconditions:
     call: balancer_assert_only_api
     timeoutSeconds: 60
 run:
-  - note: {en: "Back up the current file", zh: "备份当前文件"}
+  - note: {en: "Back up the configuration file of {{ balancer.name }}", zh: "备份当前文件"}
     on: "{{ here.name }}"
     call: balancer_backup
   - ship: "{{ balancer.artifact }}"
@@ -32,7 +32,7 @@ verify:
     call: api_assert_responds {{ balancer.own_url }}
     timeoutSeconds: 60
     retryEverySeconds: 5
-  - note: {en: "It forwards to these API servers, and to no others", zh: "仅转发到这些 API server"}
+  - note: {en: "{{ balancer.name }} forwards to the API servers of this step, and to no others", zh: "仅转发到这些 API server"}
     on: "{{ here.name }}"
     call: balancer_assert_upstreams {{ upstreams | names }}
 rollback:

@@ -4,13 +4,13 @@ why:
   en: "Clients connect to {{ here.name }}, port {{ balancer.port }}, once it holds the virtual IP. {{ balancer.name }} forwards their connections to {% for m in upstreams %}{{ m.name }}{% if not loop.last %}, {% endif %}{% endfor %}, all of which already run; an API server that fails is skipped after a second."
   zh: "虚拟 IP 漂移到本机后，客户端将访问 {{ here.name }} 的端口 {{ balancer.port }}。{{ balancer.name }} 将连接转发到已提供服务的 {% for m in upstreams %}{{ m.name }}{% if not loop.last %}、{% endif %}{% endfor %}；某个 API server 失效时，一秒后即跳过它。"
 preconditions:
-  - note: {en: "It reaches all API servers of the list", zh: "它可访问列表中的所有 API server"}
+  - note: {en: "The machine reaches all API servers of the list", zh: "它可访问列表中的所有 API server"}
     on: "{{ here.name }}"
     call: api_assert_servers_respond {{ upstreams | names }}
     timeoutSeconds: 60
     retryEverySeconds: 5
 run:
-  - note: {en: "Back up the file of the distribution", zh: "备份发行版自带的文件"}
+  - note: {en: "Back up the configuration file of {{ balancer.name }}, if there is one", zh: "备份发行版自带的文件"}
     on: "{{ here.name }}"
     call: balancer_backup
   - ship: "{{ balancer.artifact }}"
@@ -24,7 +24,7 @@ verify:
     call: api_assert_responds {{ balancer.own_url }}
     timeoutSeconds: 60
     retryEverySeconds: 5
-  - note: {en: "It forwards to these API servers, and to no others", zh: "仅转发到这些 API server"}
+  - note: {en: "{{ balancer.name }} forwards to the API servers of this step, and to no others", zh: "仅转发到这些 API server"}
     on: "{{ here.name }}"
     call: balancer_assert_upstreams {{ upstreams | names }}
 rollback:

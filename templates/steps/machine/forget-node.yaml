@@ -1,14 +1,14 @@
 # Removes a machine that failed from the cluster, without running anything on it.
 title: {en: "Remove the failed machine {{ here.name }} from the cluster", zh: "将已故障的 {{ here.name }} 强制移出集群"}
 why:
-  en: "{{ here.name }} is off and does not respond. A drain would wait for a kubelet that never confirms; deleting the Node object is what releases its pods.{% if carries_member %} {% if node_takes_member %}k3s then removes its member from etcd by itself.{% else %}That does not remove its etcd member, so this step removes the member first.{% endif %} This must happen before another member joins: a failed voter still counts, and each new member would raise the quorum first.{% endif %} Pods whose volumes are on {{ here.name }} wait until these volumes are recreated."
-  zh: "{{ here.name }} 已关机，没有响应。drain 会一直等待 kubelet 的确认；只有删除节点才能释放其 Pod。{% if carries_member %}{% if node_takes_member %}随后 k3s 会自行将其成员移出 etcd。{% else %}删除节点不会移除其 etcd 成员，因此本步骤先移除成员。{% endif %}这必须在新成员加入之前完成：故障的投票成员仍计入法定人数，而每加入一个新成员都会先抬高法定人数。{% endif %}卷位于 {{ here.name }} 上的 Pod 会一直等待，直到这些卷重建完成。"
+  en: "{{ here.name }} is off and does not respond. A drain would wait for a kubelet that never confirms; deleting the Node object is what releases its pods.{% if carries_member %} {% if node_takes_member %}k3s then removes its member from etcd by itself.{% else %}That does not remove its etcd member, so this step removes the member first.{% endif %} This must happen before another member joins: a failed voter still counts, and each new member would raise the quorum first.{% endif %}{% if recovered_later %} Pods whose volumes are on {{ here.name }} wait until these volumes are recreated.{% endif %}"
+  zh: "{{ here.name }} 已关机，没有响应。drain 会一直等待 kubelet 的确认；只有删除节点才能释放其 Pod。{% if carries_member %}{% if node_takes_member %}随后 k3s 会自行将其成员移出 etcd。{% else %}删除节点不会移除其 etcd 成员，因此本步骤先移除成员。{% endif %}这必须在新成员加入之前完成：故障的投票成员仍计入法定人数，而每加入一个新成员都会先抬高法定人数。{% endif %}{% if recovered_later %}卷位于 {{ here.name }} 上的 Pod 会一直等待，直到这些卷重建完成。{% endif %}"
 preconditions:
-  - note: {en: "A person has confirmed that it is off, and nothing responds at its address", zh: "已有人确认它处于关机状态，且其地址没有响应"}
+  - note: {en: "You have confirmed that the machine is off, and nothing responds at its address", zh: "已有人确认它处于关机状态，且其地址没有响应"}
     on: workstation
     call: fence_assert_off {{ here.name }}
     timeoutSeconds: 120
-  - note: {en: "The API is available without it", zh: "没有该节点时 API 仍可用"}
+  - note: {en: "The API is available without {{ here.name }}", zh: "没有该节点时 API 仍可用"}
     on: workstation
     call: api_assert_ready {{ api.url }}
     timeoutSeconds: 60
@@ -56,7 +56,7 @@ verify:
     timeoutSeconds: 60
     retryEverySeconds: 5
   - when: carries_member
-    note: {en: "It is not an etcd member any more", zh: "它已不是 etcd 成员"}
+    note: {en: "The machine is not an etcd member any more", zh: "它已不是 etcd 成员"}
     on: "{{ etcd.witness.name }}"
     call: etcd_assert_not_member {{ here.name }} {{ after | names }}
     timeoutSeconds: 60
@@ -78,7 +78,7 @@ noWayBack:
   zh: "{% if carries_member %}被移除成员的身份与数据不可再用。{% endif %}{% if comes_back %}后续步骤会将 {{ here.name }} 作为新机器重新加入。{% else %}若 {{ here.name }} 修复，须清空磁盘后作为新机器加入。{% endif %}"
 trouble:
   - symptom: {en: "`expected {{ here.name }} to be off`: something responds at its address", zh: "`expected {{ here.name }} to be off`：其地址上仍有响应"}
-    action: {en: "Stop. Make sure first that it is off, as the step `25-recover-failed/{{ here.name }}.fence` says.", zh: "立即停止。请先按步骤 `25-recover-failed/{{ here.name }}.fence` 的说明确保它已关机。"}
+    action: {en: "Stop. Make sure first that it is off, as the step `25-recover-failed/{{ here.name }}.fence` describes.", zh: "立即停止。请先按步骤 `25-recover-failed/{{ here.name }}.fence` 的说明确保它已关机。"}
   - symptom: {en: "`expected no local PersistentVolume on …`: volumes on it are not declared", zh: "`expected no local PersistentVolume on …`：其上有未声明的卷"}
     action: {en: "Their data is on a machine that does not respond. Declare them under `storage`, with the data that may be lost, and compile the plan again. Or restore the data from the application's own backup, and delete the PVC and the volume yourself.", zh: "它们的数据位于没有响应的机器上。请在 spec 的 `storage` 中声明（包括哪些数据可以丢失），并重新生成计划；或从应用自身的备份恢复数据，再自行删除 PVC 与 PV。"}
   - symptom: {en: "A released pod does not start on another node: `Multi-Attach error`", zh: "释放出的 Pod 在其他节点上无法启动，并报 `Multi-Attach error`"}

@@ -11,7 +11,7 @@ preconditions:
     timeoutSeconds: 60
     retryEverySeconds: 5
 run:
-  - note: {en: "It is still switched off; wipe its disk before it is used again", zh: "它仍处于关机状态；再次使用前请清空其磁盘"}
+  - note: {en: "The machine is still off; wipe its disk before it is used again", zh: "它仍处于关机状态；再次使用前请清空其磁盘"}
     on: workstation
     call: fence_assert_silent {{ here.name }}
     timeoutSeconds: 120
@@ -33,5 +33,5 @@ noWayBack:
   zh: "{{ here.name }} 只能在清空磁盘后作为新机器重新加入。"
 trouble:
   - symptom: {en: "{{ here.name }} responds again", zh: "{{ here.name }} 恢复响应"}
-    action: {en: "Disconnect it from the network and wipe its disk. What is installed on it still considers itself part of the cluster{% if was_node %}, and registers the node again. If the Node object is back, delete it{% endif %}.", zh: "请将其断网并清空磁盘。该机器上的程序仍认为自己属于集群{% if was_node %}，会重新注册节点。若节点再次出现，请将其删除{% endif %}。"}
+    action: {en: "Disconnect it from the network and wipe its disk. Its services are still configured for the cluster{% if was_node %}, and its kubelet registers the node again. If the Node object is back, delete it{% endif %}.", zh: "请将其断网并清空磁盘。该机器上的程序仍认为自己属于集群{% if was_node %}，会重新注册节点。若节点再次出现，请将其删除{% endif %}。"}
 pause: {en: "Yes.", zh: "可以。"}

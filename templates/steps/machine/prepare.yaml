@@ -6,7 +6,7 @@ why:
   en: "{% if is_anew %}{{ here.name }} was reinstalled. This step looks for everything that could prevent it from joining.{% else %}{{ here.name }} gets a new role. This step looks for everything that could stop the migration later, while nothing in the cluster has been changed.{% endif %}"
   zh: "{% if is_anew %}{{ here.name }} 已重装。凡可能妨碍它加入集群的问题，都在加入之前检查。{% else %}{{ here.name }} 将承担新角色。凡可能使迁移中途停下的问题，都趁集群尚未变更时提前检查。{% endif %}"
 preconditions:
-  - note: {en: "Its clock agrees with the workstation's", zh: "时钟与操作机一致"}
+  - note: {en: "The clocks of {{ here.name }} and the workstation differ by at most 2 s", zh: "时钟与操作机一致"}
     on: workstation
     call: assert_clock {{ here.name }}
     timeoutSeconds: 30
@@ -16,7 +16,7 @@ preconditions:
     call: assert_hostname
 run:
   - ship: hosts
-  - note: {en: "Write the names to /etc/hosts, as one block that can be replaced", zh: "将名称以可替换的整块写入 /etc/hosts"}
+  - note: {en: "Write the names of the machines to /etc/hosts, as one block that can be replaced", zh: "将名称以可替换的整块写入 /etc/hosts"}
     on: "{{ here.name }}"
     call: hosts_write_block /etc/hosts.replank
 verify:
@@ -41,5 +41,5 @@ trouble:
 pause: {en: "{% if is_anew and was_member %}Yes, for as long as you accept that etcd has only {{ etcd.voters.count }} members.{% elif is_anew %}Yes, for as long as the other nodes have enough room.{% else %}Yes, for as long as you like.{% endif %}", zh: "{% if is_anew and was_member %}可以短暂暂停：期间 etcd 只有 {{ etcd.voters.count }} 个成员，时间以你们能接受这一风险为限。{% elif is_anew %}可以，只要其余节点容量足够。{% else %}可以，时间不限。{% endif %}"}
 mayPause: "{% if is_anew and was_member %}degraded{% endif %}"
 unlike:
-  en: "Appending names to /etc/hosts and looking addresses up in it with `grep`. A search for node-1 also finds node-10, and old lines stay in force."
+  en: "Appending names to /etc/hosts and looking up addresses in it with `grep`. A search for node-1 also finds node-10, and old lines remain in effect."
   zh: "向 /etc/hosts 追加主机名，再用 `grep` 从中查找地址。查找 node-1 时也会匹配 node-10，而且旧的行仍然有效。"

@@ -1,18 +1,18 @@
 # A person installs another operating system; the step waits for that and checks the result.
 title: {en: "Reinstall {{ here.name }} with {{ os.name }}", zh: "为 {{ here.name }} 重装 {{ os.name }}"}
 why:
-  en: "{{ here.name }} was removed from the cluster, and joins again with the same name, the same address and {{ os.name }}. You install the operating system yourself, while the command of this step waits; the step then checks the result. ① What is on the disk is lost: copy away first what does not belong to the cluster. ② The host name stays {{ here.name }}, and the address {{ here.address }}. ③ The authorized_keys of user {{ here.user }} must contain your public key{% if kubean is defined %} and that of kubean's operator{% endif %}{% if here.sudo %}, and sudo must work without a password{% endif %}. ④ Install python3, and use the same time servers as the other machines{% for file in brought %}; {{ file }} must be the same as on the other machines{% endfor %}. The host key changes: compare it with the one that the console shows, then remove the old key with the `ssh-keygen -R` line that the command prints, and connect once."
+  en: "{{ here.name }} was removed from the cluster, and joins again with the same name, the same address and {{ os.name }}. You install the operating system yourself, while the command of this step waits; the step then checks the result. ① What is on the disk is lost: first copy all data that does not belong to the cluster. ② The host name stays {{ here.name }}, and the address {{ here.address }}. ③ The authorized_keys of user {{ here.user }} must contain your public key{% if kubean is defined %} and that of kubean's operator{% endif %}{% if here.sudo %}, and sudo must work without a password{% endif %}. ④ Install python3, and use the same time servers as the other machines{% for file in brought %}; {{ file }} must be the same as on the other machines{% endfor %}. The host key changes: compare it with the one that the console shows, then remove the old key with the `ssh-keygen -R` line that the command prints, and connect once."
   zh: "{{ here.name }} 已移出集群，将以原名称、原地址和 {{ os.name }} 重新加入。请在本步骤的命令等待期间自行完成重装，随后由本步骤检查结果。① 磁盘数据会丢失，请先转移不属于集群的数据。② 主机名仍为 {{ here.name }}，地址仍为 {{ here.address }}。③ 用户 {{ here.user }} 的 authorized_keys 中须有你的公钥{% if kubean is defined %}和 kubean operator 的公钥{% endif %}{% if here.sudo %}，并可免密 sudo{% endif %}。④ 安装 python3，时间源与其他机器一致{% for file in brought %}；{{ file }} 与其他机器相同{% endfor %}。重装后主机密钥会改变：先与控制台显示的指纹核对，再按命令输出中的 `ssh-keygen -R` 删除旧密钥，并连接一次。"
 risk:
   en: "{% if was_member %}Until this machine joins again, etcd has only {{ etcd.voters.count }} members.{% endif %}"
   zh: "{% if was_member %}在该机器重新加入之前，etcd 只有 {{ etcd.voters.count }} 个成员。{% endif %}"
 preconditions:
-  - note: {en: "It is not a node any more", zh: "它已不是节点"}
+  - note: {en: "The cluster has no Node object for it any more", zh: "它已不是节点"}
     on: workstation
     call: node_assert_absent {{ here.name }}
     timeoutSeconds: 60
     retryEverySeconds: 5
-  - note: {en: "It is not an etcd member", zh: "它不是 etcd 成员"}
+  - note: {en: "The machine is not an etcd member", zh: "它不是 etcd 成员"}
     on: "{{ etcd.witness.name }}"
     call: etcd_assert_not_member {{ here.name }} {{ etcd.voters | names }}
     timeoutSeconds: 60
@@ -23,11 +23,11 @@ run:
     call: os_wait_for_reinstallation {{ here.name }} {{ os.id }} {{ os.version }} "your key{% if kubean is defined %} and that of kubean's operator{% endif %}" {{ brought | join(' ') }}
     timeoutSeconds: 14520
 verify:
-  - note: {en: "It is the same machine, with the new operating system", zh: "机器未变，操作系统已更换"}
+  - note: {en: "The machine has its host name and address, and the new operating system", zh: "机器未变，操作系统已更换"}
     on: "{{ here.name }}"
     call: os_assert {{ os.id }} {{ os.version }}
     timeoutSeconds: 60
-  - note: {en: "Its clock agrees with the workstation's", zh: "时钟与操作机一致"}
+  - note: {en: "The clocks of {{ here.name }} and the workstation differ by at most 2 s", zh: "时钟与操作机一致"}
     on: workstation
     call: assert_clock {{ here.name }}
     timeoutSeconds: 300

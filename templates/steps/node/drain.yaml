@@ -1,6 +1,6 @@
 # Included by every step that drains a node. `kubectl drain` ends when the evicted pods are gone, whether or not their replacements run.
 run:
-  - note: {en: "Save how many Ready pods its workloads have", zh: "记录该节点上各工作负载的就绪 Pod 数量"}
+  - note: {en: "Record how many Ready pods the workloads on the node have", zh: "记录该节点上各工作负载的就绪 Pod 数量"}
     on: workstation
     call: node_save_workloads {{ here.name }}
     retryEverySeconds: 5

@@ -6,7 +6,7 @@ run:
     call: node_wait_ready {{ here.name }}
     timeoutSeconds: 300
     retryEverySeconds: 2
-  - note: {en: "A pod with the pod network runs on it; the pod is deleted again", zh: "使用 Pod 网络的 Pod 可在该节点上运行；随后删除该 Pod"}
+  - note: {en: "A test pod starts on the node and gets a pod IP; it is deleted again", zh: "使用 Pod 网络的 Pod 可在该节点上运行；随后删除该 Pod"}
     on: workstation
     call: node_assert_pod_starts {{ here.name }}
     timeoutSeconds: 240

@@ -7,13 +7,13 @@ risk:
   en: |
     ocboot changes more than the new server:
 
-    - **Configuration.** On every server that stays, it rewrites the unit of k3s, its environment file, config.yaml and the keepalived pod. On {{ primary.name }}, it also rewrites the manifests by which k3s deploys Calico and Traefik, so that Calico restarts on every node. Manual changes to these files are lost; this step backs up each file first.
+    - **Configuration.** On every existing server, it rewrites the unit of k3s, its environment file, config.yaml and the keepalived pod. On {{ primary.name }}, it also rewrites the manifests by which k3s deploys Calico and Traefik, so that Calico restarts on every node. Manual changes to these files are lost; this step backs up each file first.
     - **k3s is not restarted.** The new unit takes effect at the next restart. On {{ primary.name }}, it contains `--cluster-init`, which k3s ignores as long as its data exists.
     - **Virtual IP and Cloudpods.** While ocboot runs, the virtual IP moves to {{ primary.name }}, and the OnecloudCluster and its operator are applied again.
-    - **Firewall.** On every server, including those that stay, and on all at the same time, it deletes all iptables rules, makes the empty rule set permanent, and disables firewalld. The host's own firewall is gone. Pods and Services are unreachable for moments, until kube-proxy and Calico have written their rules again.
+    - **Firewall.** On every server, including the existing ones, and on all at the same time, it deletes all iptables rules, makes the empty rule set permanent, and disables firewalld. The host's own firewall is gone. Pods and Services are unreachable for moments, until kube-proxy and Calico have written their rules again.
     - **Operating system.** It disables swap, also in /etc/fstab, and SELinux, and may lock /etc/resolv.conf. It may install another kernel and set huge pages on the kernel's command line: both take effect at the next reboot.
 
-    What was there before is kept on each server, next to the backups.
+    The previous files and settings are kept on each server, next to the backups.
   zh: |
     ocboot 改动的不只是新加入的 server：
 
@@ -51,12 +51,12 @@ preconditions:
     on: "{{ item.name }}"
     call: ocboot_assert_token {{ k3s.server_token }} {{ ocboot.token | quoted }}
     timeoutSeconds: 60
-  - note: {en: "The servers that stay run with the networks that ocboot will configure", zh: "保留的 server 使用的网络配置与 ocboot 将写入的一致"}
+  - note: {en: "The existing servers run with the networks that ocboot will configure", zh: "保留的 server 使用的网络配置与 ocboot 将写入的一致"}
     on: workstation
     call: ocboot_assert_networks {{ survivors | names }} {{ ocboot.pods }} {{ ocboot.services }} {{ ocboot.domain | quoted }}
     timeoutSeconds: 120
     retryEverySeconds: 5
-  - note: {en: "Their nodes have the labels that ocboot will set", zh: "其节点标签与 ocboot 将设置的一致"}
+  - note: {en: "Their Node objects have the labels that ocboot will set", zh: "其节点标签与 ocboot 将设置的一致"}
     on: workstation
     call: ocboot_assert_labels {{ survivors | names }} {{ ocboot.labels }}
     timeoutSeconds: 120
@@ -260,7 +260,7 @@ trouble:
   - symptom: {en: "Pods on different machines cannot reach each other", zh: "不同机器上的 Pod 无法互通"}
     action: {en: "Compare `calico-config` and `calico-node` in kube-system with ~/replank-backups/{{ migration }}/{{ step | replace('/', '.') }}.calico.yaml on the workstation, which shows them as they were before. k3s deploys them from /var/lib/rancher/k3s/server/manifests/calico.yaml on {{ primary.name }}; a change to that file takes effect within seconds.", zh: "请将 kube-system 中的 `calico-config` 与 `calico-node` 和操作机上的 ~/replank-backups/{{ migration }}/{{ step | replace('/', '.') }}.calico.yaml（变更前的内容）对照。k3s 依据 {{ primary.name }} 上的 /var/lib/rancher/k3s/server/manifests/calico.yaml 部署它们，修改该文件后数秒内生效。"}
   - symptom: {en: "A manual setting is missing on a server", zh: "某台 server 上的手工设置丢失"}
-    action: {en: "It is in /var/backups/replank/{{ migration }} on that server. If ocboot has no option for it, restore it by hand and restart k3s there, one server at a time.", zh: "它保存在该机器的 /var/backups/replank/{{ migration }} 中。若 ocboot 没有对应的选项，请手工恢复，并逐台重启 k3s。"}
+    action: {en: "The previous files are in /var/backups/replank/{{ migration }} on that server. If ocboot has no option for it, restore it by hand and restart k3s there, one server at a time.", zh: "它保存在该机器的 /var/backups/replank/{{ migration }} 中。若 ocboot 没有对应的选项，请手工恢复，并逐台重启 k3s。"}
   - symptom: {en: "`expected … to run with --…`, `expected the token that ocboot writes` or `expected the labels`", zh: "`expected … to run with --…`、`expected the token that ocboot writes` 或 `expected the labels`：网络、token 或标签与 ocboot 将写入的不一致"}
     action: {en: "Nothing has been changed yet. For networks and labels, write the values in use under `ocboot` in the spec, and compile the plan again. ocboot has no option for another token: remove `ocboot` from the spec, and servers join with the token of `distribution.k3s.token`.", zh: "尚未变更任何内容。网络与标签：请在 spec 的 `ocboot` 下填写现用的值，并重新生成计划。token：ocboot 没有设置其他 token 的选项，请从 spec 中去掉 `ocboot`，server 将使用 `distribution.k3s.token` 加入。"}
   - symptom: {en: "After the step, a server needs its own firewall rules, swap or kernel parameters again", zh: "步骤完成后需要恢复某台 server 自身的防火墙、swap 或内核参数"}

@@ -30,7 +30,7 @@ preconditions:
     timeoutSeconds: 60
     retryEverySeconds: 5
 run:
-  - note: {en: "It meets the requirements of ocboot", zh: "满足 ocboot 的要求"}
+  - note: {en: "The machine meets the requirements of ocboot", zh: "满足 ocboot 的要求"}
     on: "{{ here.name }}"
     call: ocboot_assert_requirements
     timeoutSeconds: 60
@@ -40,5 +40,5 @@ trouble:
   - symptom: {en: "`expected no older Kubernetes installation`", zh: "`expected no older Kubernetes installation`：存在旧的安装"}
     action: {en: "ocboot would reuse the files of that installation. Uninstall it with its data, or use a machine that is newly installed.", zh: "ocboot 会在旧安装的基础上继续。请将其连同数据一起卸载，或换用新安装的机器。"}
 unlike:
-  en: "Running ocboot on a machine that has not been checked. If it stops in the middle, it has already changed the servers that stay."
+  en: "Running ocboot on a machine that has not been checked. If it stops in the middle, it has already changed the existing servers."
   zh: "对未经检查的机器直接运行 ocboot。它若中途停止，保留的 server 已被改动。"

@@ -4,8 +4,8 @@ why:
   en: "Only one API server may write at a time. The controller manager and the scheduler stop first, so that no node is treated as lost while the nodes switch to the new API server. Then the old API server stops, and the new one starts. The controllers stay stopped until every node has connected to it. Running pods are not affected."
   zh: "同一时刻只能有一个 API server 写入。先停止控制器（controller-manager 与 scheduler），避免节点切换 API 期间被误判失联；再停止旧的 API server；最后启动新的。在所有节点都连上之前，控制器保持停止。运行中的 Pod 不受影响。"
 risk:
-  en: "The API is not available for some seconds between the two commands. From here until step `66-start-controllers`, no pods are scheduled, replaced or evicted. There is no hurry: the kubelet still restarts containers that exit on its own node."
-  zh: "两条命令之间 API 不可用，持续数秒。从此刻到步骤 `66-start-controllers` 期间不会调度、替换或驱逐任何 Pod；不必着急，节点上异常退出的容器仍由其 kubelet 重启。"
+  en: "The API is not available for some seconds between the stop of the old API server and the start of the new one. From here until phase `66-start-controllers`, no pods are scheduled, replaced or evicted. There is no hurry: the kubelet still restarts containers that exit on its own node."
+  zh: "两条命令之间 API 不可用，持续数秒。从此刻到阶段 `66-start-controllers` 期间不会调度、替换或驱逐任何 Pod；不必着急，节点上异常退出的容器仍由其 kubelet 重启。"
 preconditions:
   - note: {en: "The old API server responds, or this step was started before", zh: "旧的 API server 正常响应，或本步骤已开始过"}
     on: workstation
@@ -15,7 +15,7 @@ preconditions:
   - note: {en: "The new control plane is installed", zh: "新的控制平面已安装"}
     on: "{{ here.name }}"
     call: binaries_assert_installed {{ installed_by }} {{ systemd.units | join(' ') }}
-  - note: {en: "It can reach etcd", zh: "可以连接 etcd"}
+  - note: {en: "The machine can reach etcd", zh: "可以连接 etcd"}
     on: "{{ here.name }}"
     call: binaries_assert_reach_etcd {{ etcd.voters | names }}
     timeoutSeconds: 180
@@ -66,7 +66,7 @@ trouble:
     action: {en: "Another service on {{ from.name }} requires it, for example docker. It still uses the etcd members from its own settings. Before the last of those members is removed, replace them in these settings with members of the target, and restart it with `systemctl restart --job-mode=ignore-dependencies {{ systemd.flannel }}`. Otherwise neither of the two starts at the next boot.", zh: "{{ from.name }} 上还有其他服务（例如 docker）依赖它。它仍使用自身配置中的 etcd 成员。在其中最后一个成员被移除之前，请将该配置改为 target 中的成员，并执行 `systemctl restart --job-mode=ignore-dependencies {{ systemd.flannel }}`；否则下次开机时二者都无法启动。"}
   - symptom: {en: "The step was interrupted", zh: "步骤中途中断"}
     action: {en: "Run the step again from its preconditions: components that are already stopped stay stopped. Or run the rollback.", zh: "从前置检查开始重新执行：已停止的组件保持停止。也可以执行回滚。"}
-pause: {en: "Yes, after the verification. But no pods are scheduled until step `66-start-controllers`.", zh: "可以，须在验证通过之后；但在步骤 `66-start-controllers` 之前不会调度任何 Pod。"}
+pause: {en: "Yes, after the verification. But no pods are scheduled until phase `66-start-controllers`.", zh: "可以，须在验证通过之后；但在阶段 `66-start-controllers` 之前不会调度任何 Pod。"}
 unlike:
-  en: "Stopping the old units and leaving their files in place. They have no [Install] section, so `systemctl disable` has no effect. If one is started later, by hand or by another unit, two control planes write at the same time."
-  zh: "只停止旧的 unit，不移走其文件。这些 unit 没有 [Install] 段，`systemctl disable` 不起作用；之后一旦被手工或其他 unit 启动，就会有两套控制平面同时写入。"
+  en: "Stopping the old units and leaving their files in place. On a unit without an [Install] section, `systemctl disable` has no effect. If one is started later, by hand or by another unit, two control planes write at the same time."
+  zh: "只停止旧的 unit，不移走其文件。对没有 [Install] 段的 unit，`systemctl disable` 不起作用；之后一旦被手工或其他 unit 启动，就会有两套控制平面同时写入。"

@@ -20,7 +20,7 @@ preconditions:
     on: "{{ old.name }}"
     call: units_assert_not_required {{ systemd.units | join(',') }} {{ systemd.controller }} {{ systemd.scheduler }} {{ systemd.api }}
     timeoutSeconds: 60
-  - note: {en: "It can reach etcd", zh: "可以连接 etcd"}
+  - note: {en: "The machine can reach etcd", zh: "可以连接 etcd"}
     on: "{{ here.name }}"
     call: binaries_assert_reach_etcd {{ etcd.voters | names }}
     retryEverySeconds: 5

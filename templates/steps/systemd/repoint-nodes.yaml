@@ -10,7 +10,7 @@ preconditions:
     timeoutSeconds: 60
     retryEverySeconds: 5
 run:
-  - note: {en: "On each node, {{ at_once }} at a time: back up, change, restart and check; a node that fails is restored", zh: "在每个节点上（同时 {{ at_once }} 个）：备份、修改、重启、检查；失败的节点会自动恢复"}
+  - note: {en: "On each node, {{ at_once }} at a time: back up the settings, change the addresses, restart the services and check them; a node that fails is restored", zh: "在每个节点上（同时 {{ at_once }} 个）：备份、修改、重启、检查；失败的节点会自动恢复"}
     on: workstation
     call: binaries_repoint_nodes apply {{ at_once }}
     timeout: "{{ patience }}"
@@ -28,7 +28,7 @@ leaves:
   - "/var/backups/replank/{{ migration }}"
 trouble:
   - symptom: {en: "A node reports `not changed` or `rolled back`", zh: "某节点报告 `not changed` 或 `rolled back`"}
-    action: {en: "The node is as it was before. Fix the problem that its line names, and run the step again: repeating it does no harm to nodes that are done.{% if api_moves %} There is no deadline before step `66-start-controllers`.{% endif %}", zh: "该节点保持原状。修复其输出所指的问题后，重新执行本步骤：对已完成的节点重复执行没有影响。{% if api_moves %}在步骤 `66-start-controllers` 之前没有时间限制。{% endif %}"}
+    action: {en: "The node is as it was before. Fix the problem that its line names, and run the step again: repeating it does no harm to nodes that are done.{% if api_moves %} There is no deadline before phase `66-start-controllers`.{% endif %}", zh: "该节点保持原状。修复其输出所指的问题后，重新执行本步骤：对已完成的节点重复执行没有影响。{% if api_moves %}在阶段 `66-start-controllers` 之前没有时间限制。{% endif %}"}
   - symptom: {en: "A node has failed and will not come back", zh: "某节点已故障且无法恢复"}
     action: {en: "Delete it (`kubectl delete node NAME`), remove it from the spec, and compile a new plan from the cluster as it is then.", zh: "删除该节点（`kubectl delete node NAME`），将其从 spec 文件中移除，并按集群当时的状态重新生成计划。"}
 pause: {en: "Yes, between two batches.", zh: "可以，在两个批次之间。"}

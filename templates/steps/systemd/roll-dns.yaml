@@ -1,7 +1,7 @@
 # Replaces kube2sky and SkyDNS by ones that use the new addresses, without interrupting the DNS.
 title: {en: "Switch the cluster DNS to the new addresses by a rolling update", zh: "滚动更新集群 DNS，改用新地址"}
 why:
-  en: "kube2sky now watches {{ server_url }} and writes to one etcd member that stays; SkyDNS reads from {{ datastore }}. Each replication controller is replaced by one with a new name and version. The Service must not select a version, because it would have no endpoints between the old pods and the new ones."
+  en: "kube2sky now watches {{ server_url }} and writes to one etcd member of the target; SkyDNS reads from {{ datastore }}. Each replication controller is replaced by one with a new name and version. The Service must not select a version, because it would have no endpoints between the old pods and the new ones."
   zh: "kube2sky 改为从 {{ server_url }} 获取（watch）Service 的变化，并写入一个保留的 etcd 成员；SkyDNS 从 {{ datastore }} 读取。每个 ReplicationController 都由名称与版本不同的新控制器替换。Service 的选择器不得包含 version，否则新旧 Pod 交替期间 Service 没有可用的 Endpoints。"
 preconditions:
   - each: dns.parts
@@ -51,9 +51,10 @@ leaves:
   - "~/replank-backups/{{ migration }}"
 trouble:
   - symptom: {en: "Names of Services do not resolve", zh: "Service 名称无法解析"}
-    action: {en: "Run the rollback: the old replication controllers come back with the old addresses, which are etcd members until step `80-swap-etcd`. Then read the log of kube2sky.", zh: "执行回滚：旧的 ReplicationController 会以旧地址恢复，这些地址在步骤 `80-swap-etcd` 之前仍是 etcd 成员。随后查看 kube2sky 的日志。"}
-  - symptom: {en: "when: systemd.has_rolling_update", zh: "`rolling-update` 中断"}
-    action: {en: "Run the same command again: it continues where it stopped.", zh: "重新执行同一命令即可：会从中断处继续。"}
+    action: {en: "Run the rollback: the old replication controllers come back with the old addresses, which are etcd members until phase `80-swap-etcd`. Then read the log of kube2sky.", zh: "执行回滚：旧的 ReplicationController 会以旧地址恢复，这些地址在阶段 `80-swap-etcd` 之前仍是 etcd 成员。随后查看 kube2sky 的日志。"}
+  - when: systemd.has_rolling_update
+    symptom: {en: "`rolling-update` was interrupted", zh: "`rolling-update` 中断"}
+    action: {en: "Run this step again: the rolling update continues where it stopped.", zh: "重新执行本步骤即可：会从中断处继续。"}
 pause: {en: "Yes, after the verification.", zh: "可以，须在验证通过之后。"}
 unlike:
   en: "Editing the selector by hand, and keeping no copy of the old replication controllers. If names do not resolve afterwards, there is nothing to restore."

@@ -1,7 +1,7 @@
 # The first step: the plan is unchanged, every machine responds, and the cluster is the one in the spec.
 title: {en: "Check the plan, the machines and the cluster", zh: 检查计划、机器与集群}
 why:
-  en: "The plan is valid only for the cluster that the spec describes, in the state that it describes. This step checks that this is that cluster, before anything is changed."
+  en: "The plan is valid only for the cluster that the spec describes, in the state that it describes. Before anything is changed, this step checks that the running cluster matches the spec."
   zh: "本计划只适用于 spec 所描述的集群及其当时的状态。做任何变更之前，先确认当前集群与之一致。"
 preconditions:
   - note: {en: "The files of the plan are unchanged since it was compiled", zh: "计划自生成后未被改动"}
@@ -12,7 +12,7 @@ preconditions:
     on: workstation
     call: workstation_assert_kubectl
     timeoutSeconds: 60
-  - note: {en: "ssh and sudo work on every machine, and it has its address", zh: "每台机器均可通过 ssh 与 sudo 访问，且具有其地址"}
+  - note: {en: "ssh and sudo work on every machine, and each has the address from the spec", zh: "每台机器均可通过 ssh 与 sudo 访问，且具有其地址"}
     on: workstation
     call: workstation_assert_machines
     timeoutSeconds: 1800
@@ -36,7 +36,7 @@ verify:
     timeoutSeconds: 60
     retryEverySeconds: 5
 rollback:
-  - note: {en: "Nothing in the cluster was changed; the record may stay", zh: "集群未做任何变更；执行记录可以保留"}
+  - note: {en: "Nothing in the cluster was changed; the record is kept", zh: "集群未做任何变更；执行记录可以保留"}
     on: workstation
     call: nothing_to_undo
 leaves:
