@@ -53,7 +53,7 @@ fn a_step_that_fails_stops_the_run_and_begins_again() {
             "FAILED",
             "no sign of ",
             "expected exit status 0, found 1",
-            "Do not go on with another step",
+            "Do not continue with another step",
             &format!("bash run.sh back {SECOND}"),
         ],
     );
@@ -68,7 +68,7 @@ fn steps_are_rolled_back_from_the_last_one_on() {
     site.run(&["until", SECOND]).says(0, &[]);
     site.run(&["back", FIRST]).says(1, &[&format!("{SECOND} was begun since")]);
     site.run(&["back", LAST]).says(1, &["was not begun"]);
-    site.run(&["back", SECOND]).says(0, &["It can be begun again"]);
+    site.run(&["back", SECOND]).says(0, &["It can be run again"]);
     assert_eq!(site.read("work"), "");
     site.run(&["next"]).says(0, &[&format!("Next is {LAST}")]);
     site.run(&["back", SECOND]).says(0, &[]);
@@ -103,7 +103,7 @@ fn a_run_that_is_interrupted_ends_its_command_and_leaves_no_lock() {
     site.run(&["next"]).says(0, &[]);
     let child = site.begin(&["next"]);
     eventually("the command begins", || site.path("begun").exists());
-    site.run(&["next"]).says(1, &["another run.sh is at work"]);
+    site.run(&["next"]).says(1, &["another run.sh holds the lock"]);
     Command::new("kill").args(["-INT", &child.id().to_string()]).status().unwrap();
     ended(child).says(130, &["the command was ended with it"]);
     let status = format!("/proc/{}/stat", site.read("begun").trim());
@@ -201,7 +201,7 @@ fn a_process_that_outlives_its_command_takes_nothing_from_the_input_of_the_next(
 fn a_step_is_found_by_its_number() {
     let site = Site::new("numbers", |_| {});
     site.run(&["until", "2"]).says(0, &["(step 1 of 3)", "(step 2 of 3)", &format!("Next is {LAST}")]);
-    site.run(&["back", "2"]).says(0, &["It can be begun again"]);
+    site.run(&["back", "2"]).says(0, &["It can be run again"]);
     for number in ["0", "02", "4"] {
         site.run(&[number]).says(64, &["expected a step number from 1 to 3"]);
     }

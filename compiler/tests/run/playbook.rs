@@ -43,7 +43,7 @@ fn a_playbook_that_meets_somebody_at_work_leaves_their_lock() {
     let lock = site.path("home/replank-backups/locked.lock");
     fs::create_dir_all(lock.parent().unwrap()).unwrap();
     fs::write(&lock, "elsewhere 1 99999999999 10-prepare/workstation by a colleague\n").unwrap();
-    site.playbook(&["-e", &format!("last={FIRST}")]).says(2, &["somebody is at work: 10-prepare/workstation by a colleague"]);
+    site.playbook(&["-e", &format!("last={FIRST}")]).says(2, &["the plan is locked: 10-prepare/workstation by a colleague"]);
     assert!(lock.exists());
 }
 
