@@ -83,7 +83,7 @@ etcd_pod_stage_member_list() {
   done
   if ! grep -qF -- "$2" "$next" || ! grep -qE 'initial-cluster-state[^A-Za-z0-9]+existing' "$next"; then
     fail 'a manifest with one flag per line' 'another form' \
-      "write it to $PLAN_ETCD_STAGED by hand, with initial-cluster=$2 and initial-cluster-state=existing, and continue with the next command"
+      "write it to $PLAN_ETCD_STAGED with initial-cluster=$2 and initial-cluster-state=existing, then paste the next commands of run.sh show"
   fi
   install -m 0600 "$next" "$PLAN_ETCD_STAGED"
 }

@@ -73,6 +73,7 @@ pod_configuration() {
 
 # pod_accept PATH MODE: writes PATH.replank into the file. After a rename, the pod would still see the old one (mount(8), bind mounts).
 pod_accept() {
+  assert_files "$1.replank"
   touch "$1"
   chmod "$2" "$1"
   cat "$1.replank" > "$1"

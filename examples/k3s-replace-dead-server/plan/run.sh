@@ -9,22 +9,22 @@ unset TMOUT 2> /dev/null
 
 usage() {
   cat <<'USAGE'
-bash run.sh              what is done, what comes next, and what that does
-bash run.sh next         carry out the next step
-bash run.sh until STEP   carry out the steps up to this one, and this one
-bash run.sh STEP         carry out this step; those before it must be done
-bash run.sh back STEP    roll back the last step that was begun; then the one before it, and so on
-bash run.sh done STEP    record a step that was carried out by hand, after its verification
+bash run.sh              show which steps are done, and the commands of the next one
+bash run.sh next         run the next step
+bash run.sh until STEP   run the steps up to and including this one
+bash run.sh STEP         run this step; those before it must be done
+bash run.sh back STEP    roll back the last step that was started; then the one before it, and so on
+bash run.sh done STEP    verify a step that was run by hand, and record it as done
 bash run.sh show STEP    print the commands of a step, and run none
 bash run.sh check        run the checks of the first phase, and change nothing
-bash run.sh log          print the record: what was done, when, by whom, with all output
+bash run.sh log          print the record: steps, times, users and all output
 
 STEP is the id of a step, or its number in the runbook.
 
-  --yes        do not ask before a step that destroys something or cannot be rolled back
+  --yes        do not prompt before a step that destroys something or cannot be rolled back
   --dry-run    list the commands that would run; run none, and record nothing
 
-The record, the lock and the saved copies are in ~/replank-backups, or in the folder that REPLANK_RECORD names.
+The record, the lock and the backups are in ~/replank-backups, or in the folder that REPLANK_RECORD names.
 USAGE
 }
 
@@ -121,7 +121,7 @@ find_step() {
   done > "$work/alike"
   printf 'stop: no step is called %s\n' "$1" >&2
   if [ -s "$work/alike" ]; then { echo 'did you mean one of these?'; head -n 10 "$work/alike"; } >&2; fi
-  echo 'bash run.sh --help shows what there is' >&2
+  echo 'bash run.sh --help shows the commands' >&2
   exit 64
 }
 
@@ -133,11 +133,11 @@ take_lock() {
   while ! (set -C; lock_line "$1" > "$lock") 2> /dev/null; do
     read -r host pid until rest < "$lock" || { [ -e "$lock" ] || continue; }
     if [ "${host:-}" = "$here" ] && [ "${pid:-0}" != 0 ]; then
-      if kill -0 "$pid" 2> /dev/null || [ -d "/proc/$pid" ]; then stop "another run.sh is at work: $rest"; fi
+      if kill -0 "$pid" 2> /dev/null || [ -d "/proc/$pid" ]; then stop "another run.sh holds the lock: $rest"; fi
     elif read_clock && [ "$epoch" -lt "${until:-0}" ]; then
-      stop "somebody is at work: $rest. If that was interrupted, remove $lock"
+      stop "the plan is locked: $rest. If that was interrupted, remove $lock"
     fi
-    # Whoever had it has ended. Only one can take it away.
+    # The process that held the lock has ended. Only one rename can succeed.
     mv "$lock" "$lock.$$" 2> /dev/null && rm -f "$lock.$$"
   done
   locked=yes
@@ -189,8 +189,8 @@ confirm() {
   local answer=''
   if [ -z "$question" ] || [ -n "$yes" ]; then return; fi
   printf '%s\n' "$question"
-  if [ ! -t 0 ]; then stop "standard input is not a terminal: add --yes to carry out $step"; fi
-  read -r -p 'Type yes to go on: ' answer
+  if [ ! -t 0 ]; then stop "standard input is not a terminal: add --yes to run $step"; fi
+  read -r -p 'Type yes to continue: ' answer
   if [ "$answer" != yes ]; then stop "$step was not begun"; fi
 }
 
@@ -283,12 +283,12 @@ show_output() {
 explain_failure() {
   local trouble
   echo
-  echo "$step is not done. Do not go on with another step."
+  echo "$step is not done. Do not continue with another step."
   if [ "${#troubles[@]}" -gt 0 ]; then
     echo 'What can help:'
     for trouble in "${troubles[@]}"; do printf '  - %s -> %s\n' "${trouble%%$'\t'*}" "${trouble#*$'\t'}"; done
   fi
-  printf 'When the cause is gone, begin it again: bash run.sh %s\n' "$step"
+  printf 'When the cause is fixed, run it again: bash run.sh %s\n' "$step"
   case "${commands[*]}" in *rollback.1*) printf 'Or roll it back: bash run.sh back %s\n' "$step" ;; esac
   if [ -n "$logged" ]; then printf 'Everything that was printed is in %s\n' "$record/log"; fi
 }
@@ -306,7 +306,7 @@ overview() {
   printf '\nNext is '
   read_step "$next"
   describe preconditions run verify
-  printf '\nbash run.sh next carries it out; bash run.sh --help shows what else there is\n'
+  printf '\nbash run.sh next carries it out; bash run.sh --help shows the other commands\n'
 }
 
 carry_out() {
@@ -345,15 +345,15 @@ roll_back() {
   if only_described rollback; then return; fi
   printf 'Rolling back %s: %s\n' "$step" "$step_title"
   take_lock "$step"
-  if ! perform rollback; then echo; echo "$step is not rolled back. When the cause is gone: bash run.sh back $step"; exit 1; fi
+  if ! perform rollback; then echo; echo "$step is not rolled back. When the cause is fixed: bash run.sh back $step"; exit 1; fi
   remember undone "$step"
-  printf 'It can be begun again with: bash run.sh %s\n' "$step"
+  printf 'It can be run again with: bash run.sh %s\n' "$step"
 }
 
 record_done() {
   find_step "$1"
   if [ "$1" != "$next" ]; then stop "the next step is ${next:-none}, not $1"; fi
-  if ! is_begun && [ "$1" = "${ids[0]}" ]; then stop "the first step begins the record: carry it out with bash run.sh next"; fi
+  if ! is_begun && [ "$1" = "${ids[0]}" ]; then stop "the first step creates the record: run it with bash run.sh next"; fi
   check_files "${files[$1]}" "steps/$1/*"
   read_step "$1"
   if only_described verify; then return; fi
@@ -433,7 +433,7 @@ main() {
   export REPLANK_SSH_SOCKETS
   REPLANK_SSH_SOCKETS=$(mktemp -d /tmp/replank.XXXXXX 2> /dev/null || mktemp -d) || exit 1
   trap 'drop_lock; close_connections; rm -rf "$work"' EXIT
-  trap 'exec 7>&-; printf "\ninterrupted: the command was ended with it. The step can be begun again\n" >&2; exit 130' INT TERM HUP
+  trap 'exec 7>&-; printf "\ninterrupted: the command was ended with it. The step can be run again\n" >&2; exit 130' INT TERM HUP
   mkfifo "$work/ticks"
   exec 6<> "$work/ticks"
   # The ticks outlast a signal: one that comes just before a `read` is acted on only after it.
@@ -470,7 +470,7 @@ for_a_playbook() {
       ;;
     about)
       if [ "$2" != "$next" ]; then stop "$next comes before $2, and is not done"; fi
-      if [ "$3" != "$(sha256sum < SHA256SUMS | cut -d ' ' -f 1)" ]; then stop "the plan in $PWD is another one than that of the playbook"; fi
+      if [ "$3" != "$(sha256sum < SHA256SUMS | cut -d ' ' -f 1)" ]; then stop "the plan in $PWD is not the plan of the playbook"; fi
       check_files "${files[$2]}" "steps/$2/*"
       printf 'script\t%s\n' "${files[$2]}"
       read_step "$2"

@@ -86,6 +86,9 @@ def imports(plan):
     for step in plan["steps"]:
         system = re.fullmatch(r"packages\.import\((.*)\)", step["action"])
         for command in step["run"] if system else []:
-            for path in re.findall(r"--(?:os-pkgs|iso)-path='?(/[^' ]+)", command["shell"]):
+            # Plans before format 1.12 have no calls.
+            call = command.get("call", [])
+            paths = call[3:5] if call[:1] == ["packages_import"] else re.findall(r"--(?:os-pkgs|iso)-path='?(/[^' ]+)", command["shell"])
+            for path in paths:
                 found[path] = f"{system[1]}\n"
     return found

@@ -6,27 +6,27 @@
   changed_when: false
   check_mode: false
 
-- name: "{{ replank_step }}: ask before something is taken away"
+- name: "{{ replank_step }}: prompt before a destructive step"
   ansible.builtin.pause:
-    prompt: "{{ replank_question }} Type yes to go on"
+    prompt: "{{ replank_question }} Type yes to continue"
   register: replank_answer
   when:
     - replank_question != ''
     - approve | default('') not in [replank_step, 'all']
     - not ansible_check_mode
-    # Nobody can answer there: approve the step with a variable.
+    # AWX and Semaphore cannot prompt: approve the step with a variable.
     - awx_job_id is not defined
     - semaphore_vars is not defined
 
-- name: "{{ replank_step }}: go on only if that was approved"
+- name: "{{ replank_step }}: continue only if the step is approved"
   ansible.builtin.assert:
     that: replank_question == '' or approve | default('') in [replank_step, 'all'] or replank_answer.user_input | default('') == 'yes'
     fail_msg: "{{ replank_question }} Approve it with -e approve={{ replank_step }}"
     quiet: true
   when: not ansible_check_mode
 
-# Outside of the block: whoever is refused because somebody else is at work must not take that lock away.
-- name: "{{ replank_step }}: note that it begins"
+# Outside of the block: a run that fails to get the lock must not release it.
+- name: "{{ replank_step }}: take the lock, and record the start"
   ansible.builtin.raw: "{{ replank_runner }} begin {{ replank_step | quote }}"
   changed_when: false
 
@@ -47,11 +47,11 @@
         loop_var: replank_command
         label: "{{ replank_command[1] }}"
 
-    - name: "{{ replank_step }}: note that it is done"
+    - name: "{{ replank_step }}: record the step as done"
       ansible.builtin.raw: "{{ replank_runner }} end {{ replank_step | quote }}"
       changed_when: false
   always:
-    - name: "{{ replank_step }}: let others work"
+    - name: "{{ replank_step }}: release the lock"
       ansible.builtin.raw: "{{ replank_runner }} drop"
       changed_when: false
 

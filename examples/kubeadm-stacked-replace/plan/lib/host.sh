@@ -74,7 +74,7 @@ assert_no_cluster_services() {
 process_flags() {
   tr '\0' '\n' < "/proc/$1/cmdline" | awk '
     NR == 1 { next }
-    /^--?[A-Za-z]/ { if (name != "") print name "=true"; name = $0; sub(/^--?/, "", name); if (name ~ /=/) { print name; name = "" } next }
+    /^--?[a-z]/ { if (name != "") print name "=true"; name = $0; sub(/^--?/, "", name); if (name ~ /=/) { print name; name = "" } next }
     name != "" { print name "=" $0; name = "" }
     END { if (name != "") print name "=true" }'
 }

@@ -9,11 +9,8 @@ handover_assert_ready() {
   keepalived_assert_no_fault
 }
 
-# handover_holder_file
-handover_holder_file() { echo "$(record_directory)/virtual-ip-holder"; }
-
 # handover_record_holder NAMES: on the workstation.
-handover_record_holder() { save_once "$(handover_holder_file)" vip_assert_holder "$1"; }
+handover_record_holder() { save_once "$(record_file holder)" vip_assert_holder "$1"; }
 
 # handover_stop_backup: the holder stops last.
 handover_stop_backup() { holds_address "$PLAN_VIP" || "${PLAN_KEEPALIVED_RUNNER}_disable" keepalived; }
@@ -75,8 +72,8 @@ handover_take_address() {
 # nopreempt, the first candidate that starts keeps it.
 handover_return() {
   local holder
-  [ -e "$(handover_holder_file)" ] || return 0
-  holder=$(cat "$(handover_holder_file)")
+  [ -e "$(record_file holder)" ] || return 0
+  holder=$(cat "$(record_file holder)")
   if [[ ,$1, != *",$holder,"* ]]; then echo "the address was on $holder, which stays"; return; fi
   on_machines "$1" true
   on_machines "$2" handover_step_back
@@ -105,5 +102,5 @@ handover_restart_candidate() {
 # handover_finish_rollback STAYING: on the workstation. When the step is repeated, another machine may be the holder.
 handover_finish_rollback() {
   on_machines "$1" handover_restart_candidate
-  mark_restored "$(handover_holder_file)"
+  mark_restored "$(record_file holder)"
 }

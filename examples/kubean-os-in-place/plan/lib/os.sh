@@ -64,5 +64,6 @@ os_assert_recent_backup() {
   local file
   file=$(record_directory)/etcd-latest.db
   assert_files "$file"
-  [ -n "$(find "$file" -mmin -1440)" ] || fail 'an etcd snapshot from the last 24 hours' 'an older one' "${1:-run the commands of 20-back-up/etcd again}"
+  [ -n "$(find "$file" -mmin -1440)" ] || fail 'an etcd snapshot from the last 24 hours' 'an older one' \
+    "${1:-take a new one with the commands that run.sh show 20-back-up/etcd prints}"
 }

@@ -40,7 +40,7 @@ fence_assert_silent() {
 # fence_assert_off NAME: the operator has confirmed it within the last day, and nothing responds.
 fence_assert_off() {
   if ! fence_is_confirmed "$1" || [ -z "$(find "$(fence_file "$1")" -mmin -1440)" ]; then
-    fail "a confirmation from the last 24 hours that $1 is off" 'none' "run the step 25-recover-failed/$1.fence again"
+    fail "a confirmation from the last 24 hours that $1 is off" 'none' "check that it is off, then run: echo $1 > $(fence_file "$1")"
   fi
   fence_assert_silent "$1"
 }

@@ -6,7 +6,7 @@ step 10-prepare/agent-2
 title 'Prepare agent-2'
 setting PLAN_API_SERVER https://10.30.0.11:6443
 
-precondition on=workstation within=30 note='Its clock agrees with the workstation'\''s' \
+precondition on=workstation within=30 note='The clocks of agent-2 and the workstation differ by at most 2 s' \
   -- assert_clock agent-2
 precondition on=workstation within=60 every=5 note='The cluster has no node with this name or address' \
   -- node_assert_unknown agent-2
@@ -17,7 +17,7 @@ precondition on=agent-2 within=120 note='No older Kubernetes is installed' \
 
 run on=workstation within=120 note='Copy hosts to agent-2' \
   -- install_file hosts agent-2 /etc/hosts.replank root:root 0644
-run on=agent-2 within=120 note='Write the names to /etc/hosts, as one block that can be replaced' \
+run on=agent-2 within=120 note='Write the names of the machines to /etc/hosts, as one block that can be replaced' \
   -- hosts_write_block /etc/hosts.replank
 run on=agent-2 within=120 note='Install the k3s binary' \
   -- k3s_install_binary /opt/k3s/vendor/k3s
@@ -28,7 +28,7 @@ run on=workstation within=120 note='Copy the registry configuration of agent-1, 
 
 verify on=agent-2 within=120 note='Its name resolves to its address' \
   -- assert_resolves agent-2 10.30.0.22
-verify on=workstation within=60 every=5 note='The cluster runs the same release' \
+verify on=workstation within=60 every=5 note='The cluster runs the same k3s release' \
   -- k3s_assert_cluster_version
 
 rollback on=agent-2 within=120 note='Remove the block from /etc/hosts' \

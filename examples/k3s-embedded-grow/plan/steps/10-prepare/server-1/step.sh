@@ -5,7 +5,7 @@ commands() {
 step 10-prepare/server-1
 title 'Prepare server-1'
 
-precondition on=workstation within=30 note='Its clock agrees with the workstation'\''s' \
+precondition on=workstation within=30 note='The clocks of server-1 and the workstation differ by at most 2 s' \
   -- assert_clock server-1
 precondition on=server-1 within=120 note='keepalived is installed, recent enough and not in use' \
   -- keepalived_assert_unused
@@ -16,7 +16,7 @@ precondition on=server-1 within=120 note='The password file is in place: up to 8
 
 run on=workstation within=120 note='Copy hosts to server-1' \
   -- install_file hosts server-1 /etc/hosts.replank root:root 0644
-run on=server-1 within=120 note='Write the names to /etc/hosts, as one block that can be replaced' \
+run on=server-1 within=120 note='Write the names of the machines to /etc/hosts, as one block that can be replaced' \
   -- hosts_write_block /etc/hosts.replank
 run on=server-1 within=120 note='Back up the previous configuration of keepalived, including its password' \
   -- keepalived_backup

@@ -6,7 +6,7 @@ step 10-prepare/server-2
 title 'Prepare server-2'
 setting PLAN_API_SERVER https://10.30.0.11:6443
 
-precondition on=workstation within=30 note='Its clock agrees with the workstation'\''s' \
+precondition on=workstation within=30 note='The clocks of server-2 and the workstation differ by at most 2 s' \
   -- assert_clock server-2
 precondition on=server-2 within=120 note='keepalived is installed, recent enough and not in use' \
   -- keepalived_assert_unused
@@ -29,7 +29,7 @@ precondition on=server-2 within=120 note='The ports of etcd and the API server a
 
 run on=workstation within=120 note='Copy hosts to server-2' \
   -- install_file hosts server-2 /etc/hosts.replank root:root 0644
-run on=server-2 within=120 note='Write the names to /etc/hosts, as one block that can be replaced' \
+run on=server-2 within=120 note='Write the names of the machines to /etc/hosts, as one block that can be replaced' \
   -- hosts_write_block /etc/hosts.replank
 run on=server-2 within=120 note='Back up the previous configuration of keepalived, including its password' \
   -- keepalived_backup
@@ -44,7 +44,7 @@ run on=workstation within=120 note='Copy the registry configuration of server-1,
 
 verify on=server-2 within=120 note='Its name resolves to its address' \
   -- assert_resolves server-2 10.30.0.12
-verify on=workstation within=60 every=5 note='The cluster runs the same release' \
+verify on=workstation within=60 every=5 note='The cluster runs the same k3s release' \
   -- k3s_assert_cluster_version
 
 rollback on=server-2 within=120 note='Remove the block from /etc/hosts' \

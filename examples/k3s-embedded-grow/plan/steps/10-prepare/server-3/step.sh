@@ -6,7 +6,7 @@ step 10-prepare/server-3
 title 'Prepare server-3'
 setting PLAN_API_SERVER https://10.30.0.11:6443
 
-precondition on=workstation within=30 note='Its clock agrees with the workstation'\''s' \
+precondition on=workstation within=30 note='The clocks of server-3 and the workstation differ by at most 2 s' \
   -- assert_clock server-3
 precondition on=server-3 within=120 note='keepalived is installed, recent enough and not in use' \
   -- keepalived_assert_unused
@@ -29,7 +29,7 @@ precondition on=server-3 within=120 note='The ports of etcd and the API server a
 
 run on=workstation within=120 note='Copy hosts to server-3' \
   -- install_file hosts server-3 /etc/hosts.replank root:root 0644
-run on=server-3 within=120 note='Write the names to /etc/hosts, as one block that can be replaced' \
+run on=server-3 within=120 note='Write the names of the machines to /etc/hosts, as one block that can be replaced' \
   -- hosts_write_block /etc/hosts.replank
 run on=server-3 within=120 note='Back up the previous configuration of keepalived, including its password' \
   -- keepalived_backup
@@ -44,7 +44,7 @@ run on=workstation within=120 note='Copy the registry configuration of server-1,
 
 verify on=server-3 within=120 note='Its name resolves to its address' \
   -- assert_resolves server-3 10.30.0.13
-verify on=workstation within=60 every=5 note='The cluster runs the same release' \
+verify on=workstation within=60 every=5 note='The cluster runs the same k3s release' \
   -- k3s_assert_cluster_version
 
 rollback on=server-3 within=120 note='Remove the block from /etc/hosts' \

@@ -18,13 +18,13 @@ precondition on=server-1 within=120 note='This machine has a program that can ch
 
 run on=server-1 within=600 note='Take the snapshot and check it' \
   -- k3s_snapshot --etcd-server=https://10.30.0.11:6443
-run on=workstation within=600 note='Copy it to the workstation' \
+run on=workstation within=600 note='Copy the backup to the workstation' \
   -- etcd_fetch_snapshot server-1
 
-verify on=workstation within=300 note='Both copies are identical' \
+verify on=workstation within=300 note='The backup on the workstation has the same checksum as the original' \
   -- etcd_assert_snapshot_fetched server-1
 
-rollback on=workstation within=120 note='Nothing in the cluster was changed; the backups may stay' \
+rollback on=workstation within=120 note='Nothing in the cluster was changed; the backups are kept' \
   -- nothing_to_undo
 }
 # shellcheck source=/dev/null

@@ -8,7 +8,7 @@ setting PLAN_API_SERVER https://10.30.0.11:6443
 
 precondition on=server-1 within=60 every=5 note='All etcd members are healthy voters, and no other membership change is in progress' \
   -- etcd_assert_healthy server-1,server-2 server-3
-precondition on=server-3 within=60 note='It can reach the other servers, and has no data of another cluster' \
+precondition on=server-3 within=60 note='The machine can reach the other servers, and has no data of another cluster' \
   -- k3s_assert_can_join server-1,server-2 10.30.0.11 6443
 precondition on=workstation within=60 every=5 note='The API is available' \
   -- api_assert_ready https://10.30.0.11:6443
@@ -34,7 +34,7 @@ verify on=server-1 within=600 every=5 note='All etcd members, including the new 
   -- etcd_assert_writable server-1,server-2,server-3
 verify on=workstation within=300 every=2 note='The node has registered, and is Ready' \
   -- node_wait_ready server-3
-verify on=workstation within=240 every=60 note='A pod with the pod network runs on it; the pod is deleted again' \
+verify on=workstation within=240 every=60 note='A test pod starts on the node and gets a pod IP; it is deleted again' \
   -- node_assert_pod_starts server-3
 verify on=workstation within=240 every=5 note='Its own API server is ready' \
   -- api_assert_ready https://10.30.0.13:6443

@@ -10,7 +10,7 @@ precondition on=server-1 within=30 note='No machine uses the address yet' \
 precondition on=server-1 within=60 every=5 note='The API responds on this machine' \
   -- api_assert_responds https://127.0.0.1:6443
 
-run on=server-1 within=120 note='Create the directory, and back up what is already in it' \
+run on=server-1 within=120 note='Create /etc/keepalived, and back up the files that are already in it' \
   -- keepalived_backup
 run on=workstation within=120 note='Copy check_apiserver.sh to server-1' \
   -- install_file check_apiserver.sh server-1 /etc/keepalived/check_apiserver.sh root:root 0755
@@ -19,7 +19,7 @@ run on=workstation within=120 note='Copy keepalived.conf to server-1' \
 run on=server-1 within=180 note='Check the configuration, then start keepalived' \
   -- keepalived_start
 
-verify on=workstation within=60 every=5 note='It holds the address' \
+verify on=workstation within=60 every=5 note='This machine holds the virtual IP' \
   -- vip_assert_holder server-1 server-1
 
 rollback on=server-1 within=120 note='Stop keepalived, and restore its previous files' \

@@ -6,7 +6,7 @@ step 65-repoint-clients/agent-1
 title 'Point the worker agent-1 at the new address'
 setting PLAN_API_SERVER https://10.30.0.11:6443
 
-precondition on=agent-1 within=60 every=5 note='It can reach that address' \
+precondition on=agent-1 within=60 every=5 note='The machine can reach the join address' \
   -- assert_reaches 10.30.0.100 6443
 precondition on=workstation within=60 note='The running agent has exactly the options in the spec' \
   -- k3s_assert_settings agent-1 k3s-agent

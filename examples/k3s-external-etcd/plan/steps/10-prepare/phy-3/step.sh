@@ -7,7 +7,7 @@ title 'Prepare phy-3 and remove its older installation'
 asks 'This step cannot be rolled back completely. The older installation on phy-3 is removed with its data, and cannot be brought back.'
 setting PLAN_API_SERVER https://10.20.0.11:10443
 
-precondition on=workstation within=30 note='Its clock agrees with the workstation'\''s' \
+precondition on=workstation within=30 note='The clocks of phy-3 and the workstation differ by at most 2 s' \
   -- assert_clock phy-3
 precondition on=vm-1 within=120 every=5 note='phy-3 is not an etcd member' \
   -- etcd_assert_not_member phy-3 vm-1,vm-2,vm-3
@@ -29,7 +29,7 @@ precondition on=phy-3 within=60 note='Removing the older k3s affects no other se
 
 run on=workstation within=120 note='Copy hosts to phy-3' \
   -- install_file hosts phy-3 /etc/hosts.replank root:root 0644
-run on=phy-3 within=120 note='Write the names to /etc/hosts, as one block that can be replaced' \
+run on=phy-3 within=120 note='Write the names of the machines to /etc/hosts, as one block that can be replaced' \
   -- hosts_write_block /etc/hosts.replank
 run on=phy-3 within=120 note='Stop and disable an old etcd; its data is renamed, not deleted' \
   -- etcd_set_aside
@@ -41,13 +41,13 @@ run on=workstation within=120 note='Copy the VRRP password from a current candid
   -- keepalived_copy_password vm-1 phy-3
 run on=phy-3 within=120 note='Write the authentication block that keepalived.conf includes' \
   -- keepalived_write_authentication
-run on=phy-3 within=900 note='Remove the older k3s and its containers; other containers stay' \
+run on=phy-3 within=900 note='Remove the older k3s and its containers; other containers are kept' \
   -- k3s_remove_leftovers
 run on=phy-3 within=120 note='Install the k3s binary' \
   -- k3s_install_binary /opt/k3s/vendor/k3s
 run on=workstation within=60 note='The SELinux policy of k3s is installed on phy-3, if vm-1 has it' \
   -- k3s_assert_selinux_like vm-1 phy-3
-run on=phy-3 within=1800 note='Load the images' \
+run on=phy-3 within=1800 note='Load the container images' \
   -- k3s_load_images /opt/k3s/vendor/k3s-airgap-images-amd64.tar /opt/k3s/image/k3s-ecology-customized-airgap-images.tar \
   /opt/k3s/image/k3s-ecology-vendor-airgap-images.tar
 
@@ -55,9 +55,9 @@ verify on=phy-3 within=120 note='Its name resolves to its address' \
   -- assert_resolves phy-3 10.20.0.23
 verify on=phy-3 within=120 note='The ports of etcd are free' \
   -- assert_ports_free 2379 2380
-verify on=workstation within=120 every=5 note='The version is the same as the cluster'\''s' \
+verify on=workstation within=120 every=5 note='The installed version of etcd is that of the cluster' \
   -- etcd_assert_same_version vm-1 phy-3 3.4.0 etcd --version
-verify on=workstation within=60 every=5 note='The cluster runs the same release' \
+verify on=workstation within=60 every=5 note='The cluster runs the same k3s release' \
   -- k3s_assert_cluster_version
 
 rollback on=phy-3 within=120 note='Remove the block from /etc/hosts' \

@@ -7,7 +7,7 @@ title 'Prepare phy-6 and remove its older installation'
 asks 'This step cannot be rolled back completely. The older installation on phy-6 is removed with its data, and cannot be brought back.'
 setting PLAN_API_SERVER https://10.20.0.11:10443
 
-precondition on=workstation within=30 note='Its clock agrees with the workstation'\''s' \
+precondition on=workstation within=30 note='The clocks of phy-6 and the workstation differ by at most 2 s' \
   -- assert_clock phy-6
 precondition on=workstation within=60 every=5 note='The cluster has no node with this name or address' \
   -- node_assert_unknown phy-6
@@ -19,21 +19,21 @@ precondition on=phy-6 within=60 note='Removing the older k3s affects no other se
 
 run on=workstation within=120 note='Copy hosts to phy-6' \
   -- install_file hosts phy-6 /etc/hosts.replank root:root 0644
-run on=phy-6 within=120 note='Write the names to /etc/hosts, as one block that can be replaced' \
+run on=phy-6 within=120 note='Write the names of the machines to /etc/hosts, as one block that can be replaced' \
   -- hosts_write_block /etc/hosts.replank
-run on=phy-6 within=900 note='Remove the older k3s and its containers; other containers stay' \
+run on=phy-6 within=900 note='Remove the older k3s and its containers; other containers are kept' \
   -- k3s_remove_leftovers
 run on=phy-6 within=120 note='Install the k3s binary' \
   -- k3s_install_binary /opt/k3s/vendor/k3s
 run on=workstation within=60 note='The SELinux policy of k3s is installed on phy-6, if vm-1 has it' \
   -- k3s_assert_selinux_like vm-1 phy-6
-run on=phy-6 within=1800 note='Load the images' \
+run on=phy-6 within=1800 note='Load the container images' \
   -- k3s_load_images /opt/k3s/vendor/k3s-airgap-images-amd64.tar /opt/k3s/image/k3s-ecology-customized-airgap-images.tar \
   /opt/k3s/image/k3s-ecology-vendor-airgap-images.tar
 
 verify on=phy-6 within=120 note='Its name resolves to its address' \
   -- assert_resolves phy-6 10.20.0.26
-verify on=workstation within=60 every=5 note='The cluster runs the same release' \
+verify on=workstation within=60 every=5 note='The cluster runs the same k3s release' \
   -- k3s_assert_cluster_version
 
 rollback on=phy-6 within=120 note='Remove the block from /etc/hosts' \

@@ -30,13 +30,13 @@ precondition on=vm-1 within=120 note='This machine has a program that can check 
 
 run on=vm-1 within=600 note='Take a snapshot and check it' \
   -- etcd_back_up
-run on=workstation within=600 note='Copy it to the workstation' \
+run on=workstation within=600 note='Copy the backup to the workstation' \
   -- etcd_fetch_snapshot vm-1
 
-verify on=workstation within=300 note='Both copies are identical' \
+verify on=workstation within=300 note='The backup on the workstation has the same checksum as the original' \
   -- etcd_assert_snapshot_fetched vm-1
 
-rollback on=workstation within=120 note='Nothing in the cluster was changed; the copies may stay' \
+rollback on=workstation within=120 note='Nothing in the cluster was changed; the backups are kept' \
   -- nothing_to_undo
 }
 # shellcheck source=/dev/null

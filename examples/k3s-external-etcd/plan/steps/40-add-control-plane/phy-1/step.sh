@@ -6,7 +6,7 @@ step 40-add-control-plane/phy-1
 title 'Add phy-1 as a control plane'
 setting PLAN_API_SERVER https://10.20.0.11:10443
 
-precondition on=phy-1 within=60 note='It can reach the datastore' \
+precondition on=phy-1 within=60 note='The machine can reach the datastore' \
   -- k3s_assert_datastore phy-1,phy-2
 precondition on=workstation within=60 every=5 note='The API is available' \
   -- api_assert_ready https://10.20.0.11:10443
@@ -26,7 +26,7 @@ run on=phy-1 within=420 note='Install and start k3s in a clean environment' \
 
 verify on=workstation within=300 every=2 note='The node has registered, and is Ready' \
   -- node_wait_ready phy-1
-verify on=workstation within=240 every=60 note='A pod with the pod network runs on it; the pod is deleted again' \
+verify on=workstation within=240 every=60 note='A test pod starts on the node and gets a pod IP; it is deleted again' \
   -- node_assert_pod_starts phy-1
 verify on=workstation within=120 every=5 note='Its own API server is ready' \
   -- api_assert_ready https://10.20.0.21:10443

@@ -28,7 +28,7 @@ run on=vm-2 within=120 note='vm-2: if the machine holds the address, close its c
 run on=vm-3 within=120 note='vm-3: if the machine holds the address, close its connections and release the address' \
   -- handover_stop_holder
 
-verify on=workstation within=60 every=5 note='Exactly one machine holds the address, and it is a candidate that stays' \
+verify on=workstation within=60 every=5 note='Exactly one machine holds the address, and it is a remaining candidate' \
   -- vip_assert_holder vm-1,vm-2,vm-3,phy-1,phy-2,phy-3 phy-1,phy-2,phy-3
 verify on=workstation within=90 every=5 note='The API responds at the virtual IP' \
   -- api_assert_ready https://10.20.0.100:10443
@@ -40,7 +40,7 @@ verify on=vm-3 within=180 every=5 note='vm-3 serves its own API again' \
   -- handover_assert_done
 
 rollback on=workstation within=240 \
-  note='If a candidate that this step stopped held the address: release it on the candidates that stay, and let that one take it' \
+  note='If a candidate that this step stopped held the address: release it on the remaining candidates, and let that one take it' \
   -- handover_return vm-1,vm-2,vm-3 phy-3,phy-2,phy-1
 rollback on=vm-1 within=120 note='vm-1: make it a candidate again' \
   -- handover_restore_candidate
@@ -48,7 +48,7 @@ rollback on=vm-2 within=120 note='vm-2: make it a candidate again' \
   -- handover_restore_candidate
 rollback on=vm-3 within=120 note='vm-3: make it a candidate again' \
   -- handover_restore_candidate
-rollback on=workstation within=120 note='Start keepalived again on the candidates that stay' \
+rollback on=workstation within=120 note='Start keepalived again on the remaining candidates' \
   -- handover_finish_rollback phy-1,phy-2,phy-3
 }
 # shellcheck source=/dev/null

@@ -8,7 +8,7 @@ title 'Start keepalived on phy-3 with priority 150'
 precondition on=phy-3 within=60 every=5 note='The API responds on this machine' \
   -- api_assert_responds https://127.0.0.1:10443
 
-run on=phy-3 within=120 note='Create the directory, and back up what is already in it' \
+run on=phy-3 within=120 note='Create /etc/keepalived, and back up the files that are already in it' \
   -- keepalived_backup
 run on=workstation within=120 note='Copy check_apiserver.sh to phy-3' \
   -- install_file check_apiserver.sh phy-3 /etc/keepalived/check_apiserver.sh root:root 0755
@@ -17,7 +17,7 @@ run on=workstation within=120 note='Copy keepalived.conf to phy-3' \
 run on=phy-3 within=180 note='Check the configuration, then start keepalived' \
   -- keepalived_start
 
-verify on=workstation within=60 every=5 note='The address stays where it was' \
+verify on=workstation within=60 every=5 note='The virtual IP has not moved' \
   -- vip_assert_holder vm-1,vm-2,vm-3,phy-1,phy-2,phy-3 vm-1,vm-2,vm-3,phy-1,phy-2
 
 rollback on=phy-3 within=120 note='Stop keepalived, and restore its previous files' \

@@ -6,7 +6,7 @@ step 60-add-workers/phy-4
 title 'Add phy-4 as a worker'
 setting PLAN_API_SERVER https://10.20.0.21:10443
 
-precondition on=phy-4 within=60 every=5 note='It can reach that address' \
+precondition on=phy-4 within=60 every=5 note='The machine can reach the join address' \
   -- assert_reaches 10.20.0.100 10443
 
 run on=workstation within=60 note='Delete the node-password Secret of an earlier node with this name' \
@@ -22,7 +22,7 @@ run on=phy-4 within=300 note='Install and start the agent in a clean environment
 
 verify on=workstation within=300 every=2 note='The node has registered, and is Ready' \
   -- node_wait_ready phy-4
-verify on=workstation within=240 every=60 note='A pod with the pod network runs on it; the pod is deleted again' \
+verify on=workstation within=240 every=60 note='A test pod starts on the node and gets a pod IP; it is deleted again' \
   -- node_assert_pod_starts phy-4
 
 rollback on=phy-4 within=300 note='Stop and uninstall the agent' \

@@ -7,18 +7,18 @@ title 'Drain and remove vm-1'
 asks 'This step removes a member, a node or data. It can be rolled back until the next step begins.'
 setting PLAN_API_SERVER https://10.20.0.21:10443
 
-precondition on=workstation within=60 every=5 note='The API is available without it' \
+precondition on=workstation within=60 every=5 note='The API is available without vm-1' \
   -- api_assert_ready https://10.20.0.21:10443
 precondition on=workstation within=60 every=5 note='The other nodes have room for its pods' \
   -- node_assert_capacity vm-1 vm-1,vm-2,vm-3
-precondition on=workstation within=60 every=5 note='No volume is bound to this node' \
+precondition on=workstation within=60 every=5 note='No local PersistentVolume is bound to the node' \
   -- node_assert_no_volumes vm-1
 precondition on=vm-1 within=60 note='Stopping the containers of k3s affects no other service on the machine' \
   -- k3s_assert_killall_is_safe
 
 run on=workstation within=300 every=5 note='Cordon the nodes that will be removed' \
   -- node_cordon vm-1,vm-2,vm-3
-run on=workstation within=120 every=5 note='Save how many Ready pods its workloads have' \
+run on=workstation within=120 every=5 note='Record how many Ready pods the workloads on the node have' \
   -- node_save_workloads vm-1
 run on=workstation within=960 note='Drain the node' \
   -- node_drain vm-1

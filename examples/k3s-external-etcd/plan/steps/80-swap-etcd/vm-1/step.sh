@@ -12,16 +12,16 @@ precondition on=phy-1 within=60 every=5 note='All other members are voters and h
 
 run on=phy-1 within=600 note='Take a snapshot before the change' \
   -- etcd_snapshot
-run on=phy-1 within=240 note='Move the leader to a member that stays, if necessary' \
+run on=phy-1 within=240 note='Move the leader to a remaining member, if necessary' \
   -- etcd_move_leader vm-1 vm-2,vm-3,phy-1,phy-2 phy-1
-run on=phy-1 within=300 note='Remove the member' \
+run on=phy-1 within=300 note='Remove the member from etcd' \
   -- etcd_remove_member vm-1 vm-2,vm-3,phy-1,phy-2
 run on=phy-1 within=60 every=5 note='The other members work without it and accept writes' \
   -- etcd_assert_writable vm-2,vm-3,phy-1,phy-2
 run on=vm-1 within=120 note='Stop and disable etcd there, and delete its data' \
   -- etcd_uninstall vm-2,vm-3,phy-1,phy-2
 
-verify on=phy-1 within=60 every=5 note='It is not a member any more' \
+verify on=phy-1 within=60 every=5 note='The machine is not an etcd member any more' \
   -- etcd_assert_not_member vm-1 vm-2,vm-3,phy-1,phy-2
 verify on=phy-1 within=120 every=5 note='The other members are healthy voters and accept writes' \
   -- etcd_assert_writable vm-2,vm-3,phy-1,phy-2

@@ -6,7 +6,7 @@ step 85-settle-control-plane/phy-3
 title 'Restart the API server of phy-3 with the configuration of the plan'
 setting PLAN_API_SERVER https://10.20.0.21:10443
 
-precondition on=phy-3 within=60 note='It can reach the datastore' \
+precondition on=phy-3 within=60 note='The machine can reach the datastore' \
   -- assert_reaches_machines phy-1,phy-2,phy-3,phy-4,phy-5 2379
 precondition on=phy-3 within=60 note='It runs v1.24.17+k3s1, and has the install script' \
   -- k3s_assert_reconfigurable

@@ -6,7 +6,7 @@ step 10-prepare/lzx-test-add-node
 title 'Prepare lzx-test-add-node'
 setting PLAN_API_SERVER https://192.168.0.244:6443
 
-precondition on=workstation within=30 note='Its clock agrees with the workstation'\''s' \
+precondition on=workstation within=30 note='The clocks of lzx-test-add-node and the workstation differ by at most 2 s' \
   -- assert_clock lzx-test-add-node
 precondition on=lzx-test-add-node within=120 note='Its host name is the name that its node will have' \
   -- assert_hostname
@@ -29,9 +29,9 @@ precondition on=lzx-test-add-node within=120 note='The ports of etcd and the API
 
 run on=workstation within=120 note='Copy hosts to lzx-test-add-node' \
   -- install_file hosts lzx-test-add-node /etc/hosts.replank root:root 0644
-run on=lzx-test-add-node within=120 note='Write the names to /etc/hosts, as one block that can be replaced' \
+run on=lzx-test-add-node within=120 note='Write the names of the machines to /etc/hosts, as one block that can be replaced' \
   -- hosts_write_block /etc/hosts.replank
-run on=lzx-test-add-node within=60 note='It meets the requirements of ocboot' \
+run on=lzx-test-add-node within=60 note='The machine meets the requirements of ocboot' \
   -- ocboot_assert_requirements
 
 verify on=lzx-test-add-node within=120 note='Its name resolves to its address' \

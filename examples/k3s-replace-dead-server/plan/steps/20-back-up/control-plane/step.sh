@@ -14,7 +14,7 @@ run on=workstation within=300 note='Copy the token, the certificates and the con
 verify on=workstation within=120 note='The backup contains the token' \
   -- k3s_assert_backup lzx-ha-env-2
 
-rollback on=workstation within=120 note='Nothing in the cluster was changed; the backup may stay' \
+rollback on=workstation within=120 note='Nothing in the cluster was changed; the backup is kept' \
   -- nothing_to_undo
 }
 # shellcheck source=/dev/null

@@ -8,9 +8,9 @@ asks 'This step cannot be rolled back. The identity and the data of a removed me
 'machine, with an empty disk.'
 setting PLAN_API_SERVER https://192.168.0.244:6443
 
-precondition on=workstation within=120 note='A person has confirmed that it is off, and nothing responds at its address' \
+precondition on=workstation within=120 note='You have confirmed that the machine is off, and nothing responds at its address' \
   -- fence_assert_off lzx-ha-env
-precondition on=workstation within=60 every=5 note='The API is available without it' \
+precondition on=workstation within=60 every=5 note='The API is available without lzx-ha-env' \
   -- api_assert_ready https://192.168.0.244:6443
 precondition on=lzx-ha-env-2 within=60 every=5 note='The members that respond are voters, and have quorum' \
   -- etcd_assert_healthy lzx-ha-env-2,lzx-ha-env-3 lzx-ha-env
@@ -28,7 +28,7 @@ run on=workstation within=300 note='Wait until the Node object is gone' \
 
 verify on=workstation within=60 every=5 note='The Node object is gone, and the node has not registered again' \
   -- node_assert_stays_absent lzx-ha-env
-verify on=lzx-ha-env-2 within=60 every=5 note='It is not an etcd member any more' \
+verify on=lzx-ha-env-2 within=60 every=5 note='The machine is not an etcd member any more' \
   -- etcd_assert_not_member lzx-ha-env lzx-ha-env-2,lzx-ha-env-3
 verify on=lzx-ha-env-2 within=60 every=5 note='The other etcd members are healthy voters, and accept writes' \
   -- etcd_assert_writable lzx-ha-env-2,lzx-ha-env-3 lzx-ha-env

@@ -22,9 +22,9 @@ precondition on=lzx-ha-env-2 within=60 note='lzx-ha-env-2 has the token that ocb
   -- ocboot_assert_token /var/lib/rancher/k3s/server/token mytoken@yunionio
 precondition on=lzx-ha-env-3 within=60 note='lzx-ha-env-3 has the token that ocboot writes into every unit' \
   -- ocboot_assert_token /var/lib/rancher/k3s/server/token mytoken@yunionio
-precondition on=workstation within=120 every=5 note='The servers that stay run with the networks that ocboot will configure' \
+precondition on=workstation within=120 every=5 note='The existing servers run with the networks that ocboot will configure' \
   -- ocboot_assert_networks lzx-ha-env-2,lzx-ha-env-3 10.40.0.0/16 10.96.0.0/12 cluster.local
-precondition on=workstation within=120 every=5 note='Their nodes have the labels that ocboot will set' \
+precondition on=workstation within=120 every=5 note='Their Node objects have the labels that ocboot will set' \
   -- ocboot_assert_labels lzx-ha-env-2,lzx-ha-env-3 controller,host
 precondition on=lzx-ha-env-2 within=60 note='lzx-ha-env-2 has its address on eth0, or on the bridge of that interface' \
   -- ocboot_assert_host_network eth0
@@ -66,7 +66,7 @@ run on=lzx-ha-env-2 within=5520 note='Run ocboot, then delete every copy of the 
 
 verify on=workstation within=300 every=2 note='The node has registered, and is Ready' \
   -- node_wait_ready lzx-test-add-node
-verify on=workstation within=240 every=60 note='A pod with the pod network runs on it; the pod is deleted again' \
+verify on=workstation within=240 every=60 note='A test pod starts on the node and gets a pod IP; it is deleted again' \
   -- node_assert_pod_starts lzx-test-add-node
 verify on=workstation within=300 every=5 note='Its own API server is ready' \
   -- api_assert_ready https://192.168.0.239:6443

@@ -10,7 +10,7 @@ setting PLAN_API_SERVER https://192.168.0.244:6443
 precondition on=workstation within=60 every=5 note='The Node object is gone' \
   -- node_assert_absent lzx-ha-env
 
-run on=workstation within=120 note='It is still switched off; wipe its disk before it is used again' \
+run on=workstation within=120 note='The machine is still off; wipe its disk before it is used again' \
   -- fence_assert_silent lzx-ha-env
 
 verify on=lzx-ha-env-2 within=60 every=5 note='No etcd member has its address' \

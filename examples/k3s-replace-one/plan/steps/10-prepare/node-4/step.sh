@@ -6,7 +6,7 @@ step 10-prepare/node-4
 title 'Prepare node-4'
 setting PLAN_API_SERVER https://192.168.40.11:6443
 
-precondition on=workstation within=30 note='Its clock agrees with the workstation'\''s' \
+precondition on=workstation within=30 note='The clocks of node-4 and the workstation differ by at most 2 s' \
   -- assert_clock node-4
 precondition on=node-1 within=120 every=5 note='node-4 is not an etcd member' \
   -- etcd_assert_not_member node-4 node-1,node-2,node-3
@@ -33,7 +33,7 @@ precondition on=node-4 within=120 note='No older Kubernetes is installed' \
 
 run on=workstation within=120 note='Copy hosts to node-4' \
   -- install_file hosts node-4 /etc/hosts.replank root:root 0644
-run on=node-4 within=120 note='Write the names to /etc/hosts, as one block that can be replaced' \
+run on=node-4 within=120 note='Write the names of the machines to /etc/hosts, as one block that can be replaced' \
   -- hosts_write_block /etc/hosts.replank
 run on=workstation within=300 note='Copy the cluster'\''s own etcd and etcdctl' \
   -- etcd_copy_programs node-1 node-4 etcd etcdctl
@@ -49,16 +49,16 @@ run on=node-4 within=120 note='Install the k3s binary' \
   -- k3s_install_binary /opt/k3s/vendor/k3s
 run on=workstation within=60 note='The SELinux policy of k3s is installed on node-4, if node-1 has it' \
   -- k3s_assert_selinux_like node-1 node-4
-run on=node-4 within=1800 note='Load the images' \
+run on=node-4 within=1800 note='Load the container images' \
   -- k3s_load_images /opt/k3s/vendor/k3s-airgap-images-amd64.tar.zst
 run on=workstation within=120 note='Copy the registry configuration of node-1, unless this machine has one; it may contain passwords, and is not shown' \
   -- k3s_copy_registries node-1 node-4 /etc/rancher/k3s/registries.yaml
 
 verify on=node-4 within=120 note='Its name resolves to its address' \
   -- assert_resolves node-4 192.168.40.14
-verify on=workstation within=120 every=5 note='The version is the same as the cluster'\''s' \
+verify on=workstation within=120 every=5 note='The installed version of etcd is that of the cluster' \
   -- etcd_assert_same_version node-1 node-4 3.4.0 etcd --version
-verify on=workstation within=60 every=5 note='The cluster runs the same release' \
+verify on=workstation within=60 every=5 note='The cluster runs the same k3s release' \
   -- k3s_assert_cluster_version
 
 rollback on=node-4 within=120 note='Remove the block from /etc/hosts' \

@@ -11,7 +11,7 @@ precondition on=workstation within=60 note='node-2 runs with exactly the setting
   -- k3s_assert_settings node-2 k3s
 precondition on=workstation within=60 note='node-3, which will be removed: the settings that other machines take over match the spec' \
   -- k3s_assert_settings node-3 k3s leaves
-precondition on=workstation within=1800 note='The agents that stay join at an address that stays valid' \
+precondition on=workstation within=1800 note='The remaining agents join at an address that remains valid' \
   -- k3s_assert_agent_settings joins
 precondition on=node-1 within=120 note='The server token is where k3s keeps it' \
   -- assert_files /var/lib/rancher/k3s/server/token
@@ -22,7 +22,7 @@ run on=workstation within=300 note='Copy the token, the certificates and the con
 verify on=workstation within=120 note='The backup contains the token' \
   -- k3s_assert_backup node-1
 
-rollback on=workstation within=120 note='Nothing in the cluster was changed; the backup may stay' \
+rollback on=workstation within=120 note='Nothing in the cluster was changed; the backup is kept' \
   -- nothing_to_undo
 }
 # shellcheck source=/dev/null

@@ -6,7 +6,7 @@ step 40-add-control-plane/node-4
 title 'Add node-4 as a control plane'
 setting PLAN_API_SERVER https://192.168.40.11:6443
 
-precondition on=node-4 within=60 note='It can reach the datastore' \
+precondition on=node-4 within=60 note='The machine can reach the datastore' \
   -- k3s_assert_datastore node-1,node-2,node-4
 precondition on=workstation within=60 every=5 note='The API is available' \
   -- api_assert_ready https://192.168.40.11:6443
@@ -26,7 +26,7 @@ run on=node-4 within=420 note='Install and start k3s in a clean environment' \
 
 verify on=workstation within=300 every=2 note='The node has registered, and is Ready' \
   -- node_wait_ready node-4
-verify on=workstation within=240 every=60 note='A pod with the pod network runs on it; the pod is deleted again' \
+verify on=workstation within=240 every=60 note='A test pod starts on the node and gets a pod IP; it is deleted again' \
   -- node_assert_pod_starts node-4
 verify on=workstation within=120 every=5 note='Its own API server is ready' \
   -- api_assert_ready https://192.168.40.14:6443

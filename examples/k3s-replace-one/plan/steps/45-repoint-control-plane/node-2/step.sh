@@ -6,7 +6,7 @@ step 45-repoint-control-plane/node-2
 title 'Restart the API server of node-2 with the configuration of the plan'
 setting PLAN_API_SERVER https://192.168.40.11:6443
 
-precondition on=node-2 within=60 note='It can reach the datastore' \
+precondition on=node-2 within=60 note='The machine can reach the datastore' \
   -- assert_reaches_machines node-1,node-2,node-4 2379
 precondition on=node-2 within=60 note='It runs v1.30.6+k3s1, and has the install script' \
   -- k3s_assert_reconfigurable

@@ -20,7 +20,7 @@ run on=node-3 within=60 note='node-3: stop keepalived, unless the machine holds 
 run on=node-3 within=120 note='node-3: if the machine holds the address, close its connections and release the address' \
   -- handover_stop_holder
 
-verify on=workstation within=60 every=5 note='Exactly one machine holds the address, and it is a candidate that stays' \
+verify on=workstation within=60 every=5 note='Exactly one machine holds the address, and it is a remaining candidate' \
   -- vip_assert_holder node-1,node-2,node-3,node-4 node-1,node-2,node-4
 verify on=workstation within=90 every=5 note='The API responds at the virtual IP' \
   -- api_assert_ready https://192.168.40.10:6443
@@ -28,11 +28,11 @@ verify on=node-3 within=180 every=5 note='node-3 serves its own API again' \
   -- handover_assert_done
 
 rollback on=workstation within=240 \
-  note='If a candidate that this step stopped held the address: release it on the candidates that stay, and let that one take it' \
+  note='If a candidate that this step stopped held the address: release it on the remaining candidates, and let that one take it' \
   -- handover_return node-3 node-4,node-2,node-1
 rollback on=node-3 within=120 note='node-3: make it a candidate again' \
   -- handover_restore_candidate
-rollback on=workstation within=120 note='Start keepalived again on the candidates that stay' \
+rollback on=workstation within=120 note='Start keepalived again on the remaining candidates' \
   -- handover_finish_rollback node-1,node-2,node-4
 }
 # shellcheck source=/dev/null

@@ -8,7 +8,7 @@ title 'Start keepalived on node-4 with priority 150'
 precondition on=node-4 within=60 every=5 note='The API responds on this machine' \
   -- api_assert_responds https://127.0.0.1:6443
 
-run on=node-4 within=120 note='Create the directory, and back up what is already in it' \
+run on=node-4 within=120 note='Create /etc/keepalived, and back up the files that are already in it' \
   -- keepalived_backup
 run on=workstation within=120 note='Copy check_apiserver.sh to node-4' \
   -- install_file check_apiserver.sh node-4 /etc/keepalived/check_apiserver.sh root:root 0755
@@ -17,7 +17,7 @@ run on=workstation within=120 note='Copy keepalived.conf to node-4' \
 run on=node-4 within=180 note='Check the configuration, then start keepalived' \
   -- keepalived_start
 
-verify on=workstation within=60 every=5 note='The address stays where it was' \
+verify on=workstation within=60 every=5 note='The virtual IP has not moved' \
   -- vip_assert_holder node-1,node-2,node-3,node-4 node-1,node-2,node-3
 
 rollback on=node-4 within=120 note='Stop keepalived, and restore its previous files' \

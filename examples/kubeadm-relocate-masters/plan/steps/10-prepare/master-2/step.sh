@@ -5,7 +5,7 @@ commands() {
 step 10-prepare/master-2
 title 'Prepare master-2'
 
-precondition on=workstation within=30 note='Its clock agrees with the workstation'\''s' \
+precondition on=workstation within=30 note='The clocks of master-2 and the workstation differ by at most 2 s' \
   -- assert_clock master-2
 precondition on=oldmaster-1 within=120 every=5 note='master-2 is not an etcd member' \
   -- etcd_assert_not_member master-2 oldmaster-1,oldmaster-2,oldmaster-3
@@ -21,14 +21,14 @@ precondition on=master-2 within=120 note='Its address is on the interface eth0, 
   -- keepalived_assert_interface
 precondition on=master-2 within=60 note='nginx has its stream module, and the port is free' \
   -- balancer_assert_possible
-precondition on=master-2 within=60 note='kubeadm has the cluster'\''s release, the ports are free, and all files that the API server needs are there' \
+precondition on=master-2 within=60 note='kubeadm has the cluster'\''s release, the ports are free, and all files that the API server needs exist' \
   -- control_plane_assert_possible
-precondition on=master-2 within=60 note='All mounted file systems are mounted again after a reboot' \
+precondition on=master-2 within=60 note='/etc/fstab is valid, and the file system for the data of etcd is mounted again after a reboot' \
   -- control_plane_assert_mounts
 
 run on=workstation within=120 note='Copy hosts to master-2' \
   -- install_file hosts master-2 /etc/hosts.replank root:root 0644
-run on=master-2 within=120 note='Write the names to /etc/hosts, as one block that can be replaced' \
+run on=master-2 within=120 note='Write the names of the machines to /etc/hosts, as one block that can be replaced' \
   -- hosts_write_block /etc/hosts.replank
 run on=workstation within=300 note='Copy the cluster'\''s own etcd and etcdctl' \
   -- etcd_copy_programs oldmaster-1 master-2 etcd etcdctl
@@ -45,7 +45,7 @@ run on=master-2 within=1800 note='Pull the images of the control plane' \
 
 verify on=master-2 within=120 note='Its name resolves to its address' \
   -- assert_resolves master-2 10.200.20.102
-verify on=workstation within=120 every=5 note='The version is the same as the cluster'\''s' \
+verify on=workstation within=120 every=5 note='The installed version of etcd is that of the cluster' \
   -- etcd_assert_same_version oldmaster-1 master-2 3.4.0 etcd --version
 
 rollback on=master-2 within=120 note='Remove the block from /etc/hosts' \

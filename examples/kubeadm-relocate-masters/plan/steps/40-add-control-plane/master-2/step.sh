@@ -8,20 +8,20 @@ setting PLAN_API_SERVER https://10.200.20.101:6443
 
 precondition on=workstation within=60 every=5 note='The API is available' \
   -- api_assert_ready https://10.200.20.101:6443
-precondition on=master-2 within=60 note='It is not a control plane yet, and reaches the datastore' \
+precondition on=master-2 within=60 note='The machine is not a control plane yet, and reaches the datastore' \
   -- control_plane_assert_can_start master-1,master-2,master-3
-precondition on=master-2 within=60 every=5 note='It reaches the API at its endpoint, and the certificate covers that address' \
+precondition on=master-2 within=60 every=5 note='The machine reaches the API at its endpoint, and the certificate covers that address' \
   -- api_assert_responds https://10.200.20.241:443 /etc/kubernetes/pki/ca.crt
 precondition on=workstation within=60 every=5 note='The other nodes have room for its pods' \
   -- node_assert_capacity master-2 master-2,master-3
-precondition on=workstation within=60 every=5 note='No volume is bound to it' \
+precondition on=workstation within=60 every=5 note='No local PersistentVolume is bound to the node' \
   -- node_assert_no_volumes master-2
 
 run on=workstation within=120 every=5 note='Save the labels and taints of the node' \
   -- control_plane_save_marks master-2
-run on=workstation within=300 every=5 note='Cordon the nodes that become control planes or leave' \
+run on=workstation within=300 every=5 note='Cordon the nodes that become control planes or will be removed' \
   -- node_cordon master-2,master-3
-run on=workstation within=120 every=5 note='Save how many Ready pods its workloads have' \
+run on=workstation within=120 every=5 note='Record how many Ready pods the workloads on the node have' \
   -- node_save_workloads master-2
 run on=workstation within=960 note='Drain the node' \
   -- node_drain master-2
@@ -33,7 +33,7 @@ run on=workstation within=120 note='Copy the CA certificates and keys and the se
   -- control_plane_copy_keys master-1 master-2
 run on=master-2 within=420 note='Issue its certificates and kubeconfigs, and start its static pods' \
   -- control_plane_start 10.200.20.241
-run on=master-2 within=180 note='Point its kubelet at the endpoint of the API instead of a single control plane' \
+run on=master-2 within=180 note='Point its kubelet at the API endpoint instead of a single control plane' \
   -- kubelet_repoint https://10.200.20.241:443
 run on=workstation within=60 note='Set the labels and taints of this Kubernetes release, and uncordon the node' \
   -- control_plane_mark master-2 label node-role.kubernetes.io/control-plane= label node.kubernetes.io/exclude-from-external-load-balancers= taint \
@@ -43,7 +43,7 @@ verify on=workstation within=360 every=5 note='The kubelet has reported, and the
   -- node_wait_reported master-2
 verify on=workstation within=120 every=5 note='Its own API server is ready' \
   -- api_assert_ready https://10.200.20.102:6443
-verify on=master-2 within=60 every=5 note='Its certificate covers the endpoint of the API' \
+verify on=master-2 within=60 every=5 note='Its certificate covers the API endpoint' \
   -- api_assert_certificate_covers 10.200.20.241 6443
 verify on=master-2 within=60 every=5 note='Its API server uses the etcd members of this step, and no others' \
   -- control_plane_assert_uses master-1,master-2,master-3

@@ -5,10 +5,10 @@ commands() {
 step 47-start-load-balancers/master-3
 title 'Start nginx on master-3'
 
-precondition on=master-3 within=60 every=5 note='It reaches all API servers of the list' \
+precondition on=master-3 within=60 every=5 note='The machine reaches all API servers of the list' \
   -- api_assert_servers_respond master-1,master-2,master-3
 
-run on=master-3 within=120 note='Back up the file of the distribution' \
+run on=master-3 within=120 note='Back up the configuration file of nginx, if there is one' \
   -- balancer_backup
 run on=workstation within=120 note='Copy nginx.conf to master-3' \
   -- install_file nginx.conf master-3 /etc/nginx/nginx.conf root:root 0644
@@ -17,7 +17,7 @@ run on=master-3 within=120 note='Check the configuration, then start nginx' \
 
 verify on=master-3 within=60 every=5 note='The API responds through this nginx' \
   -- api_assert_responds https://127.0.0.1:443
-verify on=master-3 within=120 note='It forwards to these API servers, and to no others' \
+verify on=master-3 within=120 note='nginx forwards to the API servers of this step, and to no others' \
   -- balancer_assert_upstreams master-1,master-2,master-3
 
 rollback on=master-3 within=60 note='Restore the previous file and state of nginx' \

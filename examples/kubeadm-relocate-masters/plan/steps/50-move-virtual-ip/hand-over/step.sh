@@ -28,7 +28,7 @@ run on=oldmaster-2 within=120 note='oldmaster-2: if the machine holds the addres
 run on=oldmaster-3 within=120 note='oldmaster-3: if the machine holds the address, close its connections and release the address' \
   -- handover_stop_holder balancer_retire
 
-verify on=workstation within=60 every=5 note='Exactly one machine holds the address, and it is a candidate that stays' \
+verify on=workstation within=60 every=5 note='Exactly one machine holds the address, and it is a remaining candidate' \
   -- vip_assert_holder oldmaster-1,oldmaster-2,oldmaster-3,master-1,master-2,master-3 master-1,master-2,master-3
 verify on=workstation within=90 every=5 note='The API responds at the virtual IP' \
   -- api_assert_ready https://10.200.20.241:443
@@ -46,7 +46,7 @@ rollback on=oldmaster-2 within=120 note='oldmaster-2: start nginx before the add
 rollback on=oldmaster-3 within=120 note='oldmaster-3: start nginx before the address comes back' \
   -- balancer_undo_retire
 rollback on=workstation within=240 \
-  note='If a candidate that this step stopped held the address: release it on the candidates that stay, and let that one take it' \
+  note='If a candidate that this step stopped held the address: release it on the remaining candidates, and let that one take it' \
   -- handover_return oldmaster-1,oldmaster-2,oldmaster-3 master-3,master-2,master-1
 rollback on=oldmaster-1 within=120 note='oldmaster-1: make it a candidate again' \
   -- handover_restore_candidate balancer_undo_retire
@@ -54,7 +54,7 @@ rollback on=oldmaster-2 within=120 note='oldmaster-2: make it a candidate again'
   -- handover_restore_candidate balancer_undo_retire
 rollback on=oldmaster-3 within=120 note='oldmaster-3: make it a candidate again' \
   -- handover_restore_candidate balancer_undo_retire
-rollback on=workstation within=120 note='Start nginx and keepalived again on the candidates that stay' \
+rollback on=workstation within=120 note='Start nginx and keepalived again on the remaining candidates' \
   -- handover_finish_rollback master-1,master-2,master-3
 }
 # shellcheck source=/dev/null

@@ -6,7 +6,7 @@ step 65-repoint-clients/node-2
 title 'Point the kubelet of node-2 at https://10.200.20.241:443'
 setting PLAN_API_SERVER https://10.200.20.101:6443
 
-precondition on=node-2 within=60 every=5 note='It reaches the API at the new address, and the certificate is trusted' \
+precondition on=node-2 within=60 every=5 note='The machine reaches the API at the new address, and the certificate is trusted' \
   -- api_assert_responds https://10.200.20.241:443 /etc/kubernetes/pki/ca.crt
 
 run on=node-2 within=180 note='Back up the kubelet'\''s kubeconfigs, change the address in them, and restart the kubelet' \

@@ -7,16 +7,16 @@ title 'Demote oldmaster-3 to worker'
 asks 'This step removes a member, a node or data. It can be rolled back until the next step begins.'
 setting PLAN_API_SERVER https://10.200.20.101:6443
 
-precondition on=workstation within=60 every=5 note='The API is available without it' \
+precondition on=workstation within=60 every=5 note='The API is available without oldmaster-3' \
   -- api_assert_ready https://10.200.20.101:6443
 precondition on=oldmaster-3 within=60 every=5 note='keepalived does not run on it' \
   -- keepalived_assert_stopped
-precondition on=oldmaster-3 within=60 every=5 note='It reaches the API at its endpoint' \
+precondition on=oldmaster-3 within=60 every=5 note='The machine reaches the API at its endpoint' \
   -- api_assert_responds https://10.200.20.241:443 /etc/kubernetes/pki/ca.crt
 
 run on=workstation within=120 note='Back up its configuration to the workstation; the machine itself must not keep the keys' \
   -- control_plane_backup_for_demotion oldmaster-3
-run on=oldmaster-3 within=180 note='Point its kubelet at the endpoint of the API' \
+run on=oldmaster-3 within=180 note='Point its kubelet at the API endpoint' \
   -- kubelet_set_server https://10.200.20.241:443
 run on=oldmaster-3 within=180 note='Delete the static pod manifests, then the keys of the cluster' \
   -- control_plane_remove

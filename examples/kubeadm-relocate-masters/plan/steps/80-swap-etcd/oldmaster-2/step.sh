@@ -12,16 +12,16 @@ precondition on=master-1 within=60 every=5 note='All other members are voters an
 
 run on=master-1 within=600 note='Take a snapshot before the change' \
   -- etcd_snapshot
-run on=master-1 within=240 note='Move the leader to a member that stays, if necessary' \
+run on=master-1 within=240 note='Move the leader to a remaining member, if necessary' \
   -- etcd_move_leader oldmaster-2 oldmaster-3,master-1,master-2,master-3 master-1
-run on=master-1 within=300 note='Remove the member' \
+run on=master-1 within=300 note='Remove the member from etcd' \
   -- etcd_remove_member oldmaster-2 oldmaster-3,master-1,master-2,master-3
 run on=master-1 within=60 every=5 note='The other members work without it and accept writes' \
   -- etcd_assert_writable oldmaster-3,master-1,master-2,master-3
 run on=oldmaster-2 within=120 note='Stop and disable etcd there, and delete its data' \
   -- etcd_uninstall oldmaster-3,master-1,master-2,master-3
 
-verify on=master-1 within=60 every=5 note='It is not a member any more' \
+verify on=master-1 within=60 every=5 note='The machine is not an etcd member any more' \
   -- etcd_assert_not_member oldmaster-2 oldmaster-3,master-1,master-2,master-3
 verify on=master-1 within=120 every=5 note='The other members are healthy voters and accept writes' \
   -- etcd_assert_writable oldmaster-3,master-1,master-2,master-3

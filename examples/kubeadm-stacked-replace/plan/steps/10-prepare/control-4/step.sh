@@ -6,7 +6,7 @@ step 10-prepare/control-4
 title 'Prepare control-4'
 setting PLAN_API_SERVER https://10.40.0.12:6443
 
-precondition on=workstation within=30 note='Its clock agrees with the workstation'\''s' \
+precondition on=workstation within=30 note='The clocks of control-4 and the workstation differ by at most 2 s' \
   -- assert_clock control-4
 precondition on=control-4 within=120 note='keepalived is installed, recent enough and not in use' \
   -- keepalived_assert_unused
@@ -20,22 +20,22 @@ precondition on=control-4 within=60 note='kubelet, kubeadm and the container run
   -- kubeadm_assert_can_be_node
 precondition on=control-4 within=60 note='The host name of the API resolves to the virtual IP' \
   -- assert_resolves api.shop.example 10.40.0.100
-precondition on=control-4 within=60 note='kubeadm has the cluster'\''s release, the ports are free, and all files that the API server needs are there' \
+precondition on=control-4 within=60 note='kubeadm has the cluster'\''s release, the ports are free, and all files that the API server needs exist' \
   -- control_plane_assert_possible
-precondition on=control-4 within=60 note='All mounted file systems are mounted again after a reboot' \
+precondition on=control-4 within=60 note='/etc/fstab is valid, and the file system for the data of etcd is mounted again after a reboot' \
   -- control_plane_assert_mounts
-precondition on=control-4 within=120 note='It has no etcd data, its etcd ports are free, and it reaches every control plane' \
+precondition on=control-4 within=120 note='The machine has no etcd data, its etcd ports are free, and it reaches every control plane' \
   -- stacked_assert_possible control-1,control-2,control-3
-precondition on=control-1 within=60 note='No firewall keeps control-1 from its etcd ports' \
+precondition on=control-1 within=60 note='No firewall blocks connections from control-1 to the etcd ports of control-4' \
   -- stacked_assert_not_filtered control-4
-precondition on=control-2 within=60 note='No firewall keeps control-2 from its etcd ports' \
+precondition on=control-2 within=60 note='No firewall blocks connections from control-2 to the etcd ports of control-4' \
   -- stacked_assert_not_filtered control-4
-precondition on=control-3 within=60 note='No firewall keeps control-3 from its etcd ports' \
+precondition on=control-3 within=60 note='No firewall blocks connections from control-3 to the etcd ports of control-4' \
   -- stacked_assert_not_filtered control-4
 
 run on=workstation within=120 note='Copy hosts to control-4' \
   -- install_file hosts control-4 /etc/hosts.replank root:root 0644
-run on=control-4 within=120 note='Write the names to /etc/hosts, as one block that can be replaced' \
+run on=control-4 within=120 note='Write the names of the machines to /etc/hosts, as one block that can be replaced' \
   -- hosts_write_block /etc/hosts.replank
 run on=control-4 within=120 note='Back up the previous configuration of keepalived, including its password' \
   -- keepalived_backup

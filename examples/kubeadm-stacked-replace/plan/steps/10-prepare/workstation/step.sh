@@ -10,7 +10,7 @@ precondition on=workstation within=120 note='The files of the plan are unchanged
   -- workstation_assert_plan_unchanged
 precondition on=workstation within=60 note='This release of kubectl supports the options that the plan uses' \
   -- workstation_assert_kubectl
-precondition on=workstation within=1800 note='ssh and sudo work on every machine, and it has its address' \
+precondition on=workstation within=1800 note='ssh and sudo work on every machine, and each has the address from the spec' \
   -- workstation_assert_machines
 precondition on=workstation within=60 every=5 note='The nodes of the cluster are those in the spec, and all are Ready' \
   -- workstation_assert_nodes
@@ -24,9 +24,9 @@ precondition on=workstation within=60 note='The control plane of control-2 runs 
   -- control_plane_assert_flags control-2
 precondition on=workstation within=60 note='The control plane of control-3 runs with the flags of the spec, and no others' \
   -- control_plane_assert_flags control-3
-precondition on=workstation within=60 every=5 note='The cluster sends new nodes to https://api.shop.example:8443' \
+precondition on=workstation within=60 every=5 note='cluster-info directs new nodes to https://api.shop.example:8443' \
   -- kubeadm_assert_cluster_info https://api.shop.example:8443
-precondition on=workstation within=1800 note='No kubeconfig of the workstation, of kube-proxy or of a node names a control plane that leaves' \
+precondition on=workstation within=1800 note='No kubeconfig of the workstation, of kube-proxy or of a node names a control plane that will be removed' \
   -- kubeadm_assert_no_clients control-1
 precondition on=control-1 within=60 note='etcd on control-1 runs with the data directory and the flags of the cluster'\''s configuration' \
   -- stacked_assert_member_flags
@@ -49,7 +49,7 @@ run on=control-3 within=120 note='control-3: copy etcdctl out of the pod, unless
 verify on=workstation within=60 every=5 note='The API responds' \
   -- api_assert_ready https://10.40.0.12:6443
 
-rollback on=workstation within=120 note='Nothing in the cluster was changed; the record may stay' \
+rollback on=workstation within=120 note='Nothing in the cluster was changed; the record is kept' \
   -- nothing_to_undo
 }
 # shellcheck source=/dev/null

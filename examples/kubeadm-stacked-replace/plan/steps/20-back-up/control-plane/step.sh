@@ -28,7 +28,7 @@ verify on=workstation within=120 note='The backup of control-2 can be read' \
 verify on=workstation within=120 note='The backup of control-3 can be read' \
   -- control_plane_assert_backup control-3
 
-rollback on=workstation within=120 note='The cluster was not changed; the copies may stay' \
+rollback on=workstation within=120 note='The cluster was not changed; the backups are kept' \
   -- nothing_to_undo
 }
 # shellcheck source=/dev/null

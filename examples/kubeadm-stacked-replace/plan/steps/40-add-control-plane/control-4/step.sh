@@ -8,7 +8,7 @@ setting PLAN_API_SERVER https://10.40.0.12:6443
 
 precondition on=control-2 within=60 every=5 note='All other members are voters and healthy' \
   -- etcd_assert_healthy control-1,control-2,control-3 control-4
-precondition on=control-4 within=60 every=5 note='It is not part of a cluster yet, and reaches the API at https://api.shop.example:8443' \
+precondition on=control-4 within=60 every=5 note='The machine is not part of a cluster yet, and reaches the API at https://api.shop.example:8443' \
   -- stacked_assert_can_join
 
 run on=workstation within=1800 note='If an earlier attempt has failed: remove its member and its node, and reset the machine' \
@@ -21,7 +21,7 @@ run on=workstation within=120 note='Copy the CA certificates and keys and the se
   -- control_plane_copy_keys control-2 control-4 etcd/ca.crt etcd/ca.key
 run on=workstation within=1800 note='Join as a control plane; if that fails, remove a member that has not become a running voter' \
   -- stacked_join control-4 control-2 control-2 control-1,control-2,control-3
-run on=workstation within=60 every=5 note='Delete the token of the join' \
+run on=workstation within=60 every=5 note='Delete the bootstrap token of the join' \
   -- kubeadm_revoke_token control-4
 run on=control-4 within=120 every=5 note='Copy etcdctl out of its pod, for later steps' \
   -- stacked_copy_etcdctl
@@ -32,12 +32,12 @@ verify on=workstation within=300 every=5 note='Its own API server is ready' \
   -- api_assert_ready https://10.40.0.14:6443
 verify on=workstation within=300 every=2 note='The node has registered, and is Ready' \
   -- node_wait_ready control-4
-verify on=workstation within=240 every=60 note='A pod with the pod network runs on it; the pod is deleted again' \
+verify on=workstation within=240 every=60 note='A test pod starts on the node and gets a pod IP; it is deleted again' \
   -- node_assert_pod_starts control-4
 
 rollback on=workstation within=1800 note='Drain the node, remove its member from etcd, reset the machine, and delete the Node object' \
   -- stacked_undo_join control-4 control-2 control-1,control-2,control-3
-rollback on=workstation within=60 every=5 note='Delete the token of the join' \
+rollback on=workstation within=60 every=5 note='Delete the bootstrap token of the join' \
   -- kubeadm_revoke_token control-4
 }
 # shellcheck source=/dev/null

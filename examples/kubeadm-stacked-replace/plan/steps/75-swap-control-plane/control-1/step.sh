@@ -10,16 +10,16 @@ setting PLAN_API_SERVER https://10.40.0.12:6443
 
 precondition on=control-2 within=60 every=5 note='All other members are voters and healthy' \
   -- etcd_assert_healthy control-2,control-3,control-4 control-1
-precondition on=workstation within=60 every=5 note='The API is available without it' \
+precondition on=workstation within=60 every=5 note='The API is available without control-1' \
   -- api_assert_ready https://10.40.0.12:6443
 precondition on=workstation within=60 every=5 note='The other nodes have room for its pods' \
   -- node_assert_capacity control-1 control-1
-precondition on=workstation within=60 every=5 note='No volume is bound to it' \
+precondition on=workstation within=60 every=5 note='No local PersistentVolume is bound to the node' \
   -- node_assert_no_volumes control-1
 
-run on=workstation within=300 every=5 note='Cordon the nodes that leave' \
+run on=workstation within=300 every=5 note='Cordon the nodes that will be removed' \
   -- node_cordon control-1
-run on=workstation within=120 every=5 note='Save how many Ready pods its workloads have' \
+run on=workstation within=120 every=5 note='Record how many Ready pods the workloads on the node have' \
   -- node_save_workloads control-1
 run on=workstation within=960 note='Drain the node' \
   -- node_drain control-1

@@ -6,18 +6,18 @@ step 10-prepare/worker-3
 title 'Prepare worker-3'
 setting PLAN_API_SERVER https://api.shop.example:6443
 
-precondition on=workstation within=30 note='Its clock agrees with the workstation'\''s' \
+precondition on=workstation within=30 note='The clocks of worker-3 and the workstation differ by at most 2 s' \
   -- assert_clock worker-3
 precondition on=workstation within=60 every=5 note='The cluster has no node of this name' \
   -- node_assert_absent worker-3
 precondition on=worker-3 within=60 note='kubelet, kubeadm and the container runtime are ready, and there are no leftovers of an older cluster' \
   -- kubeadm_assert_can_be_node
-precondition on=worker-3 within=30 every=5 note='It reaches the API at https://api.shop.example:6443' \
+precondition on=worker-3 within=30 every=5 note='The machine reaches the API at https://api.shop.example:6443' \
   -- api_assert_responds https://api.shop.example:6443
 
 run on=workstation within=120 note='Copy hosts to worker-3' \
   -- install_file hosts worker-3 /etc/hosts.replank root:root 0644
-run on=worker-3 within=120 note='Write the names to /etc/hosts, as one block that can be replaced' \
+run on=worker-3 within=120 note='Write the names of the machines to /etc/hosts, as one block that can be replaced' \
   -- hosts_write_block /etc/hosts.replank
 
 verify on=worker-3 within=120 note='Its name resolves to its address' \

@@ -10,13 +10,13 @@ precondition on=workstation within=120 note='The files of the plan are unchanged
   -- workstation_assert_plan_unchanged
 precondition on=workstation within=60 note='This release of kubectl supports the options that the plan uses' \
   -- workstation_assert_kubectl
-precondition on=workstation within=1800 note='ssh and sudo work on every machine, and it has its address' \
+precondition on=workstation within=1800 note='ssh and sudo work on every machine, and each has the address from the spec' \
   -- workstation_assert_machines
 precondition on=workstation within=60 every=5 note='The nodes of the cluster are those in the spec, and all are Ready' \
   -- workstation_assert_nodes
 precondition on=workstation within=60 every=5 note='The control planes are those in the spec, and run v1.33.5' \
   -- kubeadm_assert_control_planes control-1,control-2,control-3
-precondition on=workstation within=60 every=5 note='The cluster sends new nodes to https://api.shop.example:6443' \
+precondition on=workstation within=60 every=5 note='cluster-info directs new nodes to https://api.shop.example:6443' \
   -- kubeadm_assert_cluster_info https://api.shop.example:6443
 precondition on=workstation within=60 every=5 note='The cluster'\''s configuration agrees with the spec on etcd and the directory of certificates' \
   -- kubeadm_assert_layout stacked
@@ -29,7 +29,7 @@ run on=workstation within=1800 note='Create the backup directory of this run on 
 verify on=workstation within=60 every=5 note='The API responds' \
   -- api_assert_ready https://api.shop.example:6443
 
-rollback on=workstation within=120 note='Nothing in the cluster was changed; the record may stay' \
+rollback on=workstation within=120 note='Nothing in the cluster was changed; the record is kept' \
   -- nothing_to_undo
 }
 # shellcheck source=/dev/null

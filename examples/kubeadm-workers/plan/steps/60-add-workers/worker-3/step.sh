@@ -6,26 +6,26 @@ step 60-add-workers/worker-3
 title 'Add worker-3 as a worker'
 setting PLAN_API_SERVER https://api.shop.example:6443
 
-precondition on=worker-3 within=60 every=5 note='It reaches the API at this address' \
+precondition on=worker-3 within=60 every=5 note='The machine reaches the API at the join address' \
   -- api_assert_responds https://api.shop.example:6443
 
 run on=workstation within=120 note='Copy join.yaml to worker-3' \
   -- install_file join.yaml worker-3 /etc/kubernetes/replank/join.yaml root:root 0600
 run on=workstation within=600 note='Join the cluster' \
   -- kubeadm_join worker-3 control-1
-run on=workstation within=60 every=5 note='Delete the token of the join' \
+run on=workstation within=60 every=5 note='Delete the bootstrap token of the join' \
   -- kubeadm_revoke_token worker-3
 
 verify on=workstation within=300 every=2 note='The node has registered, and is Ready' \
   -- node_wait_ready worker-3
-verify on=workstation within=240 every=60 note='A pod with the pod network runs on it; the pod is deleted again' \
+verify on=workstation within=240 every=60 note='A test pod starts on the node and gets a pod IP; it is deleted again' \
   -- node_assert_pod_starts worker-3
 
 rollback on=worker-3 within=300 note='Reset the machine' \
   -- kubeadm_undo_join
 rollback on=workstation within=120 every=5 note='Delete the Node object' \
   -- node_delete worker-3
-rollback on=workstation within=60 every=5 note='Delete the token of the join' \
+rollback on=workstation within=60 every=5 note='Delete the bootstrap token of the join' \
   -- kubeadm_revoke_token worker-3
 }
 # shellcheck source=/dev/null

@@ -8,18 +8,18 @@ asks 'This step cannot be rolled back. kubeadm keeps no copy of what it resets. 
 'target lists it.'
 setting PLAN_API_SERVER https://api.shop.example:6443
 
-precondition on=workstation within=60 every=5 note='The API is available without it' \
+precondition on=workstation within=60 every=5 note='The API is available without worker-1' \
   -- api_assert_ready https://api.shop.example:6443
 precondition on=workstation within=60 every=5 note='The other nodes have room for its pods' \
   -- node_assert_capacity worker-1 worker-1
-precondition on=workstation within=60 every=5 note='No volume is bound to it' \
+precondition on=workstation within=60 every=5 note='No local PersistentVolume is bound to the node' \
   -- node_assert_no_volumes worker-1
-precondition on=worker-1 within=60 note='It runs no part of the control plane, and does not have the address of the API' \
+precondition on=worker-1 within=60 note='The machine runs no part of the control plane, and does not have the address of the API' \
   -- kubeadm_assert_only_worker api.shop.example
 
-run on=workstation within=300 every=5 note='Cordon the nodes that leave' \
+run on=workstation within=300 every=5 note='Cordon the nodes that will be removed' \
   -- node_cordon worker-1
-run on=workstation within=120 every=5 note='Save how many Ready pods its workloads have' \
+run on=workstation within=120 every=5 note='Record how many Ready pods the workloads on the node have' \
   -- node_save_workloads worker-1
 run on=workstation within=960 note='Drain the node' \
   -- node_drain worker-1

@@ -16,7 +16,7 @@ run on=workstation within=120 note='Back up the operator'\''s objects' \
 verify on=workstation within=120 note='Both copies contain what a restore needs' \
   -- kubean_assert_backups centos-master1
 
-rollback on=workstation within=120 note='The cluster was not changed; the copies may stay' \
+rollback on=workstation within=120 note='The cluster was not changed; the backups are kept' \
   -- nothing_to_undo
 }
 # shellcheck source=/dev/null

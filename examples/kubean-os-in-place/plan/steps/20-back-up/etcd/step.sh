@@ -10,13 +10,13 @@ precondition on=centos-master1 within=60 every=5 note='The members are those of 
 
 run on=centos-master1 within=600 note='Take the snapshot and verify it' \
   -- etcd_back_up
-run on=workstation within=600 note='Copy it to the workstation' \
+run on=workstation within=600 note='Copy the backup to the workstation' \
   -- etcd_fetch_snapshot centos-master1
 
-verify on=workstation within=300 note='Both copies are identical' \
+verify on=workstation within=300 note='The backup on the workstation has the same checksum as the original' \
   -- etcd_assert_snapshot_fetched centos-master1
 
-rollback on=workstation within=120 note='The cluster was not changed; the copies may stay' \
+rollback on=workstation within=120 note='The cluster was not changed; the backups are kept' \
   -- nothing_to_undo
 }
 # shellcheck source=/dev/null

@@ -11,10 +11,10 @@ precondition on=workstation within=60 every=5 note='No other operation is runnin
 run on=workstation within=120 note='Back up the current inventory, then replace it with that of this step' \
   -- kubean_apply hosts.yml
 
-verify on=workstation within=60 every=5 note='The new order is in effect' \
+verify on=workstation within=60 every=5 note='The inventory of the operator has the new order' \
   -- kubean_assert_order
 
-rollback on=workstation within=120 note='Restore the previous order' \
+rollback on=workstation within=120 note='Restore the previous inventory' \
   -- kubean_restore hosts.yml
 }
 # shellcheck source=/dev/null

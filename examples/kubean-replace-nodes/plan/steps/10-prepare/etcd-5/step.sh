@@ -6,7 +6,7 @@ step 10-prepare/etcd-5
 title 'Check etcd-5'
 setting PLAN_API_SERVER https://10.8.0.13:6443
 
-precondition on=etcd-5 within=120 note='It is the machine of the plan' \
+precondition on=etcd-5 within=120 note='The machine has the address from the spec' \
   -- assert_host etcd-5
 
 run on=etcd-5 within=120 note='Record the settings that kubespray will change when it joins; nothing is changed now' \
@@ -14,13 +14,13 @@ run on=etcd-5 within=120 note='Record the settings that kubespray will change wh
 
 verify on=workstation within=60 every=5 note='The cluster has no node with its name or address' \
   -- node_assert_unknown etcd-5
-verify on=etcd-5 within=120 note='It runs rocky-9' \
+verify on=etcd-5 within=120 note='The machine runs rocky-9' \
   -- kubespray_assert_system is rocky 9
-verify on=etcd-5 within=120 note='It has Python, and enough disk space' \
+verify on=etcd-5 within=120 note='The machine has Python, and enough disk space' \
   -- kubespray_assert_requirements
-verify on=etcd-5 within=120 note='It has no leftovers of another cluster' \
+verify on=etcd-5 within=120 note='The machine has no leftovers of another cluster' \
   -- kubespray_assert_no_cluster
-verify on=workstation within=30 note='Its clock agrees with the workstation'\''s clock' \
+verify on=workstation within=30 note='The clocks of etcd-5 and the workstation differ by at most 2 s' \
   -- assert_clock etcd-5
 
 rollback on=workstation within=120 note='Nothing was changed' \

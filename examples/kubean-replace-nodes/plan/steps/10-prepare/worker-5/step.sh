@@ -6,7 +6,7 @@ step 10-prepare/worker-5
 title 'Check worker-5'
 setting PLAN_API_SERVER https://10.8.0.13:6443
 
-precondition on=worker-5 within=120 note='It is the machine of the plan' \
+precondition on=worker-5 within=120 note='The machine has the address from the spec' \
   -- assert_host worker-5
 
 run on=worker-5 within=120 note='Record the settings that kubespray will change when it joins; nothing is changed now' \
@@ -14,15 +14,15 @@ run on=worker-5 within=120 note='Record the settings that kubespray will change 
 
 verify on=workstation within=60 every=5 note='The cluster has no node with its name or address' \
   -- node_assert_unknown worker-5
-verify on=worker-5 within=120 note='It runs rocky-9' \
+verify on=worker-5 within=120 note='The machine runs rocky-9' \
   -- kubespray_assert_system is rocky 9
-verify on=worker-5 within=120 note='It has Python, and enough disk space' \
+verify on=worker-5 within=120 note='The machine has Python, and enough disk space' \
   -- kubespray_assert_requirements
-verify on=worker-5 within=120 note='It has no leftovers of another cluster' \
+verify on=worker-5 within=120 note='The machine has no leftovers of another cluster' \
   -- kubespray_assert_no_cluster
-verify on=worker-5 within=120 note='It runs no nginx service' \
+verify on=worker-5 within=120 note='The machine runs no nginx service' \
   -- kubespray_assert_no_nginx
-verify on=workstation within=30 note='Its clock agrees with the workstation'\''s clock' \
+verify on=workstation within=30 note='The clocks of worker-5 and the workstation differ by at most 2 s' \
   -- assert_clock worker-5
 
 rollback on=workstation within=120 note='Nothing was changed' \

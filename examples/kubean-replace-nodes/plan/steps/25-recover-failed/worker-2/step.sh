@@ -9,7 +9,7 @@ setting PLAN_API_SERVER https://10.8.0.13:6443
 
 precondition on=workstation within=60 every=5 note='No other operation is running, and the inventory is unchanged since the plan wrote it' \
   -- kubean_assert_idle new-racks-25-worker-2 own
-precondition on=workstation within=60 every=5 note='The API is available without it' \
+precondition on=workstation within=60 every=5 note='The API is available without worker-2' \
   -- api_assert_ready https://10.8.0.13:6443
 precondition on=etcd-3 within=60 every=5 note='All other etcd members are healthy voters' \
   -- etcd_assert_healthy etcd-1,etcd-2,etcd-3 worker-2
@@ -19,9 +19,9 @@ precondition on=workstation within=301 every=10 note='Every machine of the inven
   -- workstation_assert_machines
 precondition on=workstation within=900 every=15 note='No more pods are Pending than before the first removal' \
   -- kubespray_assert_no_more_pending_pods
-precondition on=workstation within=120 every=5 note='It is off: nothing responds at its address, and its node is not Ready' \
+precondition on=workstation within=120 every=5 note='The machine is off: nothing responds at its address, and its node is not Ready' \
   -- kubespray_assert_off worker-2
-precondition on=workstation within=60 every=5 note='No volume is bound to it' \
+precondition on=workstation within=60 every=5 note='No local PersistentVolume is bound to the node' \
   -- node_assert_no_volumes worker-2
 
 run on=master-1 within=120 every=5 note='Point the kubeconfigs on master-1 at its own API server, if they name another machine' \

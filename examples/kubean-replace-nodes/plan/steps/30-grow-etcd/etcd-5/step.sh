@@ -16,7 +16,7 @@ precondition on=etcd-3 within=60 every=5 note='All other etcd members are health
   -- etcd_assert_healthy etcd-1,etcd-2,etcd-3,etcd-4 etcd-5
 precondition on=workstation within=60 every=5 note='The API is available' \
   -- api_assert_ready https://10.8.0.13:6443
-precondition on=etcd-5 within=60 note='It responds, is the machine of the plan, and has Python' \
+precondition on=etcd-5 within=60 note='The machine responds, has the address from the spec, and has Python' \
   -- kubespray_assert_python
 
 run on=etcd-3 within=600 every=10 note='Take a snapshot of etcd before the change' \

@@ -16,7 +16,7 @@ precondition on=etcd-3 within=60 every=5 note='All other etcd members are health
   -- etcd_assert_healthy etcd-1,etcd-2,etcd-3,etcd-4,etcd-5 worker-4
 precondition on=workstation within=60 every=5 note='The API is available' \
   -- api_assert_ready https://10.8.0.13:6443
-precondition on=worker-4 within=60 note='It responds, is the machine of the plan, and has Python' \
+precondition on=worker-4 within=60 note='The machine responds, has the address from the spec, and has Python' \
   -- kubespray_assert_python
 
 run on=workstation within=600 note='Remove the leftovers of a failed join: because of them, kubespray would treat the machine as joined' \
@@ -32,7 +32,7 @@ verify on=workstation within=900 every=15 note='The node'\''s pods of DaemonSets
   -- kubespray_assert_daemonsets worker-4
 verify on=workstation within=300 every=2 note='The node has registered, and is Ready' \
   -- node_wait_ready worker-4
-verify on=workstation within=240 every=60 note='A pod with the pod network runs on it; the pod is deleted again' \
+verify on=workstation within=240 every=60 note='A test pod starts on the node and gets a pod IP; it is deleted again' \
   -- node_assert_pod_starts worker-4
 }
 # shellcheck source=/dev/null

@@ -9,7 +9,7 @@ setting PLAN_API_SERVER https://10.8.0.13:6443
 
 precondition on=workstation within=60 every=5 note='No other operation is running, and the inventory is unchanged since the plan wrote it' \
   -- kubean_assert_idle new-racks-70-worker-1 own
-precondition on=workstation within=60 every=5 note='The API is available without it' \
+precondition on=workstation within=60 every=5 note='The API is available without worker-1' \
   -- api_assert_ready https://10.8.0.13:6443
 precondition on=etcd-3 within=60 every=5 note='All other etcd members are healthy voters' \
   -- etcd_assert_healthy etcd-1,etcd-2,etcd-3,etcd-4,etcd-5 worker-1
@@ -21,16 +21,16 @@ precondition on=workstation within=900 every=15 note='No more pods are Pending t
   -- kubespray_assert_no_more_pending_pods
 precondition on=workstation within=60 every=5 note='The other nodes have room for its pods' \
   -- node_assert_capacity worker-1 worker-1
-precondition on=workstation within=60 every=5 note='It runs no bare pods (pods without a controller): kubespray would delete them for good' \
+precondition on=workstation within=60 every=5 note='The machine runs no bare pods (pods without a controller): kubespray would delete them permanently' \
   -- kubespray_assert_no_bare_pods worker-1
-precondition on=workstation within=60 every=5 note='No volume is bound to it' \
+precondition on=workstation within=60 every=5 note='No local PersistentVolume is bound to the node' \
   -- node_assert_no_volumes worker-1
-precondition on=worker-1 within=60 note='It runs no containers outside Kubernetes and no nginx service: the reset would delete them' \
+precondition on=worker-1 within=60 note='The machine runs no containers outside Kubernetes and no nginx service: the reset would delete them' \
   -- kubespray_assert_can_reset
 
 run on=workstation within=60 note='Record which pods are Pending before the first removal' \
   -- kubespray_save_pending_pods
-run on=workstation within=120 every=5 note='Save how many Ready pods its workloads have' \
+run on=workstation within=120 every=5 note='Record how many Ready pods the workloads on the node have' \
   -- node_save_workloads worker-1
 run on=workstation within=960 note='Drain the node' \
   -- node_drain worker-1

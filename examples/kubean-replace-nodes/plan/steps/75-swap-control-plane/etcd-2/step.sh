@@ -9,7 +9,7 @@ asks 'This step cannot be rolled back. The identity and the data of a removed et
 
 precondition on=workstation within=60 every=5 note='No other operation is running, and the inventory is unchanged since the plan wrote it' \
   -- kubean_assert_idle new-racks-75-etcd-2
-precondition on=workstation within=60 every=5 note='The API is available without it' \
+precondition on=workstation within=60 every=5 note='The API is available without etcd-2' \
   -- api_assert_ready https://10.8.0.13:6443
 precondition on=etcd-3 within=60 every=5 note='All other etcd members are healthy voters' \
   -- etcd_assert_healthy etcd-1,etcd-3,etcd-4,etcd-5 etcd-2
@@ -17,17 +17,17 @@ precondition on=workstation within=120 note='There is a backup from the last 24 
   -- kubean_assert_recent_backup etcd-3
 precondition on=workstation within=301 every=10 note='Every machine of the inventory responds: one that does not would stop every playbook' \
   -- workstation_assert_machines
-precondition on=etcd-2 within=60 note='It runs no containers outside Kubernetes and no nginx service: the reset would delete them' \
+precondition on=etcd-2 within=60 note='The machine runs no containers outside Kubernetes and no nginx service: the reset would delete them' \
   -- kubespray_assert_can_reset
 
 run on=etcd-3 within=600 every=10 note='Take a snapshot of etcd before the change' \
   -- etcd_snapshot
-run on=etcd-3 within=240 note='If it is the etcd leader, move the leader to a member that stays' \
+run on=etcd-3 within=240 note='If it is the etcd leader, move the leader to a remaining member' \
   -- etcd_move_leader etcd-2 etcd-1,etcd-3,etcd-4,etcd-5 etcd-5
 run on=workstation within=7320 note='Run the operation that removes it, and wait until it finishes' \
   -- kubean_operate new-racks-75-etcd-2 7200
 
-verify on=etcd-3 within=120 every=5 note='It is not an etcd member any more' \
+verify on=etcd-3 within=120 every=5 note='The machine is not an etcd member any more' \
   -- etcd_assert_not_member etcd-2 etcd-1,etcd-3,etcd-4,etcd-5
 verify on=etcd-3 within=120 every=5 note='The other etcd members are healthy voters and accept writes' \
   -- etcd_assert_writable etcd-1,etcd-3,etcd-4,etcd-5

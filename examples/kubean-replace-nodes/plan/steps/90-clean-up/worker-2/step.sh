@@ -10,7 +10,7 @@ setting PLAN_API_SERVER https://10.8.0.13:6443
 precondition on=workstation within=60 every=5 note='The Node object is gone' \
   -- node_assert_absent worker-2
 
-run on=workstation within=120 note='It is still off; wipe its disk before it is used again' \
+run on=workstation within=120 note='The machine is still off; wipe its disk before it is used again' \
   -- fence_assert_silent worker-2
 
 verify on=workstation within=60 every=5 note='The cluster has no node of this name' \

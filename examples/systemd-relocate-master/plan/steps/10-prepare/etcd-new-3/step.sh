@@ -5,7 +5,7 @@ commands() {
 step 10-prepare/etcd-new-3
 title 'Prepare etcd-new-3'
 
-precondition on=workstation within=30 note='Its clock agrees with the workstation'\''s' \
+precondition on=workstation within=30 note='The clocks of etcd-new-3 and the workstation differ by at most 2 s' \
   -- assert_clock etcd-new-3
 precondition on=etcd-old-1 within=120 every=5 note='etcd-new-3 is not an etcd member' \
   -- etcd_assert_not_member etcd-new-3 etcd-old-1,etcd-old-2,etcd-old-3
@@ -18,14 +18,14 @@ precondition on=workstation within=120 note='No other service on etcd-new-3 uses
 
 run on=workstation within=120 note='Copy hosts to etcd-new-3' \
   -- install_file hosts etcd-new-3 /etc/hosts.replank root:root 0644
-run on=etcd-new-3 within=120 note='Write the names to /etc/hosts, as one block that can be replaced' \
+run on=etcd-new-3 within=120 note='Write the names of the machines to /etc/hosts, as one block that can be replaced' \
   -- hosts_write_block /etc/hosts.replank
 run on=workstation within=300 note='Copy the cluster'\''s own etcd and etcdctl' \
   -- etcd_copy_programs etcd-old-1 etcd-new-3 etcd etcdctl
 
 verify on=etcd-new-3 within=120 note='Its name resolves to its address' \
   -- assert_resolves etcd-new-3 10.17.33.23
-verify on=workstation within=120 every=5 note='The version is the same as the cluster'\''s' \
+verify on=workstation within=120 every=5 note='The installed version of etcd is that of the cluster' \
   -- etcd_assert_same_version etcd-old-1 etcd-new-3 2.2.0 etcd --version
 
 rollback on=etcd-new-3 within=120 note='Remove the block from /etc/hosts' \

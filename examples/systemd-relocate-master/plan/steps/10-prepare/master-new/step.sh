@@ -5,7 +5,7 @@ commands() {
 step 10-prepare/master-new
 title 'Prepare master-new'
 
-precondition on=workstation within=30 note='Its clock agrees with the workstation'\''s' \
+precondition on=workstation within=30 note='The clocks of master-new and the workstation differ by at most 2 s' \
   -- assert_clock master-new
 precondition on=master-new within=120 note='No control plane runs here' \
   -- units_assert_stopped kube-apiserver kube-controller kube-scheduler kube-proxy flanneld
@@ -25,12 +25,12 @@ precondition on=master-old within=120 note='The unit files on master-old can be 
   -- units_assert_movable kube-apiserver kube-controller kube-scheduler kube-proxy flanneld
 precondition on=master-old within=60 note='No other service on master-old requires the units that will be stopped there permanently' \
   -- units_assert_not_required kube-apiserver,kube-controller,kube-scheduler,kube-proxy,flanneld kube-controller kube-scheduler kube-apiserver
-precondition on=master-new within=120 every=5 note='It can reach etcd' \
+precondition on=master-new within=120 every=5 note='The machine can reach etcd' \
   -- binaries_assert_reach_etcd etcd-old-1,etcd-old-2,etcd-old-3
 
 run on=workstation within=120 note='Copy hosts to master-new' \
   -- install_file hosts master-new /etc/hosts.replank root:root 0644
-run on=master-new within=120 note='Write the names to /etc/hosts, as one block that can be replaced' \
+run on=master-new within=120 note='Write the names of the machines to /etc/hosts, as one block that can be replaced' \
   -- hosts_write_block /etc/hosts.replank
 run on=workstation within=900 note='Copy the programs from master-old' \
   -- binaries_copy master-old master-new 0755 /usr/sbin/domeos/k8s/current/kube-apiserver /usr/sbin/domeos/k8s/current/kube-controller-manager \

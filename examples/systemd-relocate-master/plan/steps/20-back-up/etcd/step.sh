@@ -23,15 +23,15 @@ precondition on=etcd-old-2 within=120 note='The data of etcd-old-2 is in the dir
 precondition on=etcd-old-3 within=120 note='The data of etcd-old-3 is in the directory from the spec, where it is backed up and later deleted' \
   -- etcd_assert_data_directory
 
-run on=etcd-old-1 within=900 note='Copy the data' \
+run on=etcd-old-1 within=900 note='Copy the data of etcd with `etcdctl backup`, and save all keys as JSON' \
   -- etcd2_back_up
-run on=workstation within=600 note='Copy it to the workstation' \
+run on=workstation within=600 note='Copy the backup to the workstation' \
   -- etcd_fetch_snapshot etcd-old-1 etcd-v2.tar.gz
 
-verify on=workstation within=300 note='Both copies are identical' \
+verify on=workstation within=300 note='The backup on the workstation has the same checksum as the original' \
   -- etcd_assert_snapshot_fetched etcd-old-1 etcd-v2.tar.gz
 
-rollback on=workstation within=120 note='Nothing in the cluster was changed; the copies may stay' \
+rollback on=workstation within=120 note='Nothing in the cluster was changed; the backups are kept' \
   -- nothing_to_undo
 }
 # shellcheck source=/dev/null

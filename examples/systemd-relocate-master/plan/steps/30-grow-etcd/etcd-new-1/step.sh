@@ -7,20 +7,20 @@ title 'Add etcd-new-1 to etcd'
 
 precondition on=etcd-old-1 within=60 every=5 note='All members are healthy voters, and no other membership change is in progress' \
   -- etcd2_assert_healthy etcd-old-1,etcd-old-2,etcd-old-3 etcd-new-1
-precondition on=etcd-new-1 within=120 note='The data directory is empty' \
+precondition on=etcd-new-1 within=120 note='The data directory of etcd is empty' \
   -- etcd_assert_can_start etcd
-precondition on=etcd-new-1 within=120 note='It can reach the peer port of every member' \
+precondition on=etcd-new-1 within=120 note='The machine can reach the peer port of every member' \
   -- assert_reaches_machines etcd-old-1,etcd-old-2,etcd-old-3 4010
 
 run on=etcd-old-1 within=600 note='Save all keys before the change' \
   -- etcd2_snapshot
-run on=etcd-new-1 within=120 note='Create the data directory' \
+run on=etcd-new-1 within=120 note='Create the data directory of etcd' \
   -- etcd_create_data_directory
 run on=workstation within=120 note='Copy etcd.service to etcd-new-1' \
   -- install_file etcd.service etcd-new-1 /etc/systemd/system/etcd.service root:root 0644
 run on=etcd-old-1 within=600 note='Register the new member with the cluster' \
   -- etcd_add_member etcd-new-1 etcd-old-1,etcd-old-2,etcd-old-3 domeosEtcd3
-run on=etcd-new-1 within=180 note='Start it at once: until it runs, it counts as a voter that is down' \
+run on=etcd-new-1 within=180 note='Start etcd at once: until it runs, it counts as a voter that is down' \
   -- etcd_service_start
 
 verify on=etcd-old-1 within=240 every=5 note='All members, including the new one, are healthy voters and receive a write' \
@@ -28,7 +28,7 @@ verify on=etcd-old-1 within=240 every=5 note='All members, including the new one
 
 rollback on=etcd-old-1 within=600 note='Remove the new member from the cluster' \
   -- etcd_remove_member etcd-new-1 etcd-old-1,etcd-old-2,etcd-old-3
-rollback on=etcd-old-1 within=120 every=5 note='The members are the same as before this step' \
+rollback on=etcd-old-1 within=120 every=5 note='etcd has the same members as before this step' \
   -- etcd2_assert_writable etcd-old-1,etcd-old-2,etcd-old-3
 rollback on=etcd-new-1 within=120 note='Remove what this step created on etcd-new-1' \
   -- etcd_undo_start etcd-old-1,etcd-old-2,etcd-old-3

@@ -10,7 +10,7 @@ precondition on=workstation within=60 every=5 note='The old API server responds,
   -- binaries_assert_can_hand_over master-old http://10.17.33.30:8080 kube-controller
 precondition on=master-new within=120 note='The new control plane is installed' \
   -- binaries_assert_installed 40-add-control-plane/master-new kube-apiserver kube-controller kube-scheduler kube-proxy flanneld
-precondition on=master-new within=180 every=5 note='It can reach etcd' \
+precondition on=master-new within=180 every=5 note='The machine can reach etcd' \
   -- binaries_assert_reach_etcd etcd-old-1,etcd-old-2,etcd-old-3,etcd-new-1,etcd-new-2,etcd-new-3
 
 run on=master-old within=600 note='Stop the control plane on master-old permanently: the controllers first, the API server last' \

@@ -9,7 +9,8 @@ setting PLAN_API_SERVER http://10.17.33.20:8080
 precondition on=workstation within=60 every=5 note='The API responds' \
   -- api_assert_ready http://10.17.33.20:8080
 
-run on=workstation within=510 note='On each node, 10 at a time: back up, change, restart and check; a node that fails is restored' \
+run on=workstation within=510 \
+  note='On each node, 10 at a time: back up the settings, change the addresses, restart the services and check them; a node that fails is restored' \
   -- binaries_repoint_nodes apply 10
 
 verify on=workstation within=600 note='Each of these nodes reports to the API server' \

@@ -6,10 +6,10 @@ step 66-start-controllers/master-new
 title 'Start the controller manager and the scheduler on master-new'
 setting PLAN_API_SERVER http://10.17.33.20:8080
 
-precondition on=workstation within=600 note='Every node is reporting now' \
+precondition on=workstation within=600 note='Every node sends a new status report to the API server' \
   -- binaries_wait_for_reports nodes status
 
-run on=master-new within=240 note='Start both, and enable them at boot' \
+run on=master-new within=240 note='Start the controller manager and the scheduler, and enable them at boot' \
   -- units_start kube-controller kube-scheduler
 
 verify on=workstation within=120 every=5 note='All nodes are Ready' \

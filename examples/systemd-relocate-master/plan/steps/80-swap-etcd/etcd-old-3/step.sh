@@ -12,16 +12,16 @@ precondition on=etcd-new-1 within=60 every=5 note='All other members are voters 
 
 run on=etcd-new-1 within=600 note='Save all keys before the change' \
   -- etcd2_snapshot
-run on=etcd-old-3 within=900 note='Restart it if it is the leader, so that another member becomes leader' \
+run on=etcd-old-3 within=900 note='Restart the etcd member if it is the leader, so that another member becomes leader' \
   -- etcd2_give_up_leadership etcd-old-3,etcd-new-1,etcd-new-2,etcd-new-3
-run on=etcd-new-1 within=600 note='Remove the member' \
+run on=etcd-new-1 within=600 note='Remove the member from etcd' \
   -- etcd_remove_member etcd-old-3 etcd-new-1,etcd-new-2,etcd-new-3
 run on=etcd-new-1 within=120 every=5 note='The other members work without it and accept writes' \
   -- etcd2_assert_writable etcd-new-1,etcd-new-2,etcd-new-3
 run on=etcd-old-3 within=180 note='Stop and disable etcd there, and delete its data' \
   -- etcd_uninstall etcd-new-1,etcd-new-2,etcd-new-3
 
-verify on=etcd-new-1 within=120 every=5 note='It is not a member any more' \
+verify on=etcd-new-1 within=120 every=5 note='The machine is not an etcd member any more' \
   -- etcd_assert_not_member etcd-old-3 etcd-new-1,etcd-new-2,etcd-new-3
 verify on=etcd-new-1 within=120 every=5 note='The other members are healthy voters and accept writes' \
   -- etcd2_assert_writable etcd-new-1,etcd-new-2,etcd-new-3

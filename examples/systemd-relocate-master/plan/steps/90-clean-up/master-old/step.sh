@@ -12,7 +12,7 @@ precondition on=master-old within=120 note='No component of the control plane ru
 
 run on=master-old within=240 note='Delete the disabled units' \
   -- units_delete_retired 52-hand-over-control-plane/master-new kube-apiserver kube-controller kube-scheduler kube-proxy flanneld
-run on=master-old within=120 note='List what stays on the machine' \
+run on=master-old within=120 note='List the units and files that are kept on the machine' \
   -- binaries_report_leftovers flanneld
 run on=master-old within=120 note='Remove the names of the cluster from /etc/hosts' \
   -- hosts_write_block

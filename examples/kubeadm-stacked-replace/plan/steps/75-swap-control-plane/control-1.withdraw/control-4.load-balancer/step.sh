@@ -5,10 +5,10 @@ commands() {
 step 75-swap-control-plane/control-1.withdraw/control-4.load-balancer
 title 'Point HAProxy on control-4 to control-2, control-3, control-4'
 
-precondition on=control-4 within=60 every=5 note='It reaches all API servers of the new list' \
+precondition on=control-4 within=60 every=5 note='The machine reaches all API servers of the new list' \
   -- api_assert_servers_respond control-2,control-3,control-4
 
-run on=control-4 within=120 note='Back up the current file' \
+run on=control-4 within=120 note='Back up the configuration file of HAProxy' \
   -- balancer_backup
 run on=workstation within=120 note='Copy haproxy.cfg to control-4' \
   -- install_file haproxy.cfg control-4 /etc/haproxy/haproxy.cfg root:root 0644
@@ -17,7 +17,7 @@ run on=control-4 within=60 note='Check the configuration, then reload HAProxy' \
 
 verify on=control-4 within=60 every=5 note='The API responds through this HAProxy' \
   -- api_assert_responds https://127.0.0.1:8443
-verify on=control-4 within=120 note='It forwards to these API servers, and to no others' \
+verify on=control-4 within=120 note='HAProxy forwards to the API servers of this step, and to no others' \
   -- balancer_assert_upstreams control-2,control-3,control-4
 
 rollback on=control-4 within=60 note='Restore the previous file, and reload HAProxy' \

@@ -20,7 +20,7 @@ run on=control-1 within=60 note='control-1: stop keepalived, unless the machine 
 run on=control-1 within=120 note='control-1: if the machine holds the address, close its connections and release the address' \
   -- handover_stop_holder balancer_retire
 
-verify on=workstation within=60 every=5 note='Exactly one machine holds the address, and it is a candidate that stays' \
+verify on=workstation within=60 every=5 note='Exactly one machine holds the address, and it is a remaining candidate' \
   -- vip_assert_holder control-1,control-2,control-3,control-4 control-2,control-3,control-4
 verify on=workstation within=90 every=5 note='The API responds at the virtual IP' \
   -- api_assert_ready https://10.40.0.100:8443 api.shop.example
@@ -30,11 +30,11 @@ verify on=control-1 within=180 every=5 note='control-1 forwards no traffic any m
 rollback on=control-1 within=120 note='control-1: start HAProxy before the address comes back' \
   -- balancer_undo_retire
 rollback on=workstation within=240 \
-  note='If a candidate that this step stopped held the address: release it on the candidates that stay, and let that one take it' \
+  note='If a candidate that this step stopped held the address: release it on the remaining candidates, and let that one take it' \
   -- handover_return control-1 control-4,control-3,control-2
 rollback on=control-1 within=120 note='control-1: make it a candidate again' \
   -- handover_restore_candidate balancer_undo_retire
-rollback on=workstation within=120 note='Start HAProxy and keepalived again on the candidates that stay' \
+rollback on=workstation within=120 note='Start HAProxy and keepalived again on the remaining candidates' \
   -- handover_finish_rollback control-2,control-3,control-4
 }
 # shellcheck source=/dev/null

@@ -16,7 +16,7 @@ precondition on=centos-master1 within=60 every=5 note='All other etcd members ar
   -- etcd_assert_healthy centos-master1,centos-master2,centos-master3 centos-worker1
 precondition on=workstation within=60 every=5 note='The API is available' \
   -- api_assert_ready https://10.6.1.11:6443
-precondition on=centos-worker1 within=60 note='It responds, is the machine of the plan, and has Python' \
+precondition on=centos-worker1 within=60 note='The machine responds, has the address from the spec, and has Python' \
   -- kubespray_assert_python
 
 run on=workstation within=600 note='Remove the leftovers of a failed join: because of them, kubespray would treat the machine as joined' \
@@ -28,13 +28,13 @@ run on=workstation within=300 note='Restore its labels and taints (annotations a
 
 verify on=workstation within=300 every=5 note='The node is Ready and schedulable, and runs the cluster'\''s Kubernetes release' \
   -- kubespray_assert_node centos-worker1 v1.27.5
-verify on=workstation within=120 every=5 note='It has all the labels and taints that it had before' \
+verify on=workstation within=120 every=5 note='The machine has all the labels and taints that it had before' \
   -- kubespray_assert_labels centos-worker1
 verify on=workstation within=900 every=15 note='The node'\''s pods of DaemonSets in kube-system are ready' \
   -- kubespray_assert_daemonsets centos-worker1
 verify on=workstation within=300 every=2 note='The node has registered, and is Ready' \
   -- node_wait_ready centos-worker1
-verify on=workstation within=240 every=60 note='A pod with the pod network runs on it; the pod is deleted again' \
+verify on=workstation within=240 every=60 note='A test pod starts on the node and gets a pod IP; it is deleted again' \
   -- node_assert_pod_starts centos-worker1
 }
 # shellcheck source=/dev/null

@@ -9,13 +9,13 @@ setting PLAN_API_SERVER https://10.6.1.11:6443
 
 precondition on=workstation within=60 every=5 note='No other operation is running, and the inventory is unchanged since the plan wrote it' \
   -- kubean_assert_idle centos-to-ubuntu-62-centos-worker1-remove
-precondition on=workstation within=60 every=5 note='The API is available without it' \
+precondition on=workstation within=60 every=5 note='The API is available without centos-worker1' \
   -- api_assert_ready https://10.6.1.11:6443
 precondition on=centos-master1 within=60 every=5 note='All other etcd members are healthy voters' \
   -- etcd_assert_healthy centos-master1,centos-master2,centos-master3 centos-worker1
 precondition on=workstation within=120 note='There is a backup from the last 24 hours' \
   -- kubean_assert_recent_backup centos-master1
-precondition on=centos-worker1 within=60 note='It still runs the operating system that is to be replaced' \
+precondition on=centos-worker1 within=60 note='The machine still runs the operating system that is to be replaced' \
   -- kubespray_assert_system is-not ubuntu 22.04
 precondition on=workstation within=300 every=10 note='Every machine of the inventory responds: one that does not would stop every playbook' \
   -- workstation_assert_machines
@@ -23,18 +23,18 @@ precondition on=workstation within=900 every=15 note='No more pods are Pending t
   -- kubespray_assert_no_more_pending_pods
 precondition on=workstation within=60 every=5 note='The other nodes have room for its pods' \
   -- node_assert_capacity centos-worker1 centos-worker1
-precondition on=workstation within=60 every=5 note='It runs no bare pods (pods without a controller): kubespray would delete them for good' \
+precondition on=workstation within=60 every=5 note='The machine runs no bare pods (pods without a controller): kubespray would delete them permanently' \
   -- kubespray_assert_no_bare_pods centos-worker1
-precondition on=workstation within=60 every=5 note='No volume is bound to it' \
+precondition on=workstation within=60 every=5 note='No local PersistentVolume is bound to the node' \
   -- node_assert_no_volumes centos-worker1
-precondition on=centos-worker1 within=60 note='It runs no containers outside Kubernetes and no nginx service: the reset would delete them' \
+precondition on=centos-worker1 within=60 note='The machine runs no containers outside Kubernetes and no nginx service: the reset would delete them' \
   -- kubespray_assert_can_reset
 
 run on=workstation within=60 note='Record which pods are Pending before the first removal' \
   -- kubespray_save_pending_pods
 run on=workstation within=60 note='Save its labels and taints (annotations are not saved: write down those that you need)' \
   -- kubespray_save_labels centos-worker1
-run on=workstation within=120 every=5 note='Save how many Ready pods its workloads have' \
+run on=workstation within=120 every=5 note='Record how many Ready pods the workloads on the node have' \
   -- node_save_workloads centos-worker1
 run on=workstation within=960 note='Drain the node' \
   -- node_drain centos-worker1

@@ -16,7 +16,7 @@ precondition on=centos-master2 within=60 every=5 note='All other etcd members ar
   -- etcd_assert_healthy centos-master2,centos-master3 centos-master1
 precondition on=workstation within=60 every=5 note='The API is available' \
   -- api_assert_ready https://10.6.1.12:6443
-precondition on=centos-master1 within=60 note='It responds, is the machine of the plan, and has Python' \
+precondition on=centos-master1 within=60 note='The machine responds, has the address from the spec, and has Python' \
   -- kubespray_assert_python
 
 run on=centos-master2 within=600 every=10 note='Take a snapshot of etcd before the change' \
@@ -35,13 +35,13 @@ run on=centos-master1 within=120 every=5 note='Point the kubeconfigs on centos-m
 
 verify on=workstation within=300 every=5 note='The node is Ready and schedulable, and runs the cluster'\''s Kubernetes release' \
   -- kubespray_assert_node centos-master1 v1.27.5
-verify on=workstation within=120 every=5 note='It has all the labels and taints that it had before' \
+verify on=workstation within=120 every=5 note='The machine has all the labels and taints that it had before' \
   -- kubespray_assert_labels centos-master1
 verify on=workstation within=900 every=15 note='The node'\''s pods of DaemonSets in kube-system are ready' \
   -- kubespray_assert_daemonsets centos-master1
 verify on=workstation within=300 every=2 note='The node has registered, and is Ready' \
   -- node_wait_ready centos-master1
-verify on=workstation within=240 every=60 note='A pod with the pod network runs on it; the pod is deleted again' \
+verify on=workstation within=240 every=60 note='A test pod starts on the node and gets a pod IP; it is deleted again' \
   -- node_assert_pod_starts centos-master1
 verify on=centos-master2 within=180 every=5 note='All etcd members, including the new one, are healthy voters and accept writes' \
   -- etcd_assert_writable centos-master2,centos-master3,centos-master1

@@ -17,7 +17,7 @@ run on=workstation within=180 note='Back up both ConfigMaps, then change the add
 verify on=workstation within=60 every=5 note='Neither ConfigMap points to another machine of this plan' \
   -- bootstrap_assert_repointed
 
-rollback on=workstation within=120 note='Restore the previous content' \
+rollback on=workstation within=120 note='Restore both ConfigMaps' \
   -- bootstrap_restore
 }
 # shellcheck source=/dev/null

@@ -8,9 +8,9 @@ asks 'This step cannot be rolled back. What was on the disk is gone. centos-mast
 'operating system in the same way.'
 setting PLAN_API_SERVER https://10.6.1.12:6443
 
-precondition on=workstation within=60 every=5 note='It is not a node any more' \
+precondition on=workstation within=60 every=5 note='The cluster has no Node object for it any more' \
   -- node_assert_absent centos-master1
-precondition on=centos-master2 within=60 every=5 note='It is not an etcd member' \
+precondition on=centos-master2 within=60 every=5 note='The machine is not an etcd member' \
   -- etcd_assert_not_member centos-master1 centos-master2,centos-master3
 precondition on=workstation within=120 note='There is a backup from the last 24 hours' \
   -- kubean_assert_recent_backup centos-master2
@@ -18,11 +18,11 @@ precondition on=workstation within=120 note='There is a backup from the last 24 
 run on=workstation within=14520 note='Reinstall the machine with ubuntu-22.04 now; this command only waits for the result, for up to four hours' \
   -- os_wait_for_reinstallation centos-master1 ubuntu 22.04 'your key and that of kubean'\''s operator'
 
-verify on=centos-master1 within=60 note='It is the same machine, with the new operating system' \
+verify on=centos-master1 within=60 note='The machine has its host name and address, and the new operating system' \
   -- os_assert ubuntu 22.04
-verify on=workstation within=300 every=15 note='Its clock agrees with the workstation'\''s' \
+verify on=workstation within=300 every=15 note='The clocks of centos-master1 and the workstation differ by at most 2 s' \
   -- assert_clock centos-master1
-verify on=centos-master1 within=60 note='It has what kubespray needs to install Kubernetes' \
+verify on=centos-master1 within=60 note='The machine has what kubespray needs to install Kubernetes' \
   -- kubespray_assert_requirements
 verify on=centos-master1 within=120 note='No leftovers of an older cluster are on it' \
   -- kubespray_assert_no_cluster

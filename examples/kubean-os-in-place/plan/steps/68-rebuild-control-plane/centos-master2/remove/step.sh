@@ -10,13 +10,13 @@ setting PLAN_API_SERVER https://10.6.1.11:6443
 
 precondition on=workstation within=60 every=5 note='No other operation is running, and the inventory is unchanged since the plan wrote it' \
   -- kubean_assert_idle centos-to-ubuntu-68-centos-master2-remove
-precondition on=workstation within=60 every=5 note='The API is available without it' \
+precondition on=workstation within=60 every=5 note='The API is available without centos-master2' \
   -- api_assert_ready https://10.6.1.11:6443
 precondition on=centos-master1 within=60 every=5 note='All other etcd members are healthy voters' \
   -- etcd_assert_healthy centos-master1,centos-master3 centos-master2
 precondition on=workstation within=120 note='There is a backup from the last 24 hours' \
   -- kubean_assert_recent_backup centos-master1
-precondition on=centos-master2 within=60 note='It still runs the operating system that is to be replaced' \
+precondition on=centos-master2 within=60 note='The machine still runs the operating system that is to be replaced' \
   -- kubespray_assert_system is-not ubuntu 22.04
 precondition on=workstation within=300 every=10 note='Every machine of the inventory responds: one that does not would stop every playbook' \
   -- workstation_assert_machines
@@ -24,11 +24,11 @@ precondition on=workstation within=900 every=15 note='No more pods are Pending t
   -- kubespray_assert_no_more_pending_pods
 precondition on=workstation within=60 every=5 note='The other nodes have room for its pods' \
   -- node_assert_capacity centos-master2 centos-master2
-precondition on=workstation within=60 every=5 note='It runs no bare pods (pods without a controller): kubespray would delete them for good' \
+precondition on=workstation within=60 every=5 note='The machine runs no bare pods (pods without a controller): kubespray would delete them permanently' \
   -- kubespray_assert_no_bare_pods centos-master2
-precondition on=workstation within=60 every=5 note='No volume is bound to it' \
+precondition on=workstation within=60 every=5 note='No local PersistentVolume is bound to the node' \
   -- node_assert_no_volumes centos-master2
-precondition on=centos-master2 within=60 note='It runs no containers outside Kubernetes and no nginx service: the reset would delete them' \
+precondition on=centos-master2 within=60 note='The machine runs no containers outside Kubernetes and no nginx service: the reset would delete them' \
   -- kubespray_assert_can_reset
 
 run on=centos-master1 within=120 every=5 note='Point the kubeconfigs on centos-master1 at its own API server, if they name another machine' \
@@ -39,7 +39,7 @@ run on=workstation within=60 note='Record which pods are Pending before the firs
   -- kubespray_save_pending_pods
 run on=workstation within=60 note='Save its labels and taints (annotations are not saved: write down those that you need)' \
   -- kubespray_save_labels centos-master2
-run on=workstation within=120 every=5 note='Save how many Ready pods its workloads have' \
+run on=workstation within=120 every=5 note='Record how many Ready pods the workloads on the node have' \
   -- node_save_workloads centos-master2
 run on=workstation within=960 note='Drain the node' \
   -- node_drain centos-master2
@@ -47,14 +47,14 @@ run on=workstation within=700 note='Wait until the evicted workloads are as read
   -- node_wait_for_workloads centos-master2
 run on=centos-master1 within=600 every=10 note='Take a snapshot of etcd before the change' \
   -- etcd_snapshot
-run on=centos-master1 within=240 note='If it is the etcd leader, move the leader to a member that stays' \
+run on=centos-master1 within=240 note='If it is the etcd leader, move the leader to a remaining member' \
   -- etcd_move_leader centos-master2 centos-master1,centos-master3 centos-master3
 run on=workstation within=7320 note='Run the operation that removes it, and wait until it finishes' \
   -- kubean_operate centos-to-ubuntu-68-centos-master2-remove 7200 gather-services.yaml clean-kube-apiserver.yaml
 
 verify on=workstation within=60 every=5 note='The Node object is gone and does not come back' \
   -- node_assert_stays_absent centos-master2
-verify on=centos-master1 within=120 every=5 note='It is not an etcd member any more' \
+verify on=centos-master1 within=120 every=5 note='The machine is not an etcd member any more' \
   -- etcd_assert_not_member centos-master2 centos-master1,centos-master3
 verify on=centos-master1 within=120 every=5 note='The other etcd members are healthy voters and accept writes' \
   -- etcd_assert_writable centos-master1,centos-master3
