@@ -46,8 +46,8 @@ struct Written {
 #[derive(Debug, Deserialize)]
 #[serde(deny_unknown_fields, rename_all = "camelCase")]
 struct WrittenCommand {
-    /// The name of a value: the command is there only if it is true. A name that nobody gives a value is an error: a misspelt one would take a
-    /// check away without a word.
+    /// The name of a value: the command is there only if it is true. An undefined name is an error: a misspelt one would silently
+    /// drop a check.
     when: Option<String>,
     /// The name of a list: the command is there once for each `item`.
     each: Option<String>,

@@ -18,8 +18,8 @@ use rustix::io::Errno;
 use super::WriteError;
 use super::existing::Kind;
 
-/// The plan.json of ten thousand machines has 240 megabytes. What is larger than this is no file of a plan.
-const LARGEST: u64 = 1 << 30;
+/// The plan.json of ten thousand machines has 650 megabytes. What is larger than this is no file of a plan.
+const LARGEST: u64 = 4 << 30;
 
 const FOLDER: OFlags = OFlags::RDONLY.union(OFlags::DIRECTORY).union(OFlags::CLOEXEC);
 

@@ -78,6 +78,15 @@ fn a_block_of_show_can_be_pasted_and_leaves_the_shell_open() {
 }
 
 #[test]
+fn a_short_step_without_its_plan_fails_with_advice_and_its_standalone_form_runs() {
+    let script = crate::house::root().join(format!("examples/kubeadm-stacked-replace/plan/steps/{STEP}/step.sh"));
+    let shell = machine(true, 200);
+    piped(&shell, &fs::read_to_string(&script).unwrap(), &["verify.1"]).says(1, &["bash step.sh standalone"]);
+    let standalone = ended(shell.bash(&[script.to_str().unwrap(), "standalone"]).spawn().unwrap()).out;
+    piped(&shell, &standalone, &["verify.1"]).says(0, &[]);
+}
+
+#[test]
 fn both_spec_versions_have_the_same_steps() {
     let steps = |version: &str| serde_json::to_value(&document(&compiled(version)).steps).unwrap();
     assert_eq!(steps("v1"), steps("v1alpha1"));

@@ -57,4 +57,4 @@ rollback on=server-1 within=60 every=5 note='etcd has the same members as before
   -- etcd_assert_writable server-1,server-2
 }
 # shellcheck source=/dev/null
-source "$(dirname "$0")/../../../lib/load.sh"
+source "$(dirname "$0")/../../../lib/load.sh" || ! echo 'expected the plan around this file; elsewhere, use: bash step.sh standalone > FILE' >&2

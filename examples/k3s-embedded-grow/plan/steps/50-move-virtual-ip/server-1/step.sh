@@ -26,4 +26,4 @@ rollback on=server-1 within=120 note='Stop keepalived, and restore its previous 
   -- keepalived_undo_start
 }
 # shellcheck source=/dev/null
-source "$(dirname "$0")/../../../lib/load.sh"
+source "$(dirname "$0")/../../../lib/load.sh" || ! echo 'expected the plan around this file; elsewhere, use: bash step.sh standalone > FILE' >&2

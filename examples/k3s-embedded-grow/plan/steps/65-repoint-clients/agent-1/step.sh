@@ -35,4 +35,4 @@ rollback on=workstation within=360 every=5 note='The kubelet has reported since 
   -- node_wait_reported agent-1
 }
 # shellcheck source=/dev/null
-source "$(dirname "$0")/../../../lib/load.sh"
+source "$(dirname "$0")/../../../lib/load.sh" || ! echo 'expected the plan around this file; elsewhere, use: bash step.sh standalone > FILE' >&2

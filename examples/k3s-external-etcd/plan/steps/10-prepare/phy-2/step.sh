@@ -68,4 +68,4 @@ rollback on=phy-2 within=120 note='Restore the previous configuration of keepali
   -- keepalived_restore_files
 }
 # shellcheck source=/dev/null
-source "$(dirname "$0")/../../../lib/load.sh"
+source "$(dirname "$0")/../../../lib/load.sh" || ! echo 'expected the plan around this file; elsewhere, use: bash step.sh standalone > FILE' >&2

@@ -56,4 +56,4 @@ rollback on=phy-5 within=120 note='Restore the programs that were replaced' \
   -- etcd_restore_programs
 }
 # shellcheck source=/dev/null
-source "$(dirname "$0")/../../../lib/load.sh"
+source "$(dirname "$0")/../../../lib/load.sh" || ! echo 'expected the plan around this file; elsewhere, use: bash step.sh standalone > FILE' >&2

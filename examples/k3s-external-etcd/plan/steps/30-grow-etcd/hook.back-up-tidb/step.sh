@@ -17,4 +17,4 @@ kubectl exec -n uap deployment/backup-ctl -- /tidb-ctl.sh ls-tar
 COMMAND
 }
 # shellcheck source=/dev/null
-source "$(dirname "$0")/../../../lib/load.sh"
+source "$(dirname "$0")/../../../lib/load.sh" || ! echo 'expected the plan around this file; elsewhere, use: bash step.sh standalone > FILE' >&2

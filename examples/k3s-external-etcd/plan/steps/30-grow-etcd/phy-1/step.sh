@@ -36,4 +36,4 @@ rollback on=phy-1 within=120 note='Remove what this step created on phy-1' \
   -- etcd_undo_start vm-1,vm-2,vm-3
 }
 # shellcheck source=/dev/null
-source "$(dirname "$0")/../../../lib/load.sh"
+source "$(dirname "$0")/../../../lib/load.sh" || ! echo 'expected the plan around this file; elsewhere, use: bash step.sh standalone > FILE' >&2

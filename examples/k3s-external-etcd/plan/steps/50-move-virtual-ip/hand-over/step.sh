@@ -52,4 +52,4 @@ rollback on=workstation within=120 note='Start keepalived again on the remaining
   -- handover_finish_rollback phy-1,phy-2,phy-3
 }
 # shellcheck source=/dev/null
-source "$(dirname "$0")/../../../lib/load.sh"
+source "$(dirname "$0")/../../../lib/load.sh" || ! echo 'expected the plan around this file; elsewhere, use: bash step.sh standalone > FILE' >&2

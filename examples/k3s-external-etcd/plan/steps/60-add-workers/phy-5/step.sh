@@ -31,4 +31,4 @@ rollback on=workstation within=120 every=5 note='Delete the Node object' \
   -- node_delete phy-5
 }
 # shellcheck source=/dev/null
-source "$(dirname "$0")/../../../lib/load.sh"
+source "$(dirname "$0")/../../../lib/load.sh" || ! echo 'expected the plan around this file; elsewhere, use: bash step.sh standalone > FILE' >&2

@@ -40,4 +40,4 @@ rollback on=workstation within=300 note='Uncordon the nodes that this step cordo
   -- k3s_restore_cordons vm-1
 }
 # shellcheck source=/dev/null
-source "$(dirname "$0")/../../../lib/load.sh"
+source "$(dirname "$0")/../../../lib/load.sh" || ! echo 'expected the plan around this file; elsewhere, use: bash step.sh standalone > FILE' >&2

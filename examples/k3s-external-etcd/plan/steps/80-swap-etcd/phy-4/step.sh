@@ -36,4 +36,4 @@ rollback on=phy-4 within=120 note='Remove what this step created on phy-4' \
   -- etcd_undo_start vm-3,phy-1,phy-2,phy-3
 }
 # shellcheck source=/dev/null
-source "$(dirname "$0")/../../../lib/load.sh"
+source "$(dirname "$0")/../../../lib/load.sh" || ! echo 'expected the plan around this file; elsewhere, use: bash step.sh standalone > FILE' >&2

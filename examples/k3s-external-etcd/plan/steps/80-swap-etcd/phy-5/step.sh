@@ -36,4 +36,4 @@ rollback on=phy-5 within=120 note='Remove what this step created on phy-5' \
   -- etcd_undo_start phy-1,phy-2,phy-3,phy-4
 }
 # shellcheck source=/dev/null
-source "$(dirname "$0")/../../../lib/load.sh"
+source "$(dirname "$0")/../../../lib/load.sh" || ! echo 'expected the plan around this file; elsewhere, use: bash step.sh standalone > FILE' >&2

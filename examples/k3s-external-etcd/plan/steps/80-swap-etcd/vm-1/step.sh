@@ -27,4 +27,4 @@ verify on=phy-1 within=120 every=5 note='The other members are healthy voters an
   -- etcd_assert_writable vm-2,vm-3,phy-1,phy-2
 }
 # shellcheck source=/dev/null
-source "$(dirname "$0")/../../../lib/load.sh"
+source "$(dirname "$0")/../../../lib/load.sh" || ! echo 'expected the plan around this file; elsewhere, use: bash step.sh standalone > FILE' >&2

@@ -41,4 +41,4 @@ rollback on=phy-3 within=60 note='Start keepalived again, if this step stopped i
   -- keepalived_resume
 }
 # shellcheck source=/dev/null
-source "$(dirname "$0")/../../../lib/load.sh"
+source "$(dirname "$0")/../../../lib/load.sh" || ! echo 'expected the plan around this file; elsewhere, use: bash step.sh standalone > FILE' >&2

@@ -27,4 +27,4 @@ verify on=vm-1 within=120 note='The ports of the cluster are free' \
   -- assert_no_cluster_services 10443 2379 2380
 }
 # shellcheck source=/dev/null
-source "$(dirname "$0")/../../../lib/load.sh"
+source "$(dirname "$0")/../../../lib/load.sh" || ! echo 'expected the plan around this file; elsewhere, use: bash step.sh standalone > FILE' >&2

@@ -19,4 +19,4 @@ rollback on=workstation within=120 note='Withdraw the confirmation' \
   -- fence_withdraw lzx-ha-env
 }
 # shellcheck source=/dev/null
-source "$(dirname "$0")/../../../lib/load.sh"
+source "$(dirname "$0")/../../../lib/load.sh" || ! echo 'expected the plan around this file; elsewhere, use: bash step.sh standalone > FILE' >&2

@@ -132,4 +132,4 @@ rollback on=lzx-ha-env-2 within=120 every=5 note='etcd has the same members as b
   -- etcd_assert_writable lzx-ha-env-2,lzx-ha-env-3
 }
 # shellcheck source=/dev/null
-source "$(dirname "$0")/../../../lib/load.sh"
+source "$(dirname "$0")/../../../lib/load.sh" || ! echo 'expected the plan around this file; elsewhere, use: bash step.sh standalone > FILE' >&2

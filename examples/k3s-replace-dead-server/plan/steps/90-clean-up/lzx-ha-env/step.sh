@@ -17,4 +17,4 @@ verify on=lzx-ha-env-2 within=60 every=5 note='No etcd member has its address' \
   -- etcd_assert_not_member lzx-ha-env lzx-ha-env-2,lzx-ha-env-3,lzx-test-add-node
 }
 # shellcheck source=/dev/null
-source "$(dirname "$0")/../../../lib/load.sh"
+source "$(dirname "$0")/../../../lib/load.sh" || ! echo 'expected the plan around this file; elsewhere, use: bash step.sh standalone > FILE' >&2

@@ -36,4 +36,4 @@ rollback on=node-4 within=120 note='Remove what this step created on node-4' \
   -- etcd_undo_start node-1,node-2,node-3
 }
 # shellcheck source=/dev/null
-source "$(dirname "$0")/../../../lib/load.sh"
+source "$(dirname "$0")/../../../lib/load.sh" || ! echo 'expected the plan around this file; elsewhere, use: bash step.sh standalone > FILE' >&2

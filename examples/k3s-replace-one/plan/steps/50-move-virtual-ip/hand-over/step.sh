@@ -36,4 +36,4 @@ rollback on=workstation within=120 note='Start keepalived again on the remaining
   -- handover_finish_rollback node-1,node-2,node-4
 }
 # shellcheck source=/dev/null
-source "$(dirname "$0")/../../../lib/load.sh"
+source "$(dirname "$0")/../../../lib/load.sh" || ! echo 'expected the plan around this file; elsewhere, use: bash step.sh standalone > FILE' >&2

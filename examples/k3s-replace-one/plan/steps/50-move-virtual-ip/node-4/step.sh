@@ -24,4 +24,4 @@ rollback on=node-4 within=120 note='Stop keepalived, and restore its previous fi
   -- keepalived_undo_start
 }
 # shellcheck source=/dev/null
-source "$(dirname "$0")/../../../lib/load.sh"
+source "$(dirname "$0")/../../../lib/load.sh" || ! echo 'expected the plan around this file; elsewhere, use: bash step.sh standalone > FILE' >&2

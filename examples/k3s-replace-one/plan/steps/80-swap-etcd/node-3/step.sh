@@ -27,4 +27,4 @@ verify on=node-1 within=120 every=5 note='The other members are healthy voters a
   -- etcd_assert_writable node-1,node-2,node-4
 }
 # shellcheck source=/dev/null
-source "$(dirname "$0")/../../../lib/load.sh"
+source "$(dirname "$0")/../../../lib/load.sh" || ! echo 'expected the plan around this file; elsewhere, use: bash step.sh standalone > FILE' >&2

@@ -20,4 +20,4 @@ rollback on=node-2 within=120 note='Restore the previous files' \
   -- etcd_list_restore
 }
 # shellcheck source=/dev/null
-source "$(dirname "$0")/../../../lib/load.sh"
+source "$(dirname "$0")/../../../lib/load.sh" || ! echo 'expected the plan around this file; elsewhere, use: bash step.sh standalone > FILE' >&2

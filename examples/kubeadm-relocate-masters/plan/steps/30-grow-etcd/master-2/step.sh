@@ -36,4 +36,4 @@ rollback on=master-2 within=120 note='Remove what this step created on master-2'
   -- etcd_undo_start oldmaster-1,oldmaster-2,oldmaster-3,master-1
 }
 # shellcheck source=/dev/null
-source "$(dirname "$0")/../../../lib/load.sh"
+source "$(dirname "$0")/../../../lib/load.sh" || ! echo 'expected the plan around this file; elsewhere, use: bash step.sh standalone > FILE' >&2

@@ -56,4 +56,4 @@ rollback on=workstation within=120 note='Uncordon the nodes that this step has c
   -- node_uncordon
 }
 # shellcheck source=/dev/null
-source "$(dirname "$0")/../../../lib/load.sh"
+source "$(dirname "$0")/../../../lib/load.sh" || ! echo 'expected the plan around this file; elsewhere, use: bash step.sh standalone > FILE' >&2

@@ -24,4 +24,4 @@ rollback on=master-3 within=60 note='Restore the previous file and state of ngin
   -- balancer_undo_start
 }
 # shellcheck source=/dev/null
-source "$(dirname "$0")/../../../lib/load.sh"
+source "$(dirname "$0")/../../../lib/load.sh" || ! echo 'expected the plan around this file; elsewhere, use: bash step.sh standalone > FILE' >&2

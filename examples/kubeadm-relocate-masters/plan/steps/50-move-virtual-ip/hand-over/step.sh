@@ -58,4 +58,4 @@ rollback on=workstation within=120 note='Start nginx and keepalived again on the
   -- handover_finish_rollback master-1,master-2,master-3
 }
 # shellcheck source=/dev/null
-source "$(dirname "$0")/../../../lib/load.sh"
+source "$(dirname "$0")/../../../lib/load.sh" || ! echo 'expected the plan around this file; elsewhere, use: bash step.sh standalone > FILE' >&2

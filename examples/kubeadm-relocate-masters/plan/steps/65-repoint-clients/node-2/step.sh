@@ -19,4 +19,4 @@ rollback on=node-2 within=180 note='Restore the kubelet'\''s kubeconfigs, and re
   -- kubelet_restore
 }
 # shellcheck source=/dev/null
-source "$(dirname "$0")/../../../lib/load.sh"
+source "$(dirname "$0")/../../../lib/load.sh" || ! echo 'expected the plan around this file; elsewhere, use: bash step.sh standalone > FILE' >&2

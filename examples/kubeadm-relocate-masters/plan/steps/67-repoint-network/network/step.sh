@@ -35,4 +35,4 @@ rollback on=workstation within=4320 note='Restore the ConfigMap, and restart Cal
   -- calico_restore kube-system calico-node calico-kube-controllers calico-config
 }
 # shellcheck source=/dev/null
-source "$(dirname "$0")/../../../lib/load.sh"
+source "$(dirname "$0")/../../../lib/load.sh" || ! echo 'expected the plan around this file; elsewhere, use: bash step.sh standalone > FILE' >&2

@@ -34,4 +34,4 @@ rollback on=workstation within=900 note='Restore its files, restart the kubelet,
   -- control_plane_undo_demotion oldmaster-3
 }
 # shellcheck source=/dev/null
-source "$(dirname "$0")/../../../lib/load.sh"
+source "$(dirname "$0")/../../../lib/load.sh" || ! echo 'expected the plan around this file; elsewhere, use: bash step.sh standalone > FILE' >&2

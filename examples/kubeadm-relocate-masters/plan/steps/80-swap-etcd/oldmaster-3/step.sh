@@ -27,4 +27,4 @@ verify on=master-1 within=120 every=5 note='The other members are healthy voters
   -- etcd_assert_writable master-1,master-2,master-3
 }
 # shellcheck source=/dev/null
-source "$(dirname "$0")/../../../lib/load.sh"
+source "$(dirname "$0")/../../../lib/load.sh" || ! echo 'expected the plan around this file; elsewhere, use: bash step.sh standalone > FILE' >&2

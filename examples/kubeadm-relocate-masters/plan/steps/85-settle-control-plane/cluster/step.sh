@@ -34,4 +34,4 @@ rollback on=workstation within=120 note='Restore the objects from their backups'
   -- objects_restore kube-system/configmap/kubeadm-config kube-public/configmap/cluster-info monitoring/endpoints/kube-apiserver-exporter
 }
 # shellcheck source=/dev/null
-source "$(dirname "$0")/../../../lib/load.sh"
+source "$(dirname "$0")/../../../lib/load.sh" || ! echo 'expected the plan around this file; elsewhere, use: bash step.sh standalone > FILE' >&2

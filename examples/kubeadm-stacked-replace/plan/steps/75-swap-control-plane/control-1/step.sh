@@ -50,4 +50,4 @@ verify on=workstation within=120 every=5 note='The endpoints of the `kubernetes`
   -- api_assert_endpoints 10.40.0.12 10.40.0.13 10.40.0.14
 }
 # shellcheck source=/dev/null
-source "$(dirname "$0")/../../../lib/load.sh"
+source "$(dirname "$0")/../../../lib/load.sh" || ! echo 'expected the plan around this file; elsewhere, use: bash step.sh standalone > FILE' >&2

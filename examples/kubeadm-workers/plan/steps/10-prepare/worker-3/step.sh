@@ -27,4 +27,4 @@ rollback on=worker-3 within=120 note='Remove the block from /etc/hosts' \
   -- hosts_write_block
 }
 # shellcheck source=/dev/null
-source "$(dirname "$0")/../../../lib/load.sh"
+source "$(dirname "$0")/../../../lib/load.sh" || ! echo 'expected the plan around this file; elsewhere, use: bash step.sh standalone > FILE' >&2

@@ -29,4 +29,4 @@ rollback on=workstation within=60 every=5 note='Delete the bootstrap token of th
   -- kubeadm_revoke_token worker-3
 }
 # shellcheck source=/dev/null
-source "$(dirname "$0")/../../../lib/load.sh"
+source "$(dirname "$0")/../../../lib/load.sh" || ! echo 'expected the plan around this file; elsewhere, use: bash step.sh standalone > FILE' >&2

@@ -34,4 +34,4 @@ verify on=workstation within=60 every=5 note='The Node object is gone and does n
   -- node_assert_stays_absent worker-1
 }
 # shellcheck source=/dev/null
-source "$(dirname "$0")/../../../lib/load.sh"
+source "$(dirname "$0")/../../../lib/load.sh" || ! echo 'expected the plan around this file; elsewhere, use: bash step.sh standalone > FILE' >&2

@@ -31,4 +31,4 @@ rollback on=workstation within=180 note='Restore the operator'\''s previous inve
   -- kubean_restore_originals
 }
 # shellcheck source=/dev/null
-source "$(dirname "$0")/../../../lib/load.sh"
+source "$(dirname "$0")/../../../lib/load.sh" || ! echo 'expected the plan around this file; elsewhere, use: bash step.sh standalone > FILE' >&2

@@ -27,4 +27,4 @@ rollback on=workstation within=120 note='Nothing was changed' \
   -- nothing_to_undo
 }
 # shellcheck source=/dev/null
-source "$(dirname "$0")/../../../lib/load.sh"
+source "$(dirname "$0")/../../../lib/load.sh" || ! echo 'expected the plan around this file; elsewhere, use: bash step.sh standalone > FILE' >&2

@@ -42,4 +42,4 @@ verify on=workstation within=300 every=10 note='Every API server reaches etcd' \
   -- kubespray_assert_etcd_reached https://10.8.0.11:6443 https://10.8.0.12:6443 https://10.8.0.13:6443
 }
 # shellcheck source=/dev/null
-source "$(dirname "$0")/../../../lib/load.sh"
+source "$(dirname "$0")/../../../lib/load.sh" || ! echo 'expected the plan around this file; elsewhere, use: bash step.sh standalone > FILE' >&2

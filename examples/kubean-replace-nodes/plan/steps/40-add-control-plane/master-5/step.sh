@@ -40,4 +40,4 @@ verify on=workstation within=180 every=5 note='Its own API server is available' 
   -- api_assert_ready https://10.8.0.15:6443
 }
 # shellcheck source=/dev/null
-source "$(dirname "$0")/../../../lib/load.sh"
+source "$(dirname "$0")/../../../lib/load.sh" || ! echo 'expected the plan around this file; elsewhere, use: bash step.sh standalone > FILE' >&2

@@ -37,4 +37,4 @@ verify on=etcd-1 within=60 every=5 note='No component of the cluster runs on it 
   -- kubespray_assert_stopped 2379 2380 10250
 }
 # shellcheck source=/dev/null
-source "$(dirname "$0")/../../../lib/load.sh"
+source "$(dirname "$0")/../../../lib/load.sh" || ! echo 'expected the plan around this file; elsewhere, use: bash step.sh standalone > FILE' >&2

@@ -34,4 +34,4 @@ verify on=etcd-3 within=120 every=5 note='All etcd members are healthy voters' \
   -- etcd_assert_healthy etcd-3,etcd-4,etcd-5
 }
 # shellcheck source=/dev/null
-source "$(dirname "$0")/../../../lib/load.sh"
+source "$(dirname "$0")/../../../lib/load.sh" || ! echo 'expected the plan around this file; elsewhere, use: bash step.sh standalone > FILE' >&2

@@ -23,4 +23,4 @@ verify on=etcd-1 within=60 every=5 note='Nothing of the cluster is left on it' \
   -- kubespray_assert_clean
 }
 # shellcheck source=/dev/null
-source "$(dirname "$0")/../../../lib/load.sh"
+source "$(dirname "$0")/../../../lib/load.sh" || ! echo 'expected the plan around this file; elsewhere, use: bash step.sh standalone > FILE' >&2

@@ -17,4 +17,4 @@ verify on=workstation within=60 every=5 note='The cluster has no node of this na
   -- node_assert_absent worker-2
 }
 # shellcheck source=/dev/null
-source "$(dirname "$0")/../../../lib/load.sh"
+source "$(dirname "$0")/../../../lib/load.sh" || ! echo 'expected the plan around this file; elsewhere, use: bash step.sh standalone > FILE' >&2

@@ -34,4 +34,4 @@ rollback on=etcd-new-1 within=120 note='Remove what this step created on etcd-ne
   -- etcd_undo_start etcd-old-1,etcd-old-2,etcd-old-3
 }
 # shellcheck source=/dev/null
-source "$(dirname "$0")/../../../lib/load.sh"
+source "$(dirname "$0")/../../../lib/load.sh" || ! echo 'expected the plan around this file; elsewhere, use: bash step.sh standalone > FILE' >&2

@@ -41,4 +41,4 @@ rollback on=master-new within=120 \
   -- binaries_undo_install kube-apiserver kube-controller kube-scheduler kube-proxy flanneld
 }
 # shellcheck source=/dev/null
-source "$(dirname "$0")/../../../lib/load.sh"
+source "$(dirname "$0")/../../../lib/load.sh" || ! echo 'expected the plan around this file; elsewhere, use: bash step.sh standalone > FILE' >&2

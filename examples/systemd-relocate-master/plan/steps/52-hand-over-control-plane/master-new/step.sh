@@ -33,4 +33,4 @@ rollback on=master-old within=600 note='Restore the old control plane' \
   -- binaries_reinstate http://10.17.33.30:8080 kube-controller kube-scheduler kube-apiserver kube-proxy flanneld
 }
 # shellcheck source=/dev/null
-source "$(dirname "$0")/../../../lib/load.sh"
+source "$(dirname "$0")/../../../lib/load.sh" || ! echo 'expected the plan around this file; elsewhere, use: bash step.sh standalone > FILE' >&2

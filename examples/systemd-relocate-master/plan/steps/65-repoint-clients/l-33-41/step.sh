@@ -20,4 +20,4 @@ rollback on=workstation within=510 note='Restore the backup on each node' \
   -- binaries_repoint_nodes undo 10
 }
 # shellcheck source=/dev/null
-source "$(dirname "$0")/../../../lib/load.sh"
+source "$(dirname "$0")/../../../lib/load.sh" || ! echo 'expected the plan around this file; elsewhere, use: bash step.sh standalone > FILE' >&2

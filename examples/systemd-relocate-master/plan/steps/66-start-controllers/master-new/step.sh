@@ -19,4 +19,4 @@ rollback on=master-new within=240 \
   -- units_stop kube-scheduler kube-controller
 }
 # shellcheck source=/dev/null
-source "$(dirname "$0")/../../../lib/load.sh"
+source "$(dirname "$0")/../../../lib/load.sh" || ! echo 'expected the plan around this file; elsewhere, use: bash step.sh standalone > FILE' >&2

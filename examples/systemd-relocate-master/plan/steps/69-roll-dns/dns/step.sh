@@ -35,4 +35,4 @@ rollback on=workstation within=120 note='Restore the selector of the Service' \
   -- skydns_restore_selector default skydns-svc
 }
 # shellcheck source=/dev/null
-source "$(dirname "$0")/../../../lib/load.sh"
+source "$(dirname "$0")/../../../lib/load.sh" || ! echo 'expected the plan around this file; elsewhere, use: bash step.sh standalone > FILE' >&2

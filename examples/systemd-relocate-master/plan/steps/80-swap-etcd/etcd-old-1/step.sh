@@ -27,4 +27,4 @@ verify on=etcd-new-1 within=120 every=5 note='The other members are healthy vote
   -- etcd2_assert_writable etcd-old-2,etcd-old-3,etcd-new-1,etcd-new-2,etcd-new-3
 }
 # shellcheck source=/dev/null
-source "$(dirname "$0")/../../../lib/load.sh"
+source "$(dirname "$0")/../../../lib/load.sh" || ! echo 'expected the plan around this file; elsewhere, use: bash step.sh standalone > FILE' >&2

@@ -26,4 +26,4 @@ rollback on=etcd-new-1 within=120 note='Restore the previous unit; nothing resta
   -- etcd_service_restore_unit
 }
 # shellcheck source=/dev/null
-source "$(dirname "$0")/../../../lib/load.sh"
+source "$(dirname "$0")/../../../lib/load.sh" || ! echo 'expected the plan around this file; elsewhere, use: bash step.sh standalone > FILE' >&2

@@ -21,4 +21,4 @@ ssh -o BatchMode=yes -n root@10.17.33.39 'docker stop domeos-server'
 COMMAND
 }
 # shellcheck source=/dev/null
-source "$(dirname "$0")/../../../lib/load.sh"
+source "$(dirname "$0")/../../../lib/load.sh" || ! echo 'expected the plan around this file; elsewhere, use: bash step.sh standalone > FILE' >&2

@@ -16,4 +16,4 @@ verify on=etcd-old-1 within=120 note='The ports of the cluster are free' \
   -- assert_no_cluster_services 8080 4012 4010
 }
 # shellcheck source=/dev/null
-source "$(dirname "$0")/../../../lib/load.sh"
+source "$(dirname "$0")/../../../lib/load.sh" || ! echo 'expected the plan around this file; elsewhere, use: bash step.sh standalone > FILE' >&2

@@ -35,4 +35,4 @@ rollback on=workstation within=120 note='If nothing was deleted, reset the step 
   -- volume_reset onecloud default-victoria-metrics
 }
 # shellcheck source=/dev/null
-source "$(dirname "$0")/../../../../lib/load.sh"
+source "$(dirname "$0")/../../../../lib/load.sh" || ! echo 'expected the plan around this file; elsewhere, use: bash step.sh standalone > FILE' >&2

@@ -24,4 +24,4 @@ rollback on=control-2 within=60 note='Restore the previous file, and reload HAPr
   -- balancer_restore
 }
 # shellcheck source=/dev/null
-source "$(dirname "$0")/../../../../lib/load.sh"
+source "$(dirname "$0")/../../../../lib/load.sh" || ! echo 'expected the plan around this file; elsewhere, use: bash step.sh standalone > FILE' >&2

@@ -38,4 +38,4 @@ rollback on=workstation within=120 note='Start HAProxy and keepalived again on t
   -- handover_finish_rollback control-2,control-3,control-4
 }
 # shellcheck source=/dev/null
-source "$(dirname "$0")/../../../../lib/load.sh"
+source "$(dirname "$0")/../../../../lib/load.sh" || ! echo 'expected the plan around this file; elsewhere, use: bash step.sh standalone > FILE' >&2

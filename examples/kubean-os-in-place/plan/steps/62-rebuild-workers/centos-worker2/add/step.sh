@@ -38,4 +38,4 @@ verify on=workstation within=240 every=60 note='A test pod starts on the node an
   -- node_assert_pod_starts centos-worker2
 }
 # shellcheck source=/dev/null
-source "$(dirname "$0")/../../../../lib/load.sh"
+source "$(dirname "$0")/../../../../lib/load.sh" || ! echo 'expected the plan around this file; elsewhere, use: bash step.sh standalone > FILE' >&2

@@ -49,4 +49,4 @@ verify on=centos-worker2 within=60 every=5 note='No component of the cluster run
   -- kubespray_assert_stopped 10250
 }
 # shellcheck source=/dev/null
-source "$(dirname "$0")/../../../../lib/load.sh"
+source "$(dirname "$0")/../../../../lib/load.sh" || ! echo 'expected the plan around this file; elsewhere, use: bash step.sh standalone > FILE' >&2

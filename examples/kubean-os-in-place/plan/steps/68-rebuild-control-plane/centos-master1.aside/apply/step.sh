@@ -30,4 +30,4 @@ verify on=centos-master1 within=120 every=5 note='All etcd members are healthy v
   -- etcd_assert_healthy centos-master1,centos-master2,centos-master3
 }
 # shellcheck source=/dev/null
-source "$(dirname "$0")/../../../../lib/load.sh"
+source "$(dirname "$0")/../../../../lib/load.sh" || ! echo 'expected the plan around this file; elsewhere, use: bash step.sh standalone > FILE' >&2

@@ -28,4 +28,4 @@ verify on=centos-master1 within=120 note='No leftovers of an older cluster are o
   -- kubespray_assert_no_cluster
 }
 # shellcheck source=/dev/null
-source "$(dirname "$0")/../../../../lib/load.sh"
+source "$(dirname "$0")/../../../../lib/load.sh" || ! echo 'expected the plan around this file; elsewhere, use: bash step.sh standalone > FILE' >&2

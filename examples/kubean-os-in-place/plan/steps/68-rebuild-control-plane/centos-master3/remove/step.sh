@@ -66,4 +66,4 @@ verify on=workstation within=180 every=5 note='The endpoints of the `kubernetes`
   -- api_assert_endpoint 10.6.1.13 absent
 }
 # shellcheck source=/dev/null
-source "$(dirname "$0")/../../../../lib/load.sh"
+source "$(dirname "$0")/../../../../lib/load.sh" || ! echo 'expected the plan around this file; elsewhere, use: bash step.sh standalone > FILE' >&2
