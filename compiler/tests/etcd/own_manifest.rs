@@ -70,5 +70,5 @@ fn what_a_manifest_leaves_to_the_default_is_added() {
 #[test]
 fn a_manifest_that_has_its_list_otherwise_is_left_to_a_person() {
     let inline = "spec: {containers: [{name: etcd, command: [etcd, --name=oldmaster-1]}]}\n";
-    refused(&settled(inline).unwrap_err(), "by hand, with initial-cluster=");
+    refused(&settled(inline).unwrap_err(), ".etcd.yaml with initial-cluster=");
 }

@@ -12,6 +12,9 @@ use crate::house::{files, root};
 
 const LONGEST_LINE: usize = 160;
 
+/// Words in patterns that look like functions of the library.
+const OTHER_NAMES: [&str; 3] = ["kube_control_plane", "process_names", "tcp_nodelay"];
+
 /// The complaints of shellcheck at its default level.
 fn shellcheck(paths: &[PathBuf]) -> String {
     let output = Command::new("shellcheck").args(["--norc", "--format=gcc"]).args(paths).output().unwrap();
@@ -65,7 +68,7 @@ fn every_function_that_is_named_exists_and_every_function_is_used() {
             {
                 let is_of_awk = text.contains(&format!("function {word}(")) || text.contains(&format!("{word} ="));
                 let has_known_prefix = functions().keys().any(|name| name.split('_').next() == word.split('_').next());
-                assert!(functions().contains_key(word) || is_of_awk || !has_known_prefix || word == "process_names", "{path}: {word}");
+                assert!(functions().contains_key(word) || is_of_awk || !has_known_prefix || OTHER_NAMES.contains(&word), "{path}: {word}");
             }
         }
     }
