@@ -57,13 +57,31 @@ impl Context {
 #[derive(Debug, Clone)]
 pub enum Piece {
     Plain(String),
+    /// Its place, a line break and its text. The engine loads it by this name.
     Template(String),
+}
+
+impl Piece {
+    /// It may use the macros of `steps/_daemon.j2` as `daemon`, and those of the step's load balancer as `balancer_program`.
+    pub fn new(place: &str, text: &str) -> Self {
+        if !text.contains("{{") && !text.contains("{%") {
+            return Self::Plain(text.to_owned());
+        }
+        let daemon = if text.contains("daemon.") { "{% import 'steps/_daemon.j2' as daemon %}" } else { "" };
+        let program = if text.contains("balancer_program.") { "{% import balancer.macros as balancer_program %}" } else { "" };
+        Self::Template([place, "\n", daemon, program, text].concat())
+    }
+}
+
+/// The text of a piece, or of a file in `templates/`.
+fn source(name: &str) -> Option<String> {
+    name.split_once('\n').map(|(_, text)| text).or_else(|| catalog::text(name).ok()).map(str::to_owned)
 }
 
 static SHARED: LazyLock<Result<Engine, RenderError>> = LazyLock::new(Engine::new);
 
 impl Engine {
-    /// With every template compiled: once in a run, however many specs it has.
+    /// Compiles each template at its first use: once in a run, however many specs it has.
     pub fn shared() -> Result<&'static Self, RenderError> {
         SHARED.as_ref().map_err(Clone::clone)
     }
@@ -88,27 +106,8 @@ impl Engine {
         environment.add_filter("anchor", super::filters::anchor);
         environment.add_filter("mermaid", super::filters::mermaid);
         environment.add_filter("thousands", super::filters::thousands);
-        for (path, text) in catalog::texts() {
-            if path.ends_with(".j2") || path.starts_with(MARKUP) {
-                environment.add_template_owned(path.to_owned(), text.to_owned()).map_err(problem)?;
-            }
-        }
-        let mut engine = Self { environment, steps: super::step_template::Templates::default() };
-        engine.steps = super::step_template::Templates::load(&mut engine)?;
-        Ok(engine)
-    }
-
-    /// Keeps a piece of a step template for rendering. It may use the macros of `steps/_daemon.j2` as `daemon`, and those of the step's
-    /// load balancer as `balancer_program`.
-    pub fn piece(&mut self, name: String, text: &str) -> Result<Piece, RenderError> {
-        if !text.contains("{{") && !text.contains("{%") {
-            return Ok(Piece::Plain(text.to_owned()));
-        }
-        let daemon = if text.contains("daemon.") { "{% import 'steps/_daemon.j2' as daemon %}" } else { "" };
-        let program = if text.contains("balancer_program.") { "{% import balancer.macros as balancer_program %}" } else { "" };
-        let text = [daemon, program, text].concat();
-        self.environment.add_template_owned(name.clone(), text).map_err(problem)?;
-        Ok(Piece::Template(name))
+        environment.set_loader(|name| Ok(source(name)));
+        Ok(Self { environment, steps: super::step_template::Templates::default() })
     }
 
     pub fn render_piece(&self, piece: &Piece, context: &Context) -> Result<String, RenderError> {

@@ -6,7 +6,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::{LazyLock, OnceLock};
 
-use indexmap::{IndexMap, IndexSet};
+use indexmap::IndexMap;
 
 use super::document::MachineDocument;
 use super::filters::quoted;
@@ -39,12 +39,14 @@ pub struct Function {
     /// The comment lines above it.
     pub documentation: &'static str,
     pub definition: &'static str,
+    /// Its position among all functions.
+    index: usize,
     references: OnceLock<Vec<Reference>>,
 }
 
 /// A word of a definition that the linker follows.
 enum Reference {
-    Function(&'static str, &'static Function),
+    Function(&'static Function),
     Setting(&'static str),
     /// A function whose name is the value of a setting, followed by a suffix.
     Selected(&'static str, &'static str),
@@ -54,7 +56,8 @@ impl Function {
     /// They are found once: every command of every plan is linked.
     fn references(&self) -> &[Reference] {
         self.references.get_or_init(|| {
-            let all = words(self.definition).zip(std::iter::once("").chain(words(self.definition)));
+            let all: Vec<&str> = words(self.definition).collect();
+            let all = all.iter().copied().zip(std::iter::once("").chain(all.iter().copied()));
             let mut seen = BTreeSet::new();
             let reference = |(word, previous): (&'static str, &'static str)| {
                 if word.starts_with('_') {
@@ -64,7 +67,7 @@ impl Function {
                 } else if is_setting(word) {
                     Some(Reference::Setting(word))
                 } else {
-                    functions().get(word).map(|function| Reference::Function(word, function))
+                    functions().get(word).map(Reference::Function)
                 }
             };
             all.filter_map(reference).collect()
@@ -78,7 +81,8 @@ fn is_setting(word: &str) -> bool {
 
 static FUNCTIONS: LazyLock<BTreeMap<&'static str, Function>> = LazyLock::new(|| {
     let files = catalog::texts().into_iter().filter_map(|(path, text)| Some((path.strip_prefix(DIRECTORY)?, text)));
-    files.filter(|(file, _)| ![RUNNER, LOADER].contains(file)).flat_map(|(file, text)| functions_in(file, text)).collect()
+    let all = files.filter(|(file, _)| ![RUNNER, LOADER].contains(file)).flat_map(|(file, text)| functions_in(file, text));
+    all.enumerate().map(|(index, (name, function))| (name, Function { index, ..function })).collect()
 });
 
 /// All functions that a step can call, by name.
@@ -101,7 +105,7 @@ fn functions_in(file: &'static str, text: &'static str) -> impl Iterator<Item = 
         let comments: usize = block.split_inclusive('\n').take_while(|line| line.starts_with('#')).map(str::len).sum();
         let (documentation, definition) = block.trim_end().split_at_checked(comments)?;
         let name = defined_name(definition)?;
-        Some((name, Function { file, documentation, definition, references: OnceLock::new() }))
+        Some((name, Function { file, documentation, definition, index: 0, references: OnceLock::new() }))
     })
 }
 
@@ -117,7 +121,7 @@ fn is_in_a_word(character: char) -> bool {
 /// `kube-proxy` and `.kube` do not name the function `kube`. The name of a setting ends before such a character.
 fn words(text: &str) -> impl Iterator<Item = &str> {
     let words = text.split(|character| !is_in_a_word(character) && !matches!(character, '.' | '-')).filter(|word| !word.is_empty());
-    words.map(|word| word.split_once(['.', '-']).map(|(name, _)| name).filter(|name| name.starts_with("PLAN_")).unwrap_or(word))
+    words.map(|word| if word.starts_with("PLAN_") { word.split(['.', '-']).next().unwrap_or(word) } else { word })
 }
 
 /// The words of a call that may be names of machines. Lists have commas between the names.
@@ -134,8 +138,10 @@ pub fn machine_row(machine: &MachineDocument) -> String {
 /// The functions and settings that some calls need, in the order in which they were found.
 #[derive(Default)]
 pub struct Linked {
-    pub functions: IndexMap<&'static str, &'static Function>,
-    pub settings: IndexSet<&'static str>,
+    pub functions: Vec<&'static Function>,
+    pub settings: Vec<&'static str>,
+    /// By the index of a function.
+    is_linked: Vec<bool>,
 }
 
 impl Linked {
@@ -146,11 +152,12 @@ impl Linked {
         for word in words(&start).chain(call.iter().flat_map(|argument| words(argument))) {
             self.add_function(word);
         }
-        while let Some((_, &function)) = self.functions.get_index(next) {
+        while let Some(&function) = self.functions.get(next) {
             for reference in function.references() {
                 match reference {
-                    Reference::Function(name, function) => _ = self.functions.insert(name, function),
-                    Reference::Setting(name) => _ = self.settings.insert(name),
+                    Reference::Function(function) => self.link(function),
+                    Reference::Setting(name) if self.settings.contains(name) => {}
+                    Reference::Setting(name) => self.settings.push(name),
                     Reference::Selected(name, suffix) => {
                         self.add_function(&format!("{}{suffix}", settings.get(*name).map_or("", String::as_str)));
                     }
@@ -161,8 +168,17 @@ impl Linked {
     }
 
     fn add_function(&mut self, word: &str) {
-        if let Some((name, function)) = functions().get_key_value(word) {
-            self.functions.insert(name, function);
+        if let Some(function) = functions().get(word) {
+            self.link(function);
+        }
+    }
+
+    fn link(&mut self, function: &'static Function) {
+        if self.is_linked.is_empty() {
+            self.is_linked = vec![false; functions().len()];
+        }
+        if self.is_linked.get_mut(function.index).is_some_and(|is_linked| !std::mem::replace(is_linked, true)) {
+            self.functions.push(function);
         }
     }
 
@@ -187,10 +203,8 @@ impl Linked {
                 format!("{name}={}", quoted(value))
             });
         }
-        lines.extend(self.functions.values().map(|function| function.definition.to_owned()));
-        lines.push(start(on));
-        lines.push(call_line(call));
-        Ok(lines.join("\n"))
+        let (definitions, end) = (self.functions.iter().map(|function| function.definition), [start(on), call_line(call)]);
+        Ok(lines.iter().map(String::as_str).chain(definitions).chain(end.iter().map(String::as_str)).collect::<Vec<_>>().join("\n"))
     }
 }
 

@@ -3,11 +3,12 @@
 //! A template is YAML that is parsed first; each scalar is rendered afterwards, so that no value can break the structure.
 
 use std::collections::BTreeMap;
+use std::sync::OnceLock;
 
 use serde::Deserialize;
 
 use super::document::Text;
-use super::engine::{Engine, Piece};
+use super::engine::Piece;
 use super::{RenderError, catalog, yaml};
 
 /// A step template as it is written.
@@ -76,8 +77,8 @@ struct WrittenTrouble {
     action: Text,
 }
 
-#[derive(Default)]
-pub struct Templates(BTreeMap<String, Prepared>);
+/// Each is parsed at its first use.
+pub struct Templates(BTreeMap<&'static str, OnceLock<Result<Prepared, RenderError>>>);
 
 pub struct Prepared {
     pub prose: BTreeMap<&'static str, PreparedText>,
@@ -112,26 +113,22 @@ pub struct PreparedCommand {
     pub retry: Option<Piece>,
 }
 
-impl Templates {
-    /// Parses every step template and hands its scalars to the engine.
-    pub fn load(engine: &mut Engine) -> Result<Self, RenderError> {
-        let mut templates = BTreeMap::new();
-        for (path, text) in catalog::texts() {
-            if let Some(name) = path.strip_prefix("steps/").and_then(|rest| rest.strip_suffix(".yaml")) {
-                let written: Written = yaml::read(path, text)?;
-                templates.insert(name.to_owned(), prepare(engine, path, written)?);
-            }
-        }
-        Ok(Self(templates))
-    }
-
-    pub fn get(&self, name: &str) -> Result<&Prepared, RenderError> {
-        self.0.get(name).ok_or_else(|| RenderError(format!("no template steps/{name}.yaml")))
+impl Default for Templates {
+    fn default() -> Self {
+        let names = catalog::texts().into_iter().filter_map(|(path, _)| path.strip_prefix("steps/")?.strip_suffix(".yaml"));
+        Self(names.map(|name| (name, OnceLock::new())).collect())
     }
 }
 
-fn prepare(engine: &mut Engine, path: &str, written: Written) -> Result<Prepared, RenderError> {
-    let mut prose = BTreeMap::new();
+impl Templates {
+    pub fn get(&self, name: &str) -> Result<&Prepared, RenderError> {
+        let path = || format!("steps/{name}.yaml");
+        let parse = || Ok(prepare(&path(), yaml::read(&path(), catalog::text(&path())?)?));
+        self.0.get(name).ok_or_else(|| RenderError(format!("no template {}", path())))?.get_or_init(parse).as_ref().map_err(Clone::clone)
+    }
+}
+
+fn prepare(path: &str, written: Written) -> Prepared {
     let texts = [
         ("title", written.title),
         ("why", written.why),
@@ -140,56 +137,72 @@ fn prepare(engine: &mut Engine, path: &str, written: Written) -> Result<Prepared
         ("pause", written.pause),
         ("unlike", written.unlike),
     ];
-    for (name, text) in texts {
-        if let Some(text) = text {
-            prose.insert(name, prepare_text(engine, &format!("{path}#{name}"), text)?);
-        }
+    let list = |commands: Vec<WrittenCommand>| commands.into_iter().map(|command| prepare_command(path, command)).collect();
+    let trouble = |entry: WrittenTrouble| (entry.when, prepare_text(path, &entry.symptom), prepare_text(path, &entry.action));
+    Prepared {
+        prose: texts.into_iter().filter_map(|(name, text)| Some((name, prepare_text(path, &text?)))).collect(),
+        preconditions: list(written.preconditions),
+        run: list(written.run),
+        verify: list(written.verify),
+        rollback: list(written.rollback),
+        leaves: written.leaves.iter().map(|text| Piece::new(path, text)).collect(),
+        may_pause: Piece::new(path, &written.may_pause),
+        disruptions: Piece::new(path, &written.disruptions),
+        trouble: written.trouble.into_iter().map(trouble).collect(),
     }
-    let mut list = |name: &str, commands: Vec<WrittenCommand>| -> Result<Vec<PreparedCommand>, RenderError> {
-        let numbered = commands.into_iter().enumerate();
-        numbered.map(|(index, command)| prepare_command(engine, &format!("{path}#{name}.{index}"), command)).collect()
-    };
-    let (preconditions, run) = (list("preconditions", written.preconditions)?, list("run", written.run)?);
-    let (verify, rollback) = (list("verify", written.verify)?, list("rollback", written.rollback)?);
-    let leaves = written.leaves.iter().enumerate();
-    let leaves = leaves.map(|(index, text)| engine.piece(format!("{path}#leaves.{index}"), text)).collect::<Result<_, _>>()?;
-    let mut trouble = Vec::new();
-    for (index, entry) in written.trouble.into_iter().enumerate() {
-        let symptom = prepare_text(engine, &format!("{path}#trouble.{index}.symptom"), entry.symptom)?;
-        let action = prepare_text(engine, &format!("{path}#trouble.{index}.action"), entry.action)?;
-        trouble.push((entry.when, symptom, action));
-    }
-    let may_pause = engine.piece(format!("{path}#mayPause"), &written.may_pause)?;
-    let disruptions = engine.piece(format!("{path}#disruptions"), &written.disruptions)?;
-    Ok(Prepared { prose, preconditions, run, verify, rollback, leaves, may_pause, disruptions, trouble })
 }
 
-fn prepare_text(engine: &mut Engine, name: &str, text: Text) -> Result<PreparedText, RenderError> {
-    Ok(PreparedText {
-        en: engine.piece(format!("{name}.en"), text.en.trim_end())?,
-        zh: engine.piece(format!("{name}.zh"), text.zh.trim_end())?,
-    })
+fn prepare_text(path: &str, text: &Text) -> PreparedText {
+    PreparedText { en: Piece::new(path, text.en.trim_end()), zh: Piece::new(path, text.zh.trim_end()) }
 }
 
-fn prepare_command(engine: &mut Engine, name: &str, command: WrittenCommand) -> Result<PreparedCommand, RenderError> {
-    let mut optional = |part: &str, text: Option<String>| text.map(|text| engine.piece(format!("{name}.{part}"), &text)).transpose();
-    let (ship, expect) = (optional("ship", command.ship)?, optional("expect", command.expect)?);
-    let (timeout, retry) = (optional("timeout", command.timeout)?, optional("retry", command.retry)?);
-    let call = optional("call", command.call)?;
-    let note = command.note.map(|text| prepare_text(engine, &format!("{name}.note"), text)).transpose()?;
-    Ok(PreparedCommand {
+fn prepare_command(path: &str, command: WrittenCommand) -> PreparedCommand {
+    let optional = |text: Option<String>| text.map(|text| Piece::new(path, &text));
+    PreparedCommand {
         when: command.when,
         each: command.each,
-        ship,
+        ship: optional(command.ship),
         include: command.include,
-        note,
-        call,
-        on: engine.piece(format!("{name}.on"), command.on.as_deref().unwrap_or("workstation"))?,
-        shell: engine.piece(format!("{name}.shell"), command.shell.as_deref().unwrap_or(""))?,
-        expect,
+        note: command.note.map(|text| prepare_text(path, &text)),
+        call: optional(command.call),
+        on: Piece::new(path, command.on.as_deref().unwrap_or("workstation")),
+        shell: Piece::new(path, command.shell.as_deref().unwrap_or("")),
+        expect: optional(command.expect),
         timeout_seconds: command.timeout_seconds,
         retry_every_seconds: command.retry_every_seconds,
-        timeout,
-        retry,
-    })
+        timeout: optional(command.timeout),
+        retry: optional(command.retry),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::super::engine::Engine;
+    use super::*;
+
+    fn pieces(step: &Prepared) -> Vec<&Piece> {
+        let commands = || [&step.preconditions, &step.run, &step.verify, &step.rollback].into_iter().flatten();
+        let troubles = step.trouble.iter().flat_map(|(_, symptom, action)| [symptom, action]);
+        let texts = step.prose.values().chain(troubles).chain(commands().filter_map(|command| command.note.as_ref()));
+        let optional = commands().flat_map(|command| [&command.ship, &command.call, &command.expect, &command.timeout, &command.retry]);
+        let others = commands().flat_map(|command| [&command.on, &command.shell]).chain(&step.leaves);
+        texts
+            .flat_map(|text| [&text.en, &text.zh])
+            .chain(optional.flatten())
+            .chain(others)
+            .chain([&step.may_pause, &step.disruptions])
+            .collect()
+    }
+
+    /// A plan loads only the templates that it uses.
+    #[test]
+    fn every_step_template_can_be_parsed_and_compiled() {
+        let engine = Engine::shared().unwrap();
+        for name in engine.steps.0.keys() {
+            for piece in pieces(engine.steps.get(name).unwrap()) {
+                let error = engine.render_piece(piece, &super::super::engine::Context::new(&())).err().map(|error| error.0);
+                assert!(error.as_ref().is_none_or(|error| !error.contains("syntax error")), "{name}: {error:?}");
+            }
+        }
+    }
 }

@@ -175,7 +175,7 @@ impl<'a> Evaluation<'a> {
         }
         let mut linked = Linked::default();
         linked.add(on, call, self.settings);
-        self.uses_api.set(self.uses_api.get() || linked.settings.contains(API_SERVER));
+        self.uses_api.set(self.uses_api.get() || linked.settings.contains(&API_SERVER));
         let value = |name: &str| match name {
             STEP => Some(self.step),
             API_SERVER => self.text_value("api.url"),

@@ -53,7 +53,7 @@ pub fn render(engine: &Engine, plan: &PlanDocument, steps: &[Said<'_>], head: &C
         let machines: IndexMap<&str, String> =
             names.filter_map(|name| Some((name, library::machine_row(plan.machines.get(name)?)))).collect();
         values.insert("machines".into(), json!(machines));
-        values.insert("settings".into(), json!(settings(plan, |name| linked.settings.contains(name))));
+        values.insert("settings".into(), json!(settings(plan, |name| linked.settings.contains(&name))));
         values.insert("library".into(), json!(definitions(&linked)?));
     }
     let one_line = |text: &str| text.replace(['\n', '\r', '\t'], " ");
@@ -62,8 +62,8 @@ pub fn render(engine: &Engine, plan: &PlanDocument, steps: &[Said<'_>], head: &C
     Ok(Script {
         first: id.clone(),
         text: engine.render("run/step.sh.j2", &Context::new(&values).over(head))?,
-        files: linked.functions.values().map(|function| function.file).collect(),
-        settings: linked.settings.iter().copied().collect(),
+        files: linked.functions.iter().map(|function| function.file).collect(),
+        settings: linked.settings,
         help: help.collect(),
     })
 }
@@ -83,7 +83,7 @@ fn link(plan: &PlanDocument, step: &StepDocument) -> Linked {
 }
 
 fn definitions(linked: &Linked) -> Result<String, RenderError> {
-    let functions = linked.functions.values().flat_map(|function| [function.documentation, function.definition, "\n\n"]);
+    let functions = linked.functions.iter().flat_map(|function| [function.documentation, function.definition, "\n\n"]);
     Ok(functions.chain([library::file(library::RUNNER)?.1]).collect())
 }
 

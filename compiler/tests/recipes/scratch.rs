@@ -11,7 +11,7 @@ use crate::cli::{Ran, run};
 const COMMENTS: &str = "comments.json";
 
 /// Plays `gh api`: lists, creates and updates comments, and takes nothing else.
-const GH: &str = r#"#!/usr/bin/env python3
+const GH: &str = r#"#!/usr/bin/python3
 import json, os, re, sys
 words, path = sys.argv[1:], os.environ["COMMENTS"]
 comments = json.load(open(path)) if os.path.exists(path) else []
@@ -36,7 +36,7 @@ print(json.dumps(comments[-1]))
 "#;
 
 /// Plays curl against GitLab's notes of a merge request, and takes nothing else. One token has expired.
-const CURL: &str = r#"#!/usr/bin/env python3
+const CURL: &str = r#"#!/usr/bin/python3
 import json, os, re, sys
 words, path = sys.argv[1:], os.environ["COMMENTS"]
 comments = json.load(open(path)) if os.path.exists(path) else []
@@ -160,13 +160,17 @@ impl Scratch {
         command.args(&shell[1..]).args(["-c", script]).current_dir(self.repository()).env_clear();
         let path = format!("{}:{}", self.folder.path().join("bin").display(), std::env::var("PATH").unwrap());
         let git = [
-            ("GIT_CONFIG_COUNT", "3"),
+            ("GIT_CONFIG_COUNT", "5"),
             ("GIT_CONFIG_KEY_0", "user.name"),
             ("GIT_CONFIG_VALUE_0", "A Reviewer"),
             ("GIT_CONFIG_KEY_1", "user.email"),
             ("GIT_CONFIG_VALUE_1", "reviewer@example.org"),
             ("GIT_CONFIG_KEY_2", "init.defaultBranch"),
             ("GIT_CONFIG_VALUE_2", "main"),
+            ("GIT_CONFIG_KEY_3", "core.compression"),
+            ("GIT_CONFIG_VALUE_3", "0"),
+            ("GIT_CONFIG_KEY_4", "maintenance.auto"),
+            ("GIT_CONFIG_VALUE_4", "false"),
             ("GIT_CONFIG_NOSYSTEM", "1"),
         ];
         command.env("PATH", path).env("HOME", self.folder.path()).env("COMMENTS", self.folder.path().join(COMMENTS)).envs(git);

@@ -4,22 +4,26 @@
 # link_definitions TEXT: prints the settings and functions that the text names, and those that they name. A setting directly before a word with a
 # leading underscore selects a function, as in "${PLAN_BALANCER}_check".
 link_definitions() {
-  local pending=$1 text word prefix=''
-  local -A seen=([PLAN_MACHINES]=yes)
-  while [ -n "$pending" ]; do
-    text=$(tr -cs 'A-Za-z0-9_.-' ' ' <<< "$pending") pending=''
-    for word in $text; do
-      case $word in _*) word=$prefix$word ;; PLAN_*) word=${word%%[.-]*} ;; esac
-      prefix=''
-      case $word in PLAN_*) prefix=${!word:-} ;; esac
-      if [ -n "${seen[$word]:-}" ]; then continue; fi
-      seen[$word]=yes
-      case $word in
-        PLAN_*) if [ -n "${!word+set}" ]; then printf '%s=%q\n' "$word" "$prefix"; fi ;;
-        *) if declare -f -- "$word"; then pending+=" $(declare -f "$word")"; fi ;;
-      esac
-    done
-  done
+  local name
+  {
+    for name in "${!PLAN_@}"; do if [ "$name" != PLAN_MACHINES ]; then printf '%s=%q\n' "$name" "${!name}"; fi; done
+    declare -f
+    printf '%s\n' '-- text --' "$1"
+  } | awk '
+    is_text { pending[++count] = $0; next }
+    $0 == "-- text --" { is_text = 1; next }
+    /^[A-Za-z0-9_.:-]+ \(\) $/ { name = $1 }
+    name == "" { setting[substr($0, 1, index($0, "=") - 1)] = substr($0, index($0, "=") + 1); next }
+    { body[name] = body[name] $0 "\n" }
+    END {
+      for (at = 1; at <= count; at++) for (i = split(pending[at], words, /[^A-Za-z0-9_.-]+/); i > 0; i--) {
+        word = words[i]
+        if (word ~ /^_/ && words[i - 1] in setting) word = setting[words[i - 1]] word
+        if (word ~ /^PLAN_/) sub(/[.-].*/, "", word)
+        if (seen[word]++) continue
+        if (word in setting) print word "=" setting[word]; else if (word in body) printf "%s", pending[++count] = body[word]
+      }
+    }'
 }
 
 # link_call MACHINE COMMAND...: prints a script that runs the command on the machine, or on the `workstation`, without any other file.
@@ -28,7 +32,7 @@ link_call() {
   shift
   if [ "$on" != workstation ]; then start+=$'\n'"assert_host $on"; fi
   echo 'declare -A PLAN_MACHINES=()'
-  for name in $(tr -cs 'A-Za-z0-9.-' '\n' <<< "$on $*" | sort -u); do
+  for name in $(tr -cs 'A-Za-z0-9.-' '\n' <<< "$on $*"); do
     if [ -n "${PLAN_MACHINES[$name]:-}" ]; then printf "PLAN_MACHINES[%s]='%s'\n" "$name" "${PLAN_MACHINES[$name]}"; fi
   done
   link_definitions "$start $*"
