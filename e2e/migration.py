@@ -97,8 +97,12 @@ class Plan:
     directory: Path
 
     @property
+    def document(self) -> dict[str, Any]:
+        return dict(json.loads((self.directory / "plan.json").read_text()))
+
+    @property
     def steps(self) -> list[str]:
-        return [step["id"] for step in json.loads((self.directory / "plan.json").read_text())["steps"]]
+        return [step["id"] for step in self.document["steps"]]
 
     def _on_workstation(self, command: str) -> str:
         print(f"  {self.directory.name}: {command}", flush=True)
@@ -111,6 +115,11 @@ class Plan:
 
     def run_sh(self, arguments: str) -> str:
         return self._on_workstation(f"bash run.sh {arguments}")
+
+    def failed_check(self) -> str:
+        """The report of a `run.sh check` that must fail."""
+        self.expect_stop("check > /plans/report", "")
+        return (self.directory.parent / "report").read_text()
 
     def expect_stop(self, arguments: str, message: str) -> None:
         """`run.sh` must fail, and print this."""

@@ -36,7 +36,7 @@ pub(super) fn own_lines(command: &Command) -> impl Iterator<Item = &str> {
 
 /// Each function has one text, unless `plan.json` was edited.
 fn functions(plan: &PlanDocument) -> BTreeMap<&str, BTreeSet<&str>> {
-    let commands = plan.steps.iter().flat_map(|step| [&step.preconditions, &step.run, &step.verify, &step.rollback]).flatten();
+    let commands = plan.steps.iter().flat_map(|step| step.commands());
     let mut functions: BTreeMap<&str, BTreeSet<&str>> = BTreeMap::new();
     for piece in commands.flat_map(pieces) {
         if let Piece::Function { name, text } = piece {

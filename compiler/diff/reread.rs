@@ -27,6 +27,7 @@ impl Renaming {
         let by_replank = Author::of(step) == Author::Replank;
         let own = |own: &[Command]| if by_replank { commands(own) } else { own.to_vec() };
         read.settings = step.settings.iter().map(|(name, value)| (name.clone(), self.apply(value))).collect();
+        read.checks = own(&step.checks);
         read.preconditions = own(&step.preconditions);
         read.run = own(&step.run);
         read.verify = own(&step.verify);
@@ -59,6 +60,8 @@ impl Renaming {
             before: self.frame(&plan.before),
             steps: plan.steps.iter().map(|step| self.row(step)).collect(),
             scripts: IndexMap::new(),
+            requirements: Vec::new(),
+            accepted_findings: plan.accepted_findings.clone(),
         }
     }
 
@@ -77,6 +80,7 @@ impl Renaming {
             artifacts: Vec::new(),
             operation: None,
             settings: indexmap::IndexMap::new(),
+            checks: Vec::new(),
             preconditions: Vec::new(),
             run: Vec::new(),
             verify: Vec::new(),
@@ -154,8 +158,7 @@ impl Renaming {
             call: command.call.as_ref().map(|call| call.iter().map(|word| self.apply(word)).collect()),
             shell: self.apply(&command.shell),
             expect: command.expect.as_ref().map(|expect| self.apply(expect)),
-            timeout_seconds: command.timeout_seconds,
-            retry_every_seconds: command.retry_every_seconds,
+            ..*command
         }
     }
 

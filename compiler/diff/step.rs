@@ -57,7 +57,8 @@ pub(super) fn is_same(before: &Version<'_>, after: &Version<'_>) -> bool {
     let does = old.action == new.action && old.operation == new.operation && old.destructive == new.destructive;
     let says = old.title == new.title && old.words == new.words && old.no_way_back == new.no_way_back;
     let same = |old: &[Command], new: &[Command]| old == new || written(old) == written(new) && notes(old).eq(notes(new));
-    let runs = same(&old.preconditions, &new.preconditions) && same(&old.run, &new.run) && same(&old.verify, &new.verify);
+    let checks = same(&old.checks, &new.checks) && same(&old.preconditions, &new.preconditions);
+    let runs = checks && same(&old.run, &new.run) && same(&old.verify, &new.verify);
     let returns = same(&old.rollback, &new.rollback) && old.rollback_leaves == new.rollback_leaves;
     does && says
         && runs
@@ -103,7 +104,7 @@ fn alone(step: &Version<'_>) -> impl Iterator<Item = (Part, String)> {
 /// The step with only the call of each library command.
 fn calls_only(step: &StepDocument) -> StepDocument {
     let mut step = step.clone();
-    for command in [&mut step.preconditions, &mut step.run, &mut step.verify, &mut step.rollback].into_iter().flatten() {
+    for command in step.parts_mut().into_iter().flatten() {
         if command.call.is_some() {
             command.shell = library::own_lines(command).filter(|line| !is_preamble(line)).collect::<Vec<_>>().join("\n");
         }
@@ -126,7 +127,7 @@ fn texts(step: &StepDocument) -> [(Part, String); 8] {
     [
         (Part::Action, action(step)),
         (Part::Title, step.title.en.clone()),
-        (Part::Preconditions, written(&step.preconditions)),
+        (Part::Preconditions, written(&step.checks) + &written(&step.preconditions)),
         (Part::Run, written(&step.run)),
         (Part::Verify, written(&step.verify)),
         (Part::Rollback, written(&step.rollback)),
@@ -233,9 +234,10 @@ fn is_caused(line: &str) -> bool {
 /// Commands as one text. What a shell reads is indented, so that no line of it can look like one of ours.
 fn written(commands: &[Command]) -> String {
     let one = |command: &Command| {
-        let Command { on, note, call, shell: _, expect, timeout_seconds, retry_every_seconds } = command;
+        let Command { on, note, call, shell: _, expect, timeout_seconds, retry_every_seconds, in_advance } = command;
         let every = retry_every_seconds.map(|seconds| format!(", again every {seconds} s"));
-        let head = format!("# on {on}, within {timeout_seconds} s{}\n", every.unwrap_or_default());
+        let early = if *in_advance { ", also in run.sh check" } else { "" };
+        let head = format!("# on {on}, within {timeout_seconds} s{}{early}\n", every.unwrap_or_default());
         let note = note.iter().map(|note| format!("# {}\n", note.en)).collect::<String>();
         let shell: String = library::own_lines(command).map(|line| format!("  {line}\n")).collect();
         // The script of a step runs `call`, which is the last line of `shell` unless plan.json was edited.
@@ -268,7 +270,7 @@ fn is_retranslated(before: &StepDocument, after: &StepDocument) -> bool {
 
 fn translations(step: &StepDocument) -> BTreeMap<&str, BTreeSet<&str>> {
     let Words { why, risk, no_way_back, trouble, pause, unlike } = &step.words;
-    let notes = [&step.preconditions, &step.run, &step.verify, &step.rollback].into_iter().flatten().flat_map(|command| &command.note);
+    let notes = step.commands().flat_map(|command| &command.note);
     let trouble = trouble.iter().flat_map(|Trouble { symptom, action }| [symptom, action]);
     let mut all = BTreeMap::<&str, BTreeSet<&str>>::new();
     for text in notes.chain([&step.title]).chain(why).chain(risk).chain(no_way_back).chain(trouble).chain(pause).chain(unlike) {

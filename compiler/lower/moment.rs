@@ -206,6 +206,7 @@ impl Moment<'_> {
             "tls": self.certificates(asked),
             "witness": witness.map_or(Value::Null, |name| self.machine(name)),
             "witness_url": witness.map_or(String::new(), |name| self.client_url(name)),
+            "has_one_member": standing.len() == 1,
             "voters": self.members(standing.iter()),
             "others": self.members(others.iter().copied()),
             // Members that do not answer, and may still be registered.
@@ -260,6 +261,7 @@ pub fn row(machine: &Machine) -> String {
 fn machine_value(machine: &Machine) -> Value {
     let host = bracketed(machine.address);
     let (user, port) = (machine.ssh.user.as_str(), machine.ssh.port);
+    let annotations: Vec<&String> = machine.node.annotations.iter().flat_map(|(key, value)| [key, value]).collect();
     json!({
         "name": machine.name.as_str(),
         "address": machine.address.to_string(),
@@ -268,6 +270,7 @@ fn machine_value(machine: &Machine) -> Value {
         "port": port,
         "row": row(machine),
         "ssh": ssh(machine),
+        "node": { "labels": machine.node.labels, "annotations": annotations, "taints": machine.node.taints },
         "sudo": if user == "root" { "" } else { "sudo -n " },
     })
 }

@@ -20,12 +20,15 @@ pub fn optional(value: Option<impl ToString>) -> String {
 /// `moment` is that of any step.
 pub fn of(moment: &Moment<'_>) -> IndexMap<String, String> {
     let (migration, facts) = (moment.migration, moment.migration.facts());
+    let failed = migration.machines.keys().filter(|name| migration.is_failed(name)).map(ToString::to_string);
     let general = vec![
         ("PLAN_MIGRATION", migration.name.to_string()),
         ("PLAN_CLUSTER", migration.cluster.name.to_string()),
         ("PLAN_API_PORT", facts.api_port.to_string()),
         ("PLAN_API_REFUSES_ANONYMOUS", flag(facts.health_check_certificate.is_some())),
         ("PLAN_API_UNIT", String::new()),
+        ("PLAN_ACCEPTED_FINDINGS", migration.accepted_findings.keys().cloned().collect::<Vec<_>>().join(" ")),
+        ("PLAN_FAILED_MACHINES", failed.collect::<Vec<_>>().join(" ")),
         ("PLAN_KUBECTL_IS_OLD", flag(!facts.takes_a_kubectl_of_today)),
     ];
     // These may replace a value of the others.

@@ -11,6 +11,9 @@ use super::K3sVersion;
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Since(pub &'static [(u32, u32)]);
 
+/// k3s reads `config.yaml.d` (docs.k3s.io/installation/configuration, "Multiple Config Files").
+pub const READS_DROP_INS: Since = Since(&[(21, 0)]);
+
 /// Servers take a token in each of its two forms for the same one (pull request 3422).
 pub const TOKENS_HAVE_TWO_FORMS: Since = Since(&[(19, 13), (20, 9), (21, 3)]);
 

@@ -2,7 +2,7 @@
 //!
 //! Planning and judging never read this file's types; only `lower/kubeadm` does.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use serde_json::Value;
 
@@ -35,6 +35,23 @@ pub struct Kubeadm {
     pub change: Option<EndpointChange>,
     /// Of machines that join.
     pub cri_socket: Option<AbsolutePath>,
+    pub join: JoinSettings,
+}
+
+/// What today's nodes were given when they joined, and `kubeadm-config` does not contain.
+#[derive(Debug, Clone, Default)]
+pub struct JoinSettings {
+    /// Flags of the kubelet, by their names.
+    pub control_plane_flags: BTreeMap<String, String>,
+    pub worker_flags: BTreeMap<String, String>,
+    pub patches: Option<AbsolutePath>,
+    pub ignored_preflight_errors: BTreeSet<String>,
+}
+
+impl JoinSettings {
+    pub fn kubelet_flags(&self, is_control_plane: bool) -> &BTreeMap<String, String> {
+        if is_control_plane { &self.control_plane_flags } else { &self.worker_flags }
+    }
 }
 
 /// Who answers at the endpoint.
@@ -202,6 +219,7 @@ mod tests {
             front: Front::Keepalived,
             change: None,
             cri_socket: None,
+            join: JoinSettings::default(),
         }
     }
 

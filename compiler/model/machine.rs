@@ -2,6 +2,7 @@
 //!
 //! Does not know which roles the machine plays; that is `topology`.
 
+use std::collections::BTreeMap;
 use std::fmt;
 use std::net::IpAddr;
 
@@ -18,7 +19,16 @@ pub struct Machine {
     pub pods: Option<Pods>,
     pub state: MachineState,
     pub os: OperatingSystems,
+    pub node: NodeMetadata,
     pub place: Place,
+}
+
+/// What a Node object gets when its machine joins, sorted: labels as `key=value`, and taints as `kubectl taint` takes them.
+#[derive(Debug, Clone, Default)]
+pub struct NodeMetadata {
+    pub labels: Vec<String>,
+    pub annotations: BTreeMap<String, String>,
+    pub taints: Vec<String>,
 }
 
 impl Machine {

@@ -2,6 +2,8 @@
 //!
 //! Does not decide anything: the difference of the two topologies is `plan`'s business.
 
+use std::collections::BTreeMap;
+
 use indexmap::IndexMap;
 
 use super::{
@@ -29,6 +31,8 @@ pub struct Migration {
     /// Applications whose volumes lie on single machines.
     pub storage: Vec<Application>,
     pub acceptances: Vec<Acceptance>,
+    /// The reason for each accepted finding of `run.sh check`, by its name.
+    pub accepted_findings: BTreeMap<String, String>,
     pub hooks: Vec<Hook>,
     pub schedule: Schedule,
 }

@@ -36,12 +36,12 @@ pub use etcd_process::{EtcdProcess, StaticPod};
 pub use expression::Expression;
 pub use facts::{EtcdRestarts, Facts, PodsOnControlPlanes, RoleTravel, WorkerAccess};
 pub use k3s::{ConfigKeys, Datastore, K3s, K3sLoadBalancer, K3sVersion, Runtime};
-pub use kubeadm::{Calico, Front, KubeVip, Kubeadm, Monitoring};
+pub use kubeadm::{Calico, Front, JoinSettings, KubeVip, Kubeadm, Monitoring};
 pub use kubean::{
     Around, CountsMembers, EtcdDeployment, HookScope, Image, Import, ImportTool, KubeVersion, KubeVersionForm, Kubean, LoadBalancer,
     Offline, PlaybookHook, PlaybookMoment, Release,
 };
-pub use machine::{Leftovers, Machine, MachineState, OperatingSystems, Pods, Ssh, SshAddress};
+pub use machine::{Leftovers, Machine, MachineState, NodeMetadata, OperatingSystems, Pods, Ssh, SshAddress};
 pub use migration::{Acceptance, AcceptanceScope, Hook, HookAnchor, HookCommand, HookMoment, HookPlace, Migration, SpecVersion, Temporary};
 pub use name::{
     AbsolutePath, ClusterName, EnvironmentName, FlagName, FlagValue, HookId, InterfaceName, Label, MachineName, MachinePath, MemberName,

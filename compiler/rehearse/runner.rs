@@ -38,15 +38,14 @@ fn command_for(stage: &Stage<'_>, step: &StepDocument) -> String {
     }
 }
 
-/// Runs the checks of the first phase. The finding has what was printed.
+/// Runs `run.sh check`. The finding has what was printed.
 pub fn check(stage: &Stage<'_>) -> Result<Option<Finding>> {
-    let limit = stage.plan.steps.iter().flat_map(|step| &step.preconditions).map(time_of).sum();
+    let limit = stage.plan.steps.iter().flat_map(|step| step.checks.iter().chain(&step.preconditions)).map(time_of).sum();
     let outcome = stage.world.run(WORKSTATION, "bash run.sh check", limit)?;
     if outcome.succeeded() {
         return Ok(None);
     }
-    let until_it_failed = outcome.stdout.lines().take_while(|line| !line.contains("FAILED after"));
-    let label = until_it_failed.filter(|line| !line.trim_start().starts_with("| ")).last().unwrap_or_default();
+    let label = outcome.stdout.lines().find_map(|line| line.trim_start().strip_prefix("FAILED ")).unwrap_or_default();
     let what = format!("`bash run.sh check` fails before the first step: {}", label.trim());
     Ok(Some(Finding { step: "(before)".to_owned(), kind: Kind::Command, what, details: printed(&outcome) }))
 }

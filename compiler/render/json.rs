@@ -1,6 +1,6 @@
 //! plan.json, put together from its steps: each was made into text for itself, on any core.
 //!
-//! Knows that `steps` and `scripts` are the last fields of the document, and how those words of a step stand there that may differ between steps that are
+//! Knows that `steps`, `scripts` and `requirements` are the last fields of the document, and how those words of a step stand there that may differ between steps that are
 //! alike. Does not know which steps are.
 
 use std::ops::Range;
@@ -9,7 +9,7 @@ use indexmap::IndexMap;
 use serde::Serialize;
 
 use super::RenderError;
-use super::document::{PlanDocument, StepDocument};
+use super::document::{PlanDocument, Requirements, StepDocument};
 
 /// Most steps have no more bytes than this.
 const USUAL: usize = 16 * 1024;
@@ -27,8 +27,10 @@ struct Steps<'a> {
 }
 
 #[derive(Serialize)]
-struct Scripts<'a> {
+struct End<'a> {
     scripts: &'a IndexMap<String, String>,
+    #[serde(skip_serializing_if = "<[_]>::is_empty")]
+    requirements: &'a [Requirements],
 }
 
 /// A step as it stands among the others, without the comma.
@@ -108,13 +110,13 @@ impl PlanText {
         self.steps.iter().filter_map(|range| self.text.get(range.clone()))
     }
 
-    /// After the last step. `scripts` is the only field that follows, where there are steps.
-    pub fn end(mut self, scripts: &IndexMap<String, String>) -> Result<Self, RenderError> {
+    /// After the last step. The fields that follow are written only where there are steps.
+    pub fn end(mut self, scripts: &IndexMap<String, String>, requirements: &[Requirements]) -> Result<Self, RenderError> {
         if self.steps.is_empty() {
             self.text.push_str("]\n}\n");
             return Ok(self);
         }
-        let scripts = pretty(&Scripts { scripts })?;
+        let scripts = pretty(&End { scripts, requirements })?;
         self.text.push_str("\n  ],");
         self.text.push_str(scripts.trim_start_matches('{'));
         self.text.push('\n');

@@ -10,6 +10,7 @@ use indexmap::IndexMap;
 
 use super::document::MachineDocument;
 use super::filters::quoted;
+use super::requirements::{WORKSTATION, simple_commands};
 use super::{RenderError, catalog};
 
 /// The directory of the library, in `templates/` and in a plan.
@@ -30,9 +31,6 @@ pub const STEP: &str = "PLAN_STEP";
 /// The setting with the API server that a step uses.
 pub const API_SERVER: &str = "PLAN_API_SERVER";
 
-/// The value of `on` for a command that does not run on a machine.
-const WORKSTATION: &str = "workstation";
-
 pub struct Function {
     /// The name of its file in `lib/`.
     pub file: &'static str,
@@ -42,6 +40,7 @@ pub struct Function {
     /// Its position among all functions.
     index: usize,
     references: OnceLock<Vec<Reference>>,
+    commands: OnceLock<Vec<Vec<String>>>,
 }
 
 /// A word of a definition that the linker follows.
@@ -53,6 +52,10 @@ enum Reference {
 }
 
 impl Function {
+    pub fn simple_commands(&self) -> &[Vec<String>] {
+        self.commands.get_or_init(|| simple_commands(self.definition))
+    }
+
     /// They are found once: every command of every plan is linked.
     fn references(&self) -> &[Reference] {
         self.references.get_or_init(|| {
@@ -105,7 +108,7 @@ fn functions_in(file: &'static str, text: &'static str) -> impl Iterator<Item = 
         let comments: usize = block.split_inclusive('\n').take_while(|line| line.starts_with('#')).map(str::len).sum();
         let (documentation, definition) = block.trim_end().split_at_checked(comments)?;
         let name = defined_name(definition)?;
-        Some((name, Function { file, documentation, definition, index: 0, references: OnceLock::new() }))
+        Some((name, Function { file, documentation, definition, index: 0, references: OnceLock::new(), commands: OnceLock::new() }))
     })
 }
 

@@ -18,6 +18,7 @@ pub mod library;
 mod pages;
 mod pattern;
 mod phases;
+pub mod requirements;
 mod step_template;
 pub mod timetable;
 mod words;
@@ -138,11 +139,12 @@ pub fn render(input: &Input<'_>) -> Result<Tree, RenderError> {
     // One text of hundreds of megabytes: its digest takes as long as all that is found out about it meanwhile.
     let begun = plan_text.text().len();
     let divide = || pages::divide(&head, &outlines, &plan_text.steps().collect::<Vec<_>>());
-    let (sections, digest) = rayon::join(divide, || digest::Begun::with(plan_text.text().as_bytes()));
-    let plan_text = plan_text.end(&pages::scripts(&outlines, &sections))?;
+    let (divided, digest) = rayon::join(divide, || digest::Begun::with(plan_text.text().as_bytes()));
+    let divided = divided?;
+    let plan_text = plan_text.end(&pages::scripts(&outlines, &divided.sections), &divided.advance.requirements)?;
     let digest = digest.end(plan_text.text().as_bytes().get(begun..).unwrap_or_default());
     let texts: Vec<&str> = plan_text.steps().collect();
-    let pages = pages::render(engine, &head, &outlines, &texts, &sections, input.languages);
+    let pages = pages::render(engine, &head, &outlines, &texts, &divided, input.languages);
     tree.files.extend(pages?);
     // Outlines of ten thousand steps are a million pieces of memory: they are freed meanwhile.
     let (mut digests, ()) = rayon::join(|| digest::of(&tree.files), || drop(outlines));
@@ -152,7 +154,7 @@ pub fn render(input: &Input<'_>) -> Result<Tree, RenderError> {
     Ok(tree)
 }
 
-/// Renders only `plan.json`, without its `scripts`, and the files of the steps.
+/// Renders only `plan.json`, without its `scripts` and `requirements`, and the files of the steps.
 ///
 /// # Errors
 /// Only for a bug in our own templates.
@@ -160,7 +162,7 @@ pub fn render_steps(input: &Input<'_>) -> Result<Tree, RenderError> {
     let head = assemble::document(input)?;
     let renderer = Renderer { engine: Engine::shared()?, plan: &head };
     let Gathered { mut tree, plan_text, .. } = steps(renderer, input, json::PlanText::begin(&head)?)?;
-    tree.files.insert(PLAN.into(), plan_text.end(&indexmap::IndexMap::new())?.into_text());
+    tree.files.insert(PLAN.into(), plan_text.end(&indexmap::IndexMap::new(), &[])?.into_text());
     Ok(tree)
 }
 

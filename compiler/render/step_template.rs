@@ -19,6 +19,9 @@ struct Written {
     why: Option<Text>,
     /// What is at stake while the step runs.
     risk: Option<Text>,
+    /// For `run.sh check` alone.
+    #[serde(default)]
+    checks: Vec<WrittenCommand>,
     #[serde(default)]
     preconditions: Vec<WrittenCommand>,
     #[serde(default)]
@@ -56,6 +59,8 @@ struct WrittenCommand {
     ship: Option<String>,
     /// The name of another template: its `run` commands are in this place, and its `trouble` is added to the step's. Excludes all but `when`.
     include: Option<String>,
+    /// `always`, or the name of a value: this precondition does not depend on an earlier step.
+    in_advance: Option<String>,
     note: Option<Text>,
     on: Option<String>,
     /// A function of `templates/lib` with its arguments, quoted as in a shell. Nothing in it is expanded. Excludes `shell`.
@@ -82,6 +87,7 @@ pub struct Templates(BTreeMap<&'static str, OnceLock<Result<Prepared, RenderErro
 
 pub struct Prepared {
     pub prose: BTreeMap<&'static str, PreparedText>,
+    pub checks: Vec<PreparedCommand>,
     pub preconditions: Vec<PreparedCommand>,
     pub run: Vec<PreparedCommand>,
     pub verify: Vec<PreparedCommand>,
@@ -102,6 +108,7 @@ pub struct PreparedCommand {
     pub each: Option<String>,
     pub ship: Option<Piece>,
     pub include: Option<String>,
+    pub in_advance: Option<String>,
     pub note: Option<PreparedText>,
     pub on: Piece,
     pub call: Option<Piece>,
@@ -141,6 +148,7 @@ fn prepare(path: &str, written: Written) -> Prepared {
     let trouble = |entry: WrittenTrouble| (entry.when, prepare_text(path, &entry.symptom), prepare_text(path, &entry.action));
     Prepared {
         prose: texts.into_iter().filter_map(|(name, text)| Some((name, prepare_text(path, &text?)))).collect(),
+        checks: list(written.checks),
         preconditions: list(written.preconditions),
         run: list(written.run),
         verify: list(written.verify),
@@ -163,6 +171,7 @@ fn prepare_command(path: &str, command: WrittenCommand) -> PreparedCommand {
         each: command.each,
         ship: optional(command.ship),
         include: command.include,
+        in_advance: command.in_advance,
         note: command.note.map(|text| prepare_text(path, &text)),
         call: optional(command.call),
         on: Piece::new(path, command.on.as_deref().unwrap_or("workstation")),
@@ -181,7 +190,7 @@ mod tests {
     use super::*;
 
     fn pieces(step: &Prepared) -> Vec<&Piece> {
-        let commands = || [&step.preconditions, &step.run, &step.verify, &step.rollback].into_iter().flatten();
+        let commands = || [&step.checks, &step.preconditions, &step.run, &step.verify, &step.rollback].into_iter().flatten();
         let troubles = step.trouble.iter().flat_map(|(_, symptom, action)| [symptom, action]);
         let texts = step.prose.values().chain(troubles).chain(commands().filter_map(|command| command.note.as_ref()));
         let optional = commands().flat_map(|command| [&command.ship, &command.call, &command.expect, &command.timeout, &command.retry]);

@@ -67,6 +67,7 @@ pub fn evaluate(
         title: one("title")?.unwrap_or_default(),
         why: all("why")?,
         risk: one("risk")?,
+        checks: commands(|part| &part.checks)?,
         preconditions: commands(|part| &part.preconditions)?,
         run: commands(|part| &part.run)?,
         verify: commands(|part| &part.verify)?,
@@ -97,7 +98,8 @@ impl<'a> Evaluation<'a> {
     /// The templates that these include in this step, each once.
     fn included(&self, parts: &[&Prepared]) -> Result<Vec<&'a Prepared>, RenderError> {
         let mut names = BTreeSet::new();
-        for command in parts.iter().flat_map(|part| [&part.preconditions, &part.run, &part.verify, &part.rollback]).flatten() {
+        for command in parts.iter().flat_map(|part| [&part.checks, &part.preconditions, &part.run, &part.verify, &part.rollback]).flatten()
+        {
             if let Some(name) = &command.include
                 && self.applies(command.when.as_ref())?
             {
@@ -165,6 +167,10 @@ impl<'a> Evaluation<'a> {
             expect: optional(&prepared.expect)?,
             timeout_seconds: prepared.timeout_seconds.or(number(optional(&prepared.timeout)?)).unwrap_or(TIMEOUT_SECONDS),
             retry_every_seconds: prepared.retry_every_seconds.or(number(optional(&prepared.retry)?)),
+            in_advance: prepared
+                .in_advance
+                .as_ref()
+                .map_or(Ok(false), |name| if name == "always" { Ok(true) } else { self.applies(Some(name)) })?,
         })
     }
 

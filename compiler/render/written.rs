@@ -31,7 +31,7 @@ fn outline(mut step: StepDocument) -> StepDocument {
     step.words = Words { no_way_back: step.words.no_way_back, ..Words::default() };
     step.rollback_leaves = Vec::new();
     step.settings.clear();
-    for commands in [&mut step.preconditions, &mut step.run, &mut step.verify, &mut step.rollback] {
+    for commands in step.parts_mut() {
         *commands = Vec::new();
     }
     step

@@ -12,6 +12,7 @@
 
 mod address;
 mod calls;
+mod check;
 mod cli;
 mod commands;
 mod compiled;

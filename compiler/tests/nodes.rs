@@ -67,6 +67,7 @@ fn checks_that_read_the_cluster_are_repeated() {
         "k3s_assert_settings",
         "k3s_assert_agent_settings",
         "kubeadm_assert_no_clients",
+        "kubeadm_assert_unused",
         "binaries_wait_for_reports",
     ];
     let reads = |command: &&Command| ["--request-timeout", "--endpoints="].iter().any(|option| command.shell.contains(option));

@@ -47,9 +47,10 @@ fn a_machine_is_recognized_by_its_address_wherever_ssh_reaches_it() {
     let spec = WORKERS.replace("{address: 10.40.0.23}", "{address: 10.40.0.23, ssh: {address: jump.example, port: 2223}}");
     let compiled = compile(&SourceFile::new("migration.yaml", &spec), &[]).unwrap();
     let first = &document(&compiled).steps[0];
-    let check = script(&first.preconditions, "workstation", "workstation_assert_machines");
+    let check = script(&first.preconditions, "workstation", "workstation_assert_programs");
     let workstation = Machine::new();
     workstation.write("/steps/10-prepare/workstation/machines", &compiled.tree.files["steps/10-prepare/workstation/machines"]);
+    workstation.write("/steps/programs", ",workstation, sed:sed\n");
     workstation.program("ssh", "export LOGIN=\"$*\"; exec bash -c \"${!#}\"");
     workstation.program("ip", "echo \"$LOGIN $*\" | tee -a \"$root/asked\"");
     workstation.done(check);
@@ -62,17 +63,18 @@ fn each_missing_program_is_named() {
     let plan = document(
         &compile(&SourceFile::new("migration.yaml", include_str!("../../examples/kubeadm-stacked-replace/migration.yaml")), &[]).unwrap(),
     );
-    let step = plan.steps.iter().find(|step| step.id == "10-prepare/control-4").unwrap();
-    let check = script(&step.preconditions, "control-4", "control_plane_assert_possible");
+    let check = script(&plan.steps[0].preconditions, "workstation", "workstation_assert_programs");
     let machine = Machine::new();
-    for program in ["kubeadm", "kubectl", "curl"] {
-        machine.program(program, "echo v1.34.4");
-    }
+    machine.write("/steps/10-prepare/workstation/machines", "control-4 10.40.0.14 root@10.40.0.14 22\n");
+    machine.write("/steps/programs", ",workstation, sed:sed\n,control-3,control-4, crictl:cri-tools kubectl:kubectl openssl:openssl\n");
+    machine.program("ssh", "exec bash -c \"${!#}\"");
+    machine.program("ip", "echo 10.40.0.14");
+    machine.program("kubectl", "true");
     let ran = machine.run(check);
-    assert_eq!(
-        String::from_utf8_lossy(&ran.stderr),
-        "crictl is in the package cri-tools\n\
-         expected the programs kubectl crictl curl openssl tar, found no crictl openssl in PATH; install what is missing\n"
+    let errors = String::from_utf8_lossy(&ran.stderr);
+    assert!(
+        errors.starts_with("on control-4: problem: program/crictl: expected crictl in PATH, found none; install the package cri-tools\n"),
+        "{errors}"
     );
-    assert!(!ran.status.success());
+    assert!(!errors.contains("program/kubectl") && !ran.status.success(), "{errors}");
 }

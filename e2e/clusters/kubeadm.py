@@ -41,6 +41,25 @@ def stacked(lab: Lab, release: Release) -> Cluster:
     return _install(release, servers, [worker], configuration, STACKED_ETCDCTL)
 
 
+def hardened(lab: Lab, release: Release) -> Cluster:
+    """The same with encryption at rest, an audit policy, flags of the kubelet, and a patch that binds each API server to its own address."""
+    *servers, worker = boot(lab, release, "control-1", "control-2", "control-3", "worker-1")
+    for server in servers:
+        server.run("cp -r /opt/lab/hardened/kubeadm/. /etc/kubernetes/; sed -i s/ADDRESS/" + server.address + "/ /etc/kubernetes/patches/*")
+    endpoint.haproxy(servers, 8443)
+    endpoint.keepalived(servers, VIRTUAL_IP, 8443)
+    flags = {"encryption-provider-config": "/secrets/encryption.yaml", "audit-policy-file": "/etc/kubernetes/policies/audit.yaml"}
+    flags |= {"admission-control-config-file": "/etc/kubernetes/policies/admission.yaml", "audit-log-path": "/var/log/audit/api.log"}
+    mounts = {"/secrets": "/etc/kubernetes/secrets", "/etc/kubernetes/policies": "/etc/kubernetes/policies", "/var/log/audit": "/var/log/audit"}
+    volumes = [{"name": path.rsplit("/")[-1], "mountPath": inside, "hostPath": path, "pathType": "DirectoryOrCreate"} for inside, path in mounts.items()]
+    api_server = {"extraArgs": [{"name": name, "value": value} for name, value in flags.items()], "extraVolumes": volumes}
+    configuration = {"controlPlaneEndpoint": f"{API_NAME}:8443", "etcd": {"local": {"imageTag": release.etcd_tag}}, "apiServer": api_server}
+    cluster = _install(release, servers, [worker], configuration, STACKED_ETCDCTL, "/etc/kubernetes/patches")
+    for node in [*servers, worker]:
+        node.run("sed -i 's/ARGS=\"/&--max-pods=50 /' /var/lib/kubelet/kubeadm-flags.env; systemctl restart kubelet")
+    return cluster
+
+
 def external(lab: Lab, release: Release, spare: Sequence[Machine]) -> Cluster:
     """Three control planes behind nginx and keepalived, each with an etcd under systemd with TLS, and one worker. `spare` get certificates too."""
     *servers, worker = boot(lab, release, "control-1", "control-2", "control-3", "worker-1")
@@ -79,15 +98,18 @@ def _wait_until_ready(server: Machine) -> None:
     eventually(lambda: server.run(f"curl -ksSf --max-time 5 https://{server.address}:6443/readyz"))
 
 
-def init(release: Release, machine: Machine, configuration: dict[str, Any], options: str = "") -> None:
-    machine.write("/root/kubeadm.yaml", _documents(release, configuration))
+def init(release: Release, machine: Machine, configuration: dict[str, Any], options: str = "", patches: str = "") -> None:
+    patched = {"apiVersion": "kubeadm.k8s.io/v1beta4", "kind": "InitConfiguration", "patches": {"directory": patches}}
+    machine.write("/root/kubeadm.yaml", _documents(release, configuration) + (f"---\n{yaml.safe_dump(patched)}" if patches else ""))
     machine.run(f"kubeadm init --config /root/kubeadm.yaml {options}")
     machine.run("install -D -m 0600 /etc/kubernetes/admin.conf /root/.kube/config")
 
 
-def _install(release: Release, servers: Sequence[Machine], workers: Sequence[Machine], configuration: dict[str, Any], etcdctl_options: str) -> Cluster:
+def _install(
+    release: Release, servers: Sequence[Machine], workers: Sequence[Machine], configuration: dict[str, Any], etcdctl_options: str, patches: str = ""
+) -> Cluster:
     first, lab = servers[0], servers[0].lab
-    init(release, first, configuration)
+    init(release, first, configuration, patches=patches)
     lab.workstation.write("/root/.kube/config", first.run("cat /etc/kubernetes/admin.conf"), "0600")
     # The virtual IP moves when the first health check passes, which ends the open connections.
     join = eventually(lambda: first.run("kubeadm token create --print-join-command")).strip()
@@ -100,7 +122,7 @@ def _install(release: Release, servers: Sequence[Machine], workers: Sequence[Mac
         lab.kubectl("create clusterrolebinding slices --clusterrole slices --serviceaccount kube-system:coredns")
     for server in servers[1:]:
         _copy_authorities(first, server)
-        server.run(f"{join} --control-plane")
+        server.run(f"{join} --control-plane" + (f" --patches {patches}" if patches else ""))
         _wait_until_ready(server)
     in_parallel(lambda worker: worker.run(join), workers)
     deploy_workload(lab)

@@ -6,7 +6,7 @@ from collections.abc import Callable
 
 from ..lab.machines import Lab
 from ..migration import Figures
-from . import k3s, kubeadm, kubean
+from . import hardened, k3s, kubeadm, kubean
 
 Scenario = Callable[[Lab], Figures]
 
@@ -18,9 +18,11 @@ SCENARIOS: dict[str, Scenario] = {
     "kubeadm-external-etcd": kubeadm.external_etcd,
     "kubeadm-rollback-and-continue": kubeadm.rollback_and_continue,
     "kubeadm-old-release": kubeadm.old_release,
+    "kubeadm-hardened": hardened.kubeadm_with_faults,
     "k3s-embedded-replace": k3s.embedded_replace,
     "k3s-dead-server": k3s.dead_server,
     "k3s-external-etcd": k3s.external_etcd,
+    "k3s-hardened": hardened.k3s_by_its_guide,
     "kubean-first-in-place": kubean.first_in_place,
     "kubean-replace-nodes": kubean.replace_nodes,
 }

@@ -30,6 +30,11 @@ def provide_media(machine: Machine, version: k3s.Release) -> None:
     machine.write("/opt/k3s/vendor/install-k3s.sh", version.install_script.read_bytes())
 
 
+def getting_started_spec(version: k3s.Release) -> Spec:
+    page = (REPOSITORY / "docs/getting-started.md").read_text()
+    return described(yaml.safe_load(page.split("```yaml\n")[1].split("```")[0]), version)
+
+
 def _getting_started(lab: Lab, client_of: str) -> tuple[Migration, Spec]:
     version = k3s.release()
     k3s.add_workstation(lab, version, "10.0.0.2")
@@ -37,8 +42,7 @@ def _getting_started(lab: Lab, client_of: str) -> tuple[Migration, Spec]:
     cluster = k3s.embedded(version, servers, [agent], lab[client_of])
     provide_media(new, version)
     new.run("install /opt/etcd/etcdctl /opt/etcd/etcdutl /usr/local/bin/")
-    page = (REPOSITORY / "docs/getting-started.md").read_text()
-    return Migration(cluster), described(yaml.safe_load(page.split("```yaml\n")[1].split("```")[0]), version)
+    return Migration(cluster), getting_started_spec(version)
 
 
 def embedded_replace(lab: Lab) -> Figures:

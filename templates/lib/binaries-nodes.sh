@@ -13,7 +13,7 @@ binaries_repoint_node() {
   local call output
   call=$(link_call workstation into_machine "$1" binaries_run_input "$2")
   if output=$(timeout 450 bash -c "$call" < "steps/$PLAN_STEP/repoint-node.sh" 2>&1); then echo "$1: ${output##*$'\n'}"; return; fi
-  echo "$1: ${output//$'\n'/$'\n'$1: }" >&2
+  echo "$output" >&2
   fail "repoint-node.sh $2 to succeed on $1 within 450 s" 'the output above'
 }
 

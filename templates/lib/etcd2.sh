@@ -5,7 +5,7 @@
 etcd2_ctl() { timeout 30 env -i ETCDCTL_API=2 "$PLAN_ETCD_BIN/etcdctl" --peers="$(etcd_urls "$1" "$PLAN_ETCD_CLIENT_PORT")" "${@:2}"; }
 
 # etcd2_get NAME PATH SECONDS: prints the response of one member.
-etcd2_get() { curl --globoff --silent --show-error --fail --max-time "$3" "$(etcd_url "$1" "$PLAN_ETCD_CLIENT_PORT")$2"; }
+etcd2_get() { curl --globoff --noproxy '*' --silent --show-error --fail --max-time "$3" "$(etcd_url "$1" "$PLAN_ETCD_CLIENT_PORT")$2"; }
 
 # etcd2_members MEMBERS: prints the member list in the format of the v3 API. etcd 2.2 to 3.5 print `ID: name=N peerURLs=P clientURLs=C`, and
 # `ID[unstarted]: peerURLs=P` for a member that never started.

@@ -1,13 +1,21 @@
 # shellcheck shell=bash
 # kube-vip as a static pod. Names of settings: pkg/kubevip/config_envvar.go of kube-vip v0.6 to v1.2.
 
-# kube_vip_setting NAME: prints a variable of the pod.
+# kube_vip_setting NAME: prints a variable of the pod, from a manifest in block or flow style.
 kube_vip_setting() {
-  tr -d "\"'\r" < "$PLAN_KUBE_VIP_MANIFEST" | awk -v name="$1" '$1 == "-" { own = $2 == "name:" && $3 == name } own && $1 == "value:" { print $2 }'
+  tr -d "\"'\r" < "$PLAN_KUBE_VIP_MANIFEST" | sed 's/#.*//; s/{/ - /g; s/[][},]/ /g' | tr -s ' \t' '\n' | awk -v name="$1" '
+    function finish() { if (own && value != "") print value; own = 0; value = "" }
+    $0 == "-" { finish() } last == "name:" && $0 == name { own = 1 } last == "value:" { value = $0 } { last = $0 } END { finish() }'
 }
 
-# kube_vip_runs
-kube_vip_runs() { pgrep -f '^([^ ]*/)?kube-vip .*manager' > /dev/null; }
+# kube_vip_runs: a DaemonSet of kube-vip for Services has the same command line, and lacks cp_enable.
+kube_vip_runs() {
+  local pid
+  for pid in $(pgrep -f '^([^ ]*/)?kube-vip .*manager' || true); do
+    if grep -qsizx cp_enable=true "/proc/$pid/environ"; then return; fi
+  done
+  return 1
+}
 
 # kube_vip_assert_runs
 kube_vip_assert_runs() { kube_vip_runs || fail 'kube-vip to run' 'no process'; }

@@ -21,16 +21,28 @@ stacked_without_defaults() {
 stacked_assert_member_flags() {
   local running
   stacked_assert_member
-  running=$(process_flags "$(etcd_listener_pid)" | stacked_without_defaults)
+  running=$(process_flags "$(etcd_listener_pid)" | stacked_without_defaults | kubeadm_without_patched)
   assert_same_settings "etcd on $THIS_HOST" clusterConfiguration.etcd.local.extraArgs "$running" \
-    "$(printf '%s\n' "$@" | stacked_without_defaults)" /etc/kubernetes/manifests/etcd.yaml
+    "$(printf '%s\n' "$@" | stacked_without_defaults | kubeadm_without_patched)" /etc/kubernetes/manifests/etcd.yaml
+}
+
+# stacked_program_directory: prints where this machine sees the programs of the running pod.
+stacked_program_directory() {
+  local pid
+  pid=$(etcd_listener_pid)
+  echo "/proc/$pid/root$(dirname "$(readlink "/proc/$pid/exe")")"
+}
+
+# stacked_check_etcd ARGUMENT...: etcd_check, with the programs in the pod until the first step has copied them.
+stacked_check_etcd() {
+  if [ ! -x "$PLAN_ETCD_BIN/etcdctl" ] && [ ! -x "$PLAN_ETCD_BIN/etcdutl" ]; then PLAN_ETCD_BIN=$(stacked_program_directory); fi
+  if [ -x "$PLAN_ETCD_BIN/etcdctl" ]; then etcd_check "$@"; fi
 }
 
 # stacked_copy_etcdctl: copies the statically linked programs out of the running pod. That needs neither the API nor a shell in the image.
 stacked_copy_etcdctl() {
-  local pid inside program
-  pid=$(etcd_listener_pid)
-  inside=/proc/$pid/root$(dirname "$(readlink "/proc/$pid/exe")")
+  local inside program
+  inside=$(stacked_program_directory)
   for program in etcdctl etcdutl; do
     if [ ! -x "$inside/$program" ] || [ -x "$PLAN_ETCD_BIN/$program" ]; then continue; fi
     install -D -m 0755 "$inside/$program" "$PLAN_ETCD_BIN/$program.replank-new"
@@ -41,18 +53,10 @@ stacked_copy_etcdctl() {
 
 # stacked_assert_possible MEMBERS: a member that the others cannot reach costs etcd its quorum (kubernetes/kubeadm#2275).
 stacked_assert_possible() {
-  etcd_assert_no_data
-  assert_ports_free "$PLAN_ETCD_CLIENT_PORT" "$PLAN_ETCD_PEER_PORT" "$PLAN_API_PORT"
+  soft etcd_assert_no_data
+  soft kubeadm_assert_size
+  soft assert_ports_free "$PLAN_ETCD_CLIENT_PORT" "$PLAN_ETCD_PEER_PORT" "$PLAN_API_PORT"
   assert_reaches_machines "$1" "$PLAN_ETCD_CLIENT_PORT" "$PLAN_ETCD_PEER_PORT" "$PLAN_API_PORT"
-}
-
-# stacked_assert_not_filtered NAME: nothing listens on its etcd ports yet, so it refuses connections unless a firewall drops them.
-stacked_assert_not_filtered() {
-  local port answer
-  for port in "$PLAN_ETCD_CLIENT_PORT" "$PLAN_ETCD_PEER_PORT"; do
-    answer=$(LC_ALL=C tcp_connects "$(machine_address "$1")" "$port" 2>&1 || true)
-    [[ $answer == *'Connection refused'* ]] || fail "a TCP connection from $THIS_HOST to $1 port $port to be refused" "${answer:-no refusal}"
-  done
 }
 
 # stacked_assert_can_join

@@ -25,14 +25,14 @@ kubelet_assert_own_identity() {
 # kubeadm_assert_can_be_node [crictl]
 kubeadm_assert_can_be_node() {
   local found
-  kubeadm_assert_version
-  [ "$(kubelet --version)" = "Kubernetes $PLAN_KUBEADM_VERSION" ] || fail "kubelet $PLAN_KUBEADM_VERSION" "$(kubelet --version || echo none)"
-  cri_assert_running "$@"
-  kubeadm_assert_no_cluster /var/lib/kubelet/config.yaml
+  soft kubeadm_assert_version
+  found=$(kubelet --version 2> /dev/null || echo none)
+  [ "$found" = "Kubernetes $PLAN_KUBEADM_VERSION" ] || soft fail "kubelet $PLAN_KUBEADM_VERSION" "$found" 'install that release'
+  soft cri_assert_running "$@"
+  soft kubeadm_assert_no_cluster /var/lib/kubelet/config.yaml
   found=$(pod_network_interfaces; existing_paths /etc/cni/net.d/{10-flannel,10-calico,10-canal,05-cilium}.conflist)
-  [ -z "$found" ] || fail 'no pod network of an older cluster' "$found"
+  [ -z "$found" ] || soft fail 'no pod network of an older cluster' "$found"
   kubelet_assert_own_identity
-  [ -z "$(swapon --show --noheadings)" ] || fail 'no swap' 'an active one' 'the kubelet refuses to start with it'
 }
 
 # kubeadm_print_discovery NAME: on a control plane. Prints a kubeconfig with a token that is valid for an hour. Without --kubeconfig, `kubeadm token`

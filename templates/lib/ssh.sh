@@ -62,7 +62,7 @@ into_machine() {
   case $status in
     0 | 97) return "$status" ;;
     255) fail "an ssh connection to $1" 'none' 'see the message of ssh above' ;;
-    *) fail "$2 to run as root on $1" "exit status $status" "${sudo:+sudo must not ask for a password}" ;;
+    *) fail "$2 to run as root on $1" "exit status $status" "${sudo:+sudo must need neither a password nor a terminal (requiretty)}" ;;
   esac
 }
 
@@ -75,6 +75,9 @@ on_machines() {
   for name in ${1//,/ }; do on_machine "$name" "${@:2}"; done
 }
 
+# with_prefix TEXT COMMAND...: puts the text before each line of its standard error.
+with_prefix() { { "${@:2}" 2>&1 >&3 | sed "s/^/$1/" >&2; } 3>&1; }
+
 # for_each_machine FILE FUNCTION [ARGUMENT]...: calls `FUNCTION NAME ARGUMENT...` for every machine that the file lists, eight at a time: a jump
 # host drops connections from the tenth on that is still logging in (sshd_config(5), MaxStartups). A caller may set MACHINES_AT_ONCE.
 for_each_machine() {
@@ -82,7 +85,7 @@ for_each_machine() {
   while read -r name row; do
     case $name in '#'*) continue ;; esac
     PLAN_MACHINES["$name"]=$row
-    "$2" "$name" "${@:3}" < /dev/null &
+    with_prefix "on $name: " "$2" "$name" "${@:3}" < /dev/null &
     running+=("$! $name")
     if [ "${#running[@]}" -lt "${MACHINES_AT_ONCE:-8}" ]; then continue; fi
     wait "${running[0]% *}" || failed+=" ${running[0]#* }"

@@ -9,6 +9,7 @@ mod holdings;
 mod node;
 mod ocboot;
 mod provided;
+mod recipe;
 mod scripts;
 
 use balancer::Agents;
@@ -24,7 +25,8 @@ use crate::lower::moment::Moment;
 use crate::lower::shared;
 use crate::lower::shared::etcd::object;
 use crate::lower::sheet::Sheet;
-use crate::model::{Datastore, JoinAddress, K3s, MachineName, Runtime, SecretReference};
+use crate::model::k3s_releases::READS_DROP_INS;
+use crate::model::{ConfigKeys, Datastore, JoinAddress, K3s, MachineName, Runtime, SecretReference};
 
 /// The unit that k3s's install script makes for a server.
 const SERVER_SERVICE: &str = "k3s";
@@ -58,9 +60,7 @@ fn external(moment: &Moment<'_>, k3s: &K3s) -> Option<Sheet> {
         Action::AwaitLoadBalancer { upstreams } => {
             shared::unmanaged_balancer::awaited(moment, upstreams, |machine| node::published_at(k3s, machine))
         }
-        Action::PrepareWorkstation => {
-            shared::workstation::prepare(moment).join(shared::load_balancer::prove(moment)).join(provided::sheet(moment, k3s))
-        }
+        Action::PrepareWorkstation => prepare_workstation(moment, k3s),
         Action::RepointWorkstation { join } => shared::workstation::repoint(moment, join),
         Action::RunHook { hook } => shared::hook::run(moment, hook),
         Action::RecoverVolume { application, claim, from, to } => shared::storage::recover(moment, application, claim, [from, to]),
@@ -103,6 +103,17 @@ fn external(moment: &Moment<'_>, k3s: &K3s) -> Option<Sheet> {
     })
 }
 
+fn prepare_workstation(moment: &Moment<'_>, k3s: &K3s) -> Sheet {
+    let given =
+        |machine: &MachineName| recipe::node_metadata(&config_of(moment, k3s, machine), moment.migration.becomes_control_plane(machine));
+    let sheet = shared::workstation::prepare(moment).join(shared::load_balancer::prove(moment)).join(provided::sheet(moment, k3s));
+    sheet.join(shared::node_changes::check(moment, given, &[]))
+}
+
+fn config_of(moment: &Moment<'_>, k3s: &K3s, machine: &MachineName) -> ConfigKeys {
+    if moment.migration.becomes_control_plane(machine) { k3s.config_of_server(machine) } else { k3s.config_of_agent(machine) }
+}
+
 fn prepare_machine(moment: &Moment<'_>, k3s: &K3s, machine: &MachineName) -> Sheet {
     let migration = moment.migration;
     let becomes_node = migration.becomes_control_plane(machine) || migration.becomes_worker(machine);
@@ -110,25 +121,12 @@ fn prepare_machine(moment: &Moment<'_>, k3s: &K3s, machine: &MachineName) -> She
         let mut context = context(moment, Role::Server);
         let registries = node::registries(k3s, migration.becomes_control_plane(machine));
         context.insert("registries".into(), json!(registries));
-        context.insert("like".into(), like(moment, machine));
-        Sheet::new("k3s/prepare-machine", context)
+        context.insert("protects_kernel".into(), json!(recipe::is_on(&config_of(moment, k3s, machine), "protect-kernel-defaults")));
+        context.insert("own_files".into(), json!(recipe::own_files(k3s, machine)));
+        Sheet::new("k3s/prepare-machine", context).join(recipe::of(k3s).prepare(moment, machine))
     } else {
         Sheet::default()
     }
-}
-
-/// So many workers are looked at for one that stays: where a fleet is replaced, none does, and each newcomer would ask all of them.
-const LOOKED_AT: usize = 64;
-
-/// A node of the same role that runs and stays, where one is found, else the server that is asked about everything.
-fn like(moment: &Moment<'_>, machine: &MachineName) -> Value {
-    let migration = moment.migration;
-    let workers = migration.source.workers.iter().map(|role| &role.value).filter(|_| !migration.becomes_control_plane(machine));
-    let stays = |name: &&MachineName| {
-        *name != machine && migration.target.is_node(name) && !migration.is_failed(name) && !migration.is_rebuilt(name)
-    };
-    let server = || moment.api().get("machine").cloned().unwrap_or_default();
-    workers.take(LOOKED_AT).find(stays).map_or_else(server, |name| moment.machine(name))
 }
 
 fn back_up_control_plane(moment: &Moment<'_>, k3s: &K3s, machine: &MachineName) -> Sheet {
@@ -254,18 +252,22 @@ pub fn surroundings(k3s: &K3s) -> Map<String, Value> {
         "token_variable": match &k3s.token { SecretReference::File(_) => None, SecretReference::Environment(name) => Some(name.as_str()) },
         "server_token": SERVER_TOKEN,
     });
-    [("k3s".to_owned(), value)].into_iter().collect()
+    [("k3s".to_owned(), value), ("recipe".to_owned(), recipe::of(k3s).value())].into_iter().collect()
 }
 
 /// What the functions for k3s read.
 pub fn settings(k3s: &K3s) -> Settings {
-    vec![
+    let own = vec![
         ("PLAN_API_UNIT", SERVER_SERVICE.to_owned()),
         ("PLAN_K3S_VERSION", k3s.version.value.to_string()),
         ("PLAN_K3S_INSTALL_SCRIPT", k3s.install_script.to_string()),
         ("PLAN_K3S_TOKEN_FILE", node::token_file(k3s).to_string()),
         ("PLAN_K3S_DOCKER", flag(matches!(k3s.runtime, Runtime::Docker))),
-    ]
+        // ocboot writes the units of all servers again.
+        ("PLAN_K3S_COPIES_SECRETS", flag(k3s.version.value.has(READS_DROP_INS) && k3s.ocboot.is_none())),
+        ("PLAN_K3S_SNAPSHOT_IS_ZIP", flag(recipe::is_on(&k3s.server_config, "etcd-snapshot-compress"))),
+    ];
+    [own, recipe::of(k3s).settings()].concat()
 }
 
 fn config(machine: &MachineName, value: Value) -> Artifact {

@@ -22,7 +22,13 @@ pub fn sheet(moment: &Moment<'_>, k3s: &K3s) -> Sheet {
     let nodes = migration.target.nodes().chain(migration.temporary.roles()).map(|role| &role.value);
     let joins = |name: &&MachineName| !migration.source.is_node(name) && !migration.is_failed(name);
     let suppliers = moment.machines(nodes.filter(joins).take(SUPPLIERS));
-    Sheet::new("k3s/provide-files", object(json!({ "needed_files": files, "servers": moment.machines(servers), "suppliers": suppliers })))
+    let context = json!({
+        "needed_files": files, "servers": moment.machines(servers), "suppliers": suppliers,
+        "revives_members": migration.facts().etcd_revives_members,
+    });
+    let mut sheet = Sheet::new("k3s/provide-files", object(context));
+    sheet.words.extend((k3s.datastore == Datastore::Embedded).then_some("k3s-embedded/check-etcd"));
+    sheet
 }
 
 fn needed(moment: &Moment<'_>, k3s: &K3s) -> Vec<Value> {

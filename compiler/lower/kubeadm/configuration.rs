@@ -4,7 +4,8 @@
 
 use serde_json::{Map, Value, json};
 
-use crate::lower::moment::Moment;
+use crate::lower::moment::{Moment, bracketed};
+use crate::lower::shared::etcd::object;
 use crate::model::{Kubeadm, MachineName, PodsOnControlPlanes};
 
 /// The cluster's own, as the spec has it.
@@ -18,6 +19,9 @@ pub fn with_datastore(moment: &Moment<'_>, kubeadm: &Kubeadm, datastore: &[Machi
     let endpoints: Vec<String> = datastore.iter().map(|name| moment.client_url(name)).collect();
     if let Some(external) = configuration.pointer_mut("/etcd/external").and_then(Value::as_object_mut) {
         external.insert("endpoints".into(), json!(endpoints));
+        if let Some(listed) = external.get_mut("httpEndpoints") {
+            *listed = http_endpoints(moment, listed, datastore);
+        }
     }
     if let (Some(map), Some(virtual_ip)) =
         (configuration.as_object_mut(), moment.migration.cluster.virtual_ip.as_ref().filter(|_| !kubeadm.is_stacked))
@@ -29,6 +33,13 @@ pub fn with_datastore(moment: &Moment<'_>, kubeadm: &Kubeadm, datastore: &[Machi
         name_in_certificate(server, &address.to_string());
     }
     sorted_by_name(configuration)
+}
+
+/// From v1.35 on, kubeadm checks the members at these URLs (kubernetes/kubernetes#134890). All get the scheme and the port of the first.
+fn http_endpoints(moment: &Moment<'_>, listed: &Value, datastore: &[MachineName]) -> Value {
+    let first = listed.get(0).and_then(Value::as_str).and_then(|url| Some((url.split_once("://")?.0, url.rsplit_once(':')?.1)));
+    let Some((scheme, port)) = first else { return listed.clone() };
+    datastore.iter().filter_map(|name| moment.address(name)).map(|address| format!("{scheme}://{}:{port}", bracketed(address))).collect()
 }
 
 /// The names that every certificate must cover besides the machine's own, which kubeadm adds.
@@ -53,22 +64,37 @@ fn sorted_by_name(value: Value) -> Value {
 /// What one machine is to itself, for the phases of `kubeadm init` on it.
 pub fn of_the_machine(moment: &Moment<'_>, kubeadm: &Kubeadm, machine: &MachineName) -> Value {
     let address = moment.address(machine).map(|address| address.to_string());
-    json!({
+    let configuration = json!({
         "apiVersion": schema(kubeadm), "kind": "InitConfiguration",
         "localAPIEndpoint": { "advertiseAddress": address, "bindPort": kubeadm.api_server_port },
         "nodeRegistration": { "name": machine, "taints": taints(moment, kubeadm, machine) },
-    })
+    });
+    with_patches(kubeadm, configuration)
 }
 
 /// How a machine joins as a node. The token and the digest of the authority are known at run time only, and come from a kubeconfig.
-pub fn of_the_joiner(kubeadm: &Kubeadm, machine: &MachineName, discovery: &str, taints: &Value) -> Value {
-    json!({
+pub fn of_the_joiner(moment: &Moment<'_>, kubeadm: &Kubeadm, machine: &MachineName, discovery: &str, taints: &Value) -> Value {
+    let mut flags = kubeadm.join.kubelet_flags(moment.migration.becomes_control_plane(machine)).clone();
+    flags.extend(moment.address(machine).map(|address| ("node-ip".to_owned(), address.to_string())));
+    // A list from v1beta4 on.
+    let is_list = schema(kubeadm).as_str().is_some_and(|schema| !schema.ends_with("v1beta2") && !schema.ends_with("v1beta3"));
+    let flags = if is_list { flags.iter().map(|(name, value)| json!({ "name": name, "value": value })).collect() } else { json!(flags) };
+    let mut registration = object(json!({ "name": machine, "taints": taints, "kubeletExtraArgs": flags }));
+    let ignored = &kubeadm.join.ignored_preflight_errors;
+    registration.extend((!ignored.is_empty()).then(|| ("ignorePreflightErrors".to_owned(), json!(ignored))));
+    let configuration = json!({
         "apiVersion": schema(kubeadm), "kind": "JoinConfiguration",
         // Where the kubelet looks for it; kubeadm itself would write it to /etc/kubernetes/pki.
         "caCertPath": format!("{}/ca.crt", super::files::directory(kubeadm)),
         "discovery": { "file": { "kubeConfigPath": discovery } },
-        "nodeRegistration": { "name": machine, "taints": taints },
-    })
+        "nodeRegistration": registration,
+    });
+    with_patches(kubeadm, configuration)
+}
+
+fn with_patches(kubeadm: &Kubeadm, configuration: Value) -> Value {
+    let patches = kubeadm.join.patches.as_ref().map(|directory| ("patches".to_owned(), json!({ "directory": directory })));
+    object(configuration).into_iter().chain(patches).collect()
 }
 
 /// The taints of a control plane; none where control planes take pods of everybody.

@@ -4,8 +4,7 @@
 
 use serde_json::Value;
 
-use super::flags::{self, PARTS};
-use crate::model::{AbsolutePath, EtcdSettings, Kubeadm, MachineName};
+use crate::model::{EtcdSettings, Kubeadm, MachineName};
 
 /// What every node has there.
 const AUTHORITY: &str = "ca.crt";
@@ -57,26 +56,6 @@ pub fn of_nobody(kubeadm: &Kubeadm, etcd: &EtcdSettings, machine: &MachineName) 
 pub fn towards_etcd(kubeadm: &Kubeadm) -> Vec<&str> {
     let path = |field: &str| kubeadm.configuration.pointer(&format!("/etcd/external/{field}")).and_then(Value::as_str);
     ["caFile", "certFile", "keyFile"].into_iter().filter_map(path).filter(|path| !path.is_empty()).collect()
-}
-
-/// What the configuration names besides, and nobody but its owner brings to a machine: what is mounted into the parts of a control plane, and files
-/// that their options name in the directory of certificates. A part that lacks one does not start.
-pub fn named(kubeadm: &Kubeadm) -> Vec<String> {
-    let is_made = |path: &str| path.rsplit_once('/').is_some_and(|(_, name)| name == AUTHORITY || OF_A_CONTROL_PLANE.contains(&name));
-    let inside = format!("{}/", directory(kubeadm));
-    let mut paths = Vec::new();
-    for part in PARTS {
-        let volumes = kubeadm.configuration.pointer(&format!("/{part}/extraVolumes")).and_then(Value::as_array);
-        let is_there = |volume: &&Value| !volume.get("pathType").and_then(Value::as_str).is_some_and(|kind| kind.ends_with("OrCreate"));
-        let mounted = volumes.into_iter().flatten().filter(is_there).filter_map(|volume| volume.get("hostPath")?.as_str());
-        paths.extend(mounted.map(str::to_owned));
-        let options = flags::arguments(kubeadm, part).into_iter().map(|(_, value)| value);
-        paths.extend(options.filter(|value| value.starts_with(&inside) && !is_made(value)));
-    }
-    paths.retain(|path| AbsolutePath::parse(path).is_ok());
-    paths.sort();
-    paths.dedup();
-    paths
 }
 
 /// Paths in the certificate directory, relative to it.

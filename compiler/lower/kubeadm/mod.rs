@@ -10,6 +10,7 @@ mod flags;
 mod holdings;
 mod objects;
 mod prepare;
+mod recipe;
 mod reset;
 mod stacked;
 mod workers;
@@ -127,7 +128,7 @@ fn add_control_plane(
     context.insert("taints".into(), taints.clone());
     let mut sheet = Sheet::new("kubeadm/add-control-plane", context).with(given(moment, kubeadm, machine, datastore));
     if !was_worker {
-        let joiner = configuration::of_the_joiner(kubeadm, machine, DISCOVERY, &taints);
+        let joiner = configuration::of_the_joiner(moment, kubeadm, machine, DISCOVERY, &taints);
         sheet = sheet.with(on_machine("join.yaml", machine, JOIN, Body::Yaml(joiner)));
     }
     endpoint::with_kube_vip(moment, kubeadm, sheet)
@@ -157,7 +158,7 @@ fn demote_control_plane(moment: &Moment<'_>, machine: &MachineName) -> Sheet {
 fn add_worker(moment: &Moment<'_>, kubeadm: &Kubeadm, machine: &MachineName, join: &JoinAddress) -> Sheet {
     let mut context = context(moment);
     context.insert("join_url".into(), json!(moment.join_url(join)));
-    let joiner = configuration::of_the_joiner(kubeadm, machine, DISCOVERY, &json!([]));
+    let joiner = configuration::of_the_joiner(moment, kubeadm, machine, DISCOVERY, &json!([]));
     let file = on_machine("join.yaml", machine, JOIN, Body::Yaml(joiner));
     Sheet::new("kubeadm/add-worker", context).with(file)
 }
@@ -268,9 +269,9 @@ pub fn surroundings(moment: &Moment<'_>, kubeadm: &Kubeadm) -> Map<String, Value
         "certificates": files::directory(kubeadm),
         "files": {
             "towards_etcd": files::towards_etcd(kubeadm),
-            "named": files::named(kubeadm),
         },
         "labels": kubeadm.labels(), "taints": kubeadm.taints(),
+        "patches": kubeadm.join.patches,
         "calls_crictl": kubeadm.calls_crictl(),
         "etcd_image": kubeadm.is_stacked.then(|| json!({ "repository": setting("/etcd/local/imageRepository"), "tag": setting("/etcd/local/imageTag") })),
         "endpoint_name": name, "endpoint_address": address,
@@ -278,7 +279,9 @@ pub fn surroundings(moment: &Moment<'_>, kubeadm: &Kubeadm) -> Map<String, Value
         "endpoint": moment.join_url(&moment.migration.target.join_address.value),
         "image_repository": kubeadm.configuration.get("imageRepository"),
     });
-    [("kubeadm".to_owned(), value)].into_iter().collect()
+    [("kubeadm".to_owned(), value), ("recipe".to_owned(), recipe::of(kubeadm, &moment.migration.cluster.etcd).value())]
+        .into_iter()
+        .collect()
 }
 
 /// Other text is not put into a command; kubeadm refuses it at the join.
@@ -298,7 +301,10 @@ pub fn settings(moment: &Moment<'_>, kubeadm: &Kubeadm) -> Settings {
         ("PLAN_KUBEADM_PKI", files::directory(kubeadm).to_owned()),
         ("PLAN_KUBEADM_NODE_FILES", files::relative(kubeadm, &files::of_a_node(kubeadm, etcd)).join(" ")),
         ("PLAN_KUBEADM_CONTROL_PLANE_FILES", files::relative(kubeadm, &files::of_a_control_plane(kubeadm, etcd)).join(" ")),
+        ("PLAN_KUBEADM_PATCHES", optional(kubeadm.join.patches.as_ref())),
+        ("PLAN_KUBEADM_IGNORED_ERRORS", kubeadm.join.ignored_preflight_errors.iter().cloned().collect::<Vec<_>>().join(",")),
     ];
+    settings.extend(recipe::of(kubeadm, etcd).settings());
     if let Front::KubeVip(kube_vip) = &kubeadm.front {
         settings.extend([("PLAN_VIP", kube_vip.address.to_string()), ("PLAN_KUBE_VIP_MANIFEST", kube_vip.manifest.to_string())]);
     }

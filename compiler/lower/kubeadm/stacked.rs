@@ -30,7 +30,7 @@ pub fn join(moment: &Moment<'_>, kubeadm: &Kubeadm, machine: &MachineName, roles
     context.insert("joined".into(), moment.members(moment.step.standing.etcd.iter().chain([machine])));
     context.insert("learner".into(), json!(kubeadm.joins_as_learner()));
     context.insert("own_url".into(), json!(moment.api_url(machine)));
-    let mut joiner = configuration::of_the_joiner(kubeadm, machine, DISCOVERY, &configuration::taints(moment, kubeadm, machine));
+    let mut joiner = configuration::of_the_joiner(moment, kubeadm, machine, DISCOVERY, &configuration::taints(moment, kubeadm, machine));
     let local = json!({ "advertiseAddress": moment.address(machine), "bindPort": kubeadm.api_server_port });
     // What `--control-plane` is on the command line.
     joiner.as_object_mut().map(|map| map.insert("controlPlane".into(), json!({ "localAPIEndpoint": local })));

@@ -27,7 +27,8 @@ use crate::lower::settings::Settings;
 use crate::lower::shared;
 use crate::lower::sheet::Sheet;
 use crate::model::{
-    Around, EtcdDeployment, EtcdJoin, ImportTool, JoinAddress, Kubean, Machine, MachineName, MachineState, OperatingSystem, PlaybookMoment,
+    Around, EtcdDeployment, EtcdJoin, ImportTool, JoinAddress, Kubean, Machine, MachineName, MachineState, NodeMetadata, OperatingSystem,
+    PlaybookMoment,
 };
 
 pub use examine::examine;
@@ -89,7 +90,13 @@ pub fn lower(moment: &Moment<'_>, kubean: &Kubean) -> Option<Sheet> {
 
 fn prepare_workstation(moment: &Moment<'_>) -> Sheet {
     let context = context(moment);
-    shared::workstation::prepare(moment).join(Sheet::new("kubean/prepare-workstation", context))
+    // The taints of a new control plane depend on the inventory, and are left out.
+    let given = |machine: &MachineName| {
+        let roles = ["control-plane", "master"].into_iter().filter(|_| moment.migration.becomes_control_plane(machine));
+        NodeMetadata { labels: roles.map(|role| format!("node-role.kubernetes.io/{role}=")).collect(), ..NodeMetadata::default() }
+    };
+    let sheet = shared::workstation::prepare(moment).join(Sheet::new("kubean/prepare-workstation", context));
+    sheet.join(shared::node_changes::check(moment, given, &[]))
 }
 
 /// The inventory as it is, and the variables with the version pinned.

@@ -27,6 +27,7 @@ pub fn back_up(moment: &Moment<'_>, member: &MachineName) -> Sheet {
     let is_read = |name: &MachineName| etcd.api == EtcdApi::V2 && name == member;
     let leaving = standing.iter().filter(|name| is_read(name) || !moment.migration.target.is_etcd_member(name));
     context.insert("leaving".into(), leaving.filter(|_| is_apart).map(|name| json!({ "machine": moment.machine(name) })).collect());
+    context.insert("has_etcdctl".into(), json!(is_apart));
     context.insert("own_flags".into(), json!(etcd_flags::names(etcd)));
     Sheet::new(words(moment, ["etcd/back-up", "etcd-v2/back-up"]), context)
 }

@@ -57,6 +57,7 @@ pub fn value(moment: &Moment<'_>) -> Value {
         // Where the machine keeps the API's part while it leads nobody. Of this run alone, as everything there.
         "kept": format!("/var/backups/replank/{}{file}.removed-by-replank", moment.migration.name),
         "is_whole": is_whole(balancer),
+        "can_be_checked": is_whole(balancer) && balancer.manifest.is_none(),
         // Whether an earlier step has looked at what else it serves.
         "is_proved": moment.before.iter().any(looks),
         "name": balancer.program.name,

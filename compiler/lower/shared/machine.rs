@@ -5,14 +5,13 @@ use std::collections::BTreeSet;
 use serde_json::{Value, json};
 
 use super::etcd::object;
+use super::recipe::KUBELET_PORT;
 use super::{etcd, load_balancer, virtual_ip};
 use crate::ir::Phase;
 use crate::lower::artifact::{Artifact, ArtifactKind, Body, Destination};
 use crate::lower::moment::Moment;
 use crate::lower::sheet::Sheet;
 use crate::model::{Leftovers, MachineName, OperatingSystem, RoleTravel};
-
-const KUBELET_PORT: u16 = 10250;
 
 /// Makes a machine ready for the roles that it gets and did not have.
 pub fn prepare(moment: &Moment<'_>, machine: &MachineName) -> Sheet {

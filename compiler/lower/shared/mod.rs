@@ -8,6 +8,8 @@ pub mod holdings;
 pub mod hook;
 pub mod load_balancer;
 pub mod machine;
+pub mod node_changes;
+pub mod recipe;
 mod static_pod;
 pub mod storage;
 pub mod unmanaged_balancer;

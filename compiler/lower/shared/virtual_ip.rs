@@ -76,8 +76,10 @@ pub fn hand_over(moment: &Moment<'_>, leaving: &[MachineName], api_server: Optio
 }
 
 /// What a machine needs before it can become a candidate.
-pub fn prepare(moment: &Moment<'_>, _machine: &MachineName) -> Sheet {
+pub fn prepare(moment: &Moment<'_>, machine: &MachineName) -> Sheet {
     let mut context = Map::new();
+    let advertiser = moment.step.standing.virtual_ip.iter().find(|name| *name != machine && !moment.migration.is_failed(name));
+    context.insert("advertiser".into(), advertiser.map_or(Value::Null, |name| moment.machine(name)));
     context.insert("virtual_ip".into(), value(moment));
     let sheet = Sheet::new("virtual-ip/prepare", context);
     // A password that cannot be used is found here, while nothing has been changed.

@@ -34,6 +34,8 @@ pub(super) const SERVER: &[&str] = &[
     "write-kubeconfig-mode",
     "write-kubeconfig-group",
     "helm-job-image",
+    "helm-controller-arg",
+    "kine-tls",
     "kube-apiserver-arg",
     "kube-controller-manager-arg",
     "kube-scheduler-arg",
@@ -44,6 +46,7 @@ pub(super) const SERVER: &[&str] = &[
     "etcd-snapshot-name",
     "etcd-snapshot-schedule-cron",
     "etcd-snapshot-retention",
+    "etcd-snapshot-reconcile-interval",
     "etcd-snapshot-dir",
     "etcd-snapshot-compress",
     "etcd-s3",
@@ -159,6 +162,7 @@ pub(super) const OF_ALL_SERVERS: &[&str] = &[
     "flannel-ipv6-masq",
     "secrets-encryption",
     "secrets-encryption-provider",
+    "supervisor-metrics",
 ];
 
 /// Since when a key is known, where a line of k3s that a plan takes is older than the key. Agents got `enable-pprof` and `bind-address` later than
@@ -203,7 +207,7 @@ pub(super) fn instead(key: &str) -> Option<&'static str> {
     let advice = match key {
         "node-name" => "remove it: the node name is the machine's name",
         "node-ip" => "set `address` of the machine",
-        "token" | "token-file" | "agent-token" | "agent-token-file" | "cluster-secret" => "set `cluster.distribution.k3s.token`",
+        "token" | "token-file" | "cluster-secret" => "set `cluster.distribution.k3s.token`",
         "server" => {
             "set `source.joinAddress` or `target.joinAddress`; for a load balancer in front of the servers set \
              `cluster.distribution.k3s.loadBalancer`"
@@ -212,7 +216,9 @@ pub(super) fn instead(key: &str) -> Option<&'static str> {
         "docker" | "container-runtime-endpoint" => "set `cluster.distribution.k3s.runtime`",
         "config" | "data-dir" | "with-node-id" => "remove it: the plan relies on k3s's default",
         "vpn-auth" => "use `vpn-auth-file`: the value of `vpn-auth` holds a secret",
-        "etcd-s3-access-key" | "etcd-s3-secret-key" | "etcd-s3-session-token" => "use `etcd-s3-config-secret`: the value holds a secret",
+        "agent-token" | "etcd-s3-access-key" | "etcd-s3-secret-key" | "etcd-s3-session-token" => {
+            "remove it: the value is a secret, which the plan copies from a running server"
+        }
         "cluster-init" => "remove it: a server with this key creates a new cluster if its data is ever lost",
         "disable-etcd" => "remove it: every server is an etcd member",
         _ if key.starts_with("cluster-reset") => "remove it: it removes all other members",

@@ -62,6 +62,7 @@ pub(super) fn resolve(context: &mut Context<'_>, written: &spec::Kubeadm, machin
     Some(Kubeadm {
         version: Located::new(version, context.place(&pointer)),
         configuration: super::kubeadm_arguments::as_text(sorted(&configuration)),
+        join: super::kubeadm_join::resolve(context, written, &configuration),
         api_server_port: port,
         takes_pods: match written.control_plane_takes_pods {
             spec::TakesPods::Never => PodsOnControlPlanes::Never,

@@ -20,6 +20,7 @@ mod kubeadm;
 mod kubeadm_arguments;
 mod kubeadm_endpoint;
 mod kubeadm_front;
+mod kubeadm_join;
 mod kubeadm_stacked;
 mod kubeadm_workers;
 mod kubean;
@@ -30,6 +31,7 @@ mod kubean_variables;
 mod kubean_versions;
 mod limits;
 mod machines;
+mod node_metadata;
 mod node_ports;
 mod ocboot;
 mod ocboot_checks;
@@ -99,6 +101,7 @@ fn resolve_parts(context: &mut Context<'_>) -> Option<Migration> {
     }
     let policy = policy::resolve(context, cluster.as_ref());
     let acceptances = policy::acceptances(context);
+    let accepted_findings = policy::accepted_findings(context);
     let hooks = hooks::resolve(context, &machines);
     let schedule = schedule::resolve(context);
     let storage = storage::resolve(context, &machines);
@@ -125,6 +128,7 @@ fn resolve_parts(context: &mut Context<'_>) -> Option<Migration> {
         policy,
         storage,
         acceptances,
+        accepted_findings,
         hooks,
         schedule,
     })

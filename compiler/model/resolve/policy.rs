@@ -78,3 +78,10 @@ pub(super) fn acceptances(context: &mut Context<'_>) -> Vec<Acceptance> {
     }
     acceptances
 }
+
+pub(super) fn accepted_findings(context: &mut Context<'_>) -> std::collections::BTreeMap<String, String> {
+    let written = context.document.migration.spec.accept_findings.iter().enumerate();
+    written
+        .map(|(index, each)| (each.name.0.clone(), context.line(&format!("/spec/acceptFindings/{index}/reason"), &each.reason.0)))
+        .collect()
+}

@@ -9,7 +9,7 @@ use crate::model::{
 };
 use crate::render::document::{
     CalicoDocument, ClusterDocument, DatastoreDocument, DistributionDocument, EtcdApiDocument, EtcdDeploymentDocument, EtcdDocument,
-    K3sDocument, KubeVipDocument, KubeadmDocument, KubeanDocument, LoadBalancerDocument, RuntimeDocument, SecretDocument,
+    JoinDocument, K3sDocument, KubeVipDocument, KubeadmDocument, KubeanDocument, LoadBalancerDocument, RuntimeDocument, SecretDocument,
     StaticPodDocument, TakesPodsDocument, TlsDocument, VirtualIpDocument, WorkersOnlyDocument,
 };
 
@@ -132,9 +132,16 @@ fn kubeadm(kubeadm: &Kubeadm) -> KubeadmDocument {
         front,
         change,
         cri_socket,
+        join,
     } = kubeadm;
     let endpoint = endpoint.as_ref().filter(|_| *front != Front::Keepalived).map(ToString::to_string);
     KubeadmDocument {
+        join: JoinDocument {
+            control_plane_kubelet_args: join.control_plane_flags.clone(),
+            worker_kubelet_args: join.worker_flags.clone(),
+            patches: join.patches.as_ref().map(ToString::to_string),
+            ignore_preflight_errors: join.ignored_preflight_errors.iter().cloned().collect(),
+        },
         version: version.value.to_string(),
         configuration: configuration.clone(),
         api_server_port: api_server_port.get(),

@@ -12,9 +12,9 @@ use indexmap::IndexMap;
 
 use super::changes::Cluster;
 use super::document::{
-    AcceptedRiskDocument, ArtifactDocument, Because, CandidateDocument, Changes, EtcdFrame, ExposureDocument, FORMAT_VERSION,
-    FrameDocument, Generator, LeftoversDocument, MachineDocument, OperationDocument, OperationLine, PlanDocument, PolicyDocument,
-    SshDocument, StateDocument, StepDocument, TemporaryDocument, Text, TopologyDocument, TopologyPair, VerdictDocument,
+    AcceptedFinding, AcceptedRiskDocument, ArtifactDocument, Because, CandidateDocument, Changes, EtcdFrame, ExposureDocument,
+    FORMAT_VERSION, FrameDocument, Generator, LeftoversDocument, MachineDocument, OperationDocument, OperationLine, PlanDocument,
+    PolicyDocument, SshDocument, StateDocument, StepDocument, TemporaryDocument, Text, TopologyDocument, TopologyPair, VerdictDocument,
     VirtualIpFrameDocument, Words,
 };
 use super::example::Own;
@@ -51,6 +51,7 @@ pub fn step(input: &Input<'_>, index: usize, sheet: &Sheet) -> Option<StepDocume
         artifacts: sheet.artifacts.iter().map(|artifact| artifact_document(artifact, step.id.as_str())).collect(),
         operation: sheet.operation.as_ref().map(operation),
         settings: IndexMap::new(),
+        checks: Vec::new(),
         preconditions: Vec::new(),
         run: Vec::new(),
         verify: Vec::new(),
@@ -97,9 +98,13 @@ pub fn document(input: &Input<'_>) -> Result<PlanDocument, RenderError> {
         nodes: input.ledger.rows.first().map(|row| impact::nodes(row, NodeChange::Joins)).unwrap_or_default(),
         spec_version: Some(migration.spec_version.name().into()),
         settings: input.lowered.settings(),
+        accepted_findings: (migration.accepted_findings.iter())
+            .map(|(name, reason)| AcceptedFinding { name: name.clone(), reason: reason.clone() })
+            .collect(),
         before: input.ledger.rows.first().map(|row| frame(&row.after)).unwrap_or_default(),
         steps: Vec::new(),
         scripts: IndexMap::new(),
+        requirements: Vec::new(),
     })
 }
 

@@ -3,6 +3,7 @@
 //! With it, `topology` and `machines`, who has only the plan directory can build a copy of the cluster as it is before the plan.
 //! Holds references to secrets, never a secret. Does not know who plays which role.
 
+use super::JoinDocument;
 use indexmap::IndexMap;
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
@@ -106,6 +107,9 @@ pub struct KubeadmDocument {
     /// The socket of the container runtime on machines that join. Since 1.10.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub cri_socket: Option<String>,
+    /// Since 1.13.
+    #[serde(default, skip_serializing_if = "JoinDocument::is_empty")]
+    pub join: JoinDocument,
 }
 
 /// kube-vip as a static pod on every control plane.

@@ -6,8 +6,10 @@
 mod changes;
 mod cluster;
 mod impact;
+mod join;
 mod ledger;
 mod ocboot;
+mod requirements;
 mod step;
 mod storage;
 mod systemd;
@@ -23,8 +25,10 @@ pub use cluster::{
     StaticPodDocument, TakesPodsDocument, TlsDocument, VirtualIpDocument, WorkersOnlyDocument,
 };
 pub use impact::{ChangeWindowDocument, Disruption, Impact, Pause, ScheduleDocument};
+pub use join::JoinDocument;
 pub use ledger::{CandidateDocument, EtcdFrame, ExposureDocument, FrameDocument, VirtualIpFrameDocument};
 pub use ocboot::OcbootDocument;
+pub use requirements::{AcceptedFinding, Program, Requirements};
 pub use step::{ArtifactDocument, Because, Command, OperationDocument, OperationLine, StepDocument, StepWords, Text, Trouble, Words};
 pub use storage::{ApplicationDocument, DataDocument, OperatedDocument, OwnerDocument, StorageFrameDocument, VolumeDocument};
 pub use systemd::{ComponentDocument, DnsDocument, FlannelDocument, SettingDocument, SystemdDocument};
@@ -36,8 +40,9 @@ pub use systemd::{ComponentDocument, DnsDocument, FlannelDocument, SettingDocume
 /// risks in Chinese; 1.7 the `scripts` of the steps; 1.8 the command that says whether an application's
 /// volumes are `healed`; 1.9 `schedule`, `phases`, `nodes`, kubeadm's `workersOnly`, and the `impact` of each step; 1.10 stacked etcd,
 /// and who answers at the endpoint; 1.11 the `manifest` of keepalived and of the load balancer; 1.12 `changes`, `specVersion`,
-/// the `settings` of the plan and of a step, and the `call` of a command.
-pub const FORMAT_VERSION: &str = "1.12";
+/// the `settings` of the plan and of a step, and the `call` of a command; 1.13 `requirements`, `acceptedFindings`, the `checks` of a
+/// step, and `inAdvance` of a command.
+pub const FORMAT_VERSION: &str = "1.13";
 
 /// A compiled migration plan.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
@@ -81,6 +86,9 @@ pub struct PlanDocument {
     /// The variables that the library reads in every step. Since 1.12.
     #[serde(default, skip_serializing_if = "IndexMap::is_empty")]
     pub settings: IndexMap<String, String>,
+    /// Findings of `run.sh check` that the spec accepts. Since 1.13.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub accepted_findings: Vec<AcceptedFinding>,
     /// The cluster before the first step.
     pub before: FrameDocument,
     /// In the order in which they are done, one at a time.
@@ -88,6 +96,9 @@ pub struct PlanDocument {
     /// The file with the commands of each step, by the step's id; steps of a batch share one. Since 1.7.
     #[serde(default, skip_serializing_if = "IndexMap::is_empty")]
     pub scripts: IndexMap<String, String>,
+    /// What the commands need on the workstation and on the machines. Since 1.13.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub requirements: Vec<Requirements>,
 }
 
 impl PlanDocument {

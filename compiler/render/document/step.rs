@@ -27,6 +27,9 @@ pub struct StepDocument {
     /// Settings that the library reads in this step, besides those of the plan. Since 1.12.
     #[serde(default, skip_serializing_if = "IndexMap::is_empty")]
     pub settings: IndexMap<String, String>,
+    /// Commands that only `run.sh check` runs, before the first step. They change nothing. Since 1.13.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub checks: Vec<Command>,
     pub preconditions: Vec<Command>,
     pub run: Vec<Command>,
     pub verify: Vec<Command>,
@@ -54,6 +57,15 @@ impl StepDocument {
         self.action.split('(').next().unwrap_or_default()
     }
 
+    /// The commands of all parts, in the order of its `step.sh`.
+    pub fn commands(&self) -> impl Iterator<Item = &Command> {
+        [&self.checks, &self.preconditions, &self.run, &self.verify, &self.rollback].into_iter().flatten()
+    }
+
+    pub fn parts_mut(&mut self) -> [&mut Vec<Command>; 5] {
+        [&mut self.checks, &mut self.preconditions, &mut self.run, &mut self.verify, &mut self.rollback]
+    }
+
     /// `a` and `b` of the action `control-plane.hand-over(a, b)`.
     pub fn objects(&self) -> impl Iterator<Item = &str> {
         self.action.split_once('(').map(|(_, inside)| inside.trim_end_matches(')')).unwrap_or_default().split(", ")
@@ -77,6 +89,7 @@ impl StepDocument {
         self.add_impact_of(&words);
         self.title = words.title;
         self.settings = words.settings;
+        self.checks = words.checks;
         self.preconditions = words.preconditions;
         self.run = words.run;
         self.verify = words.verify;
@@ -140,6 +153,7 @@ pub struct StepWords {
     pub title: Text,
     pub why: Vec<Text>,
     pub risk: Option<Text>,
+    pub checks: Vec<Command>,
     pub preconditions: Vec<Command>,
     pub run: Vec<Command>,
     pub verify: Vec<Command>,
@@ -166,8 +180,7 @@ impl StepWords {
             call: command.call.as_ref().map(|call| call.iter().map(|word| turn(word)).collect()),
             shell: turn(&command.shell),
             expect: command.expect.as_deref().map(turn),
-            timeout_seconds: command.timeout_seconds,
-            retry_every_seconds: command.retry_every_seconds,
+            ..*command
         };
         let commands = |commands: &Vec<Command>| commands.iter().map(command).collect();
         let trouble = |trouble: &Trouble| Trouble { symptom: text(&trouble.symptom), action: text(&trouble.action) };
@@ -175,6 +188,7 @@ impl StepWords {
             title: text(&self.title),
             why: texts(&self.why),
             risk: self.risk.as_ref().map(text),
+            checks: commands(&self.checks),
             preconditions: commands(&self.preconditions),
             run: commands(&self.run),
             verify: commands(&self.verify),
@@ -252,4 +266,7 @@ pub struct Command {
     /// Try again after so many seconds until the time is up.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub retry_every_seconds: Option<u32>,
+    /// A precondition that does not depend on an earlier step, so that `run.sh check` runs it too. It runs all of the first phase. Since 1.13.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub in_advance: bool,
 }

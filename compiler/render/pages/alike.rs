@@ -51,6 +51,11 @@ impl<'a> Said<'a> {
 
     /// The whole step.
     pub fn whole(&self) -> Option<StepDocument> {
+        self.read()
+    }
+
+    /// Some fields of the step.
+    pub fn read<T: serde::de::DeserializeOwned>(&self) -> Option<T> {
         serde_json::from_str(self.text).ok()
     }
 

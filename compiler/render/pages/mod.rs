@@ -1,5 +1,6 @@
 //! What people read and run: RUNBOOK and REVIEW, and the scripts that carry the plan out, derived from the document and from nothing else.
 
+mod advance;
 mod alike;
 mod review;
 mod run;
@@ -12,13 +13,25 @@ use std::collections::BTreeMap;
 use super::document::{PlanDocument, StepDocument};
 use super::engine::Engine;
 use super::{Language, RenderError};
+use advance::Advance;
 use alike::Said;
 pub use run::{is_artifact, scripts};
 use sections::Section;
 
-/// Which steps are told together. `head` is the document without its steps; of each step there are its outline, and its part of plan.json.
-pub fn divide(head: &PlanDocument, outlines: &[StepDocument], texts: &[&str]) -> Vec<Section> {
-    sections::divide(&Said::all(head, outlines, texts), &head.before)
+/// Which steps are described together, and what can be checked before the first one.
+pub struct Divided {
+    pub sections: Vec<Section>,
+    pub advance: Advance,
+}
+
+/// `head` is the document without its steps; of each step there are its outline, and its part of plan.json.
+///
+/// # Errors
+/// Only for a bug of ours.
+pub fn divide(head: &PlanDocument, outlines: &[StepDocument], texts: &[&str]) -> Result<Divided, RenderError> {
+    let said = Said::all(head, outlines, texts);
+    let sections = sections::divide(&said, &head.before);
+    Ok(Divided { advance: Advance::of(head, &said, &sections)?, sections })
 }
 
 /// The files by path.
@@ -27,17 +40,18 @@ pub fn render(
     head: &PlanDocument,
     outlines: &[StepDocument],
     texts: &[&str],
-    sections: &[Section],
+    Divided { sections, advance }: &Divided,
     languages: &[Language],
 ) -> Result<BTreeMap<String, String>, RenderError> {
     let said = Said::all(head, outlines, texts);
+    let head = &PlanDocument { requirements: advance.requirements.clone(), ..head.clone() };
     let runbook = || runbook::render(engine, head, &said, sections, languages);
     // Programs look for REVIEW.md, so that it is there whatever the languages are.
     let reviewed = languages.iter().copied().chain([Language::English]).collect();
     let others = || {
         rayon::join(
             || review::render(engine, head, outlines, &said, &scripts(outlines, sections), &reviewed),
-            || run::render(engine, head, &said, sections),
+            || run::render(engine, head, &said, sections, advance),
         )
     };
     let (runbook, (review, run)) = rayon::join(runbook, others);
@@ -55,12 +69,11 @@ pub fn render(
 pub fn run_files(engine: &Engine, plan: &PlanDocument) -> Result<BTreeMap<String, String>, RenderError> {
     let mut plan = PlanDocument { spec_version: None, ..plan.clone() };
     for step in &mut plan.steps {
-        let commands = [&mut step.preconditions, &mut step.run, &mut step.verify, &mut step.rollback];
-        commands.into_iter().flatten().for_each(|command| command.call = None);
+        step.parts_mut().into_iter().flatten().for_each(|command| command.call = None);
     }
     let plan = &plan;
     let texts = plan.steps.iter().map(super::json::step).collect::<Result<Vec<_>, _>>()?;
     let texts: Vec<&str> = texts.iter().map(String::as_str).collect();
-    let said = Said::all(plan, &plan.steps, &texts);
-    run::render(engine, plan, &said, &sections::divide(&said, &plan.before))
+    let Divided { sections, advance } = divide(plan, &plan.steps, &texts)?;
+    run::render(engine, plan, &Said::all(plan, &plan.steps, &texts), &sections, &advance)
 }

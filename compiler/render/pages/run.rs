@@ -8,6 +8,7 @@ use indexmap::IndexMap;
 use rayon::prelude::*;
 use serde_json::{Map, json};
 
+use super::advance::Advance;
 use super::alike::Said;
 use super::sections::Section;
 use super::step_script::{self, Script};
@@ -18,6 +19,7 @@ use crate::render::{RenderError, library, yaml};
 /// Templates that only need to know who made them.
 const WHOLE: &[(&str, &str)] = &[
     ("run.sh", "run/run.sh.j2"),
+    ("check.sh", "run/check.sh.j2"),
     ("ansible/plan.yml", "run/plan.yml.j2"),
     ("ansible/step.yml", "run/step.yml.j2"),
     ("ansible/command.yml", "run/command.yml.j2"),
@@ -30,6 +32,12 @@ const INDEX: &str = "steps/index";
 
 /// What run.sh prints when a step fails.
 const HELP: &str = "steps/help";
+
+/// Lists the commands of `run.sh check`.
+const CHECKS: &str = "steps/checks";
+
+/// Lists the programs that the first step looks for on each machine.
+const PROGRAMS: &str = "steps/programs";
 
 const SETTINGS: &str = "settings.sh";
 
@@ -45,7 +53,7 @@ pub fn scripts(steps: &[StepDocument], sections: &[Section]) -> IndexMap<String,
 
 /// Whether a file below `steps/` is one that a step installs or applies: those that carry the plan out are made from plan.json.
 pub fn is_artifact(path: &str) -> bool {
-    path.starts_with("steps/") && path != INDEX && path != HELP && !path.ends_with("/step.sh")
+    path.starts_with("steps/") && ![INDEX, HELP, CHECKS, PROGRAMS].contains(&path) && !path.ends_with("/step.sh")
 }
 
 /// Every file, by path.
@@ -54,6 +62,7 @@ pub fn render(
     plan: &PlanDocument,
     said: &[Said<'_>],
     sections: &[Section],
+    advance: &Advance,
 ) -> Result<BTreeMap<String, String>, RenderError> {
     let head = Context::new(&json!({
         "generator": plan.generator, "migration": plan.migration, "title": plan.title,
@@ -71,6 +80,9 @@ pub fn render(
         steps.iter().map(move |step| json!({ "id": step.outline.id, "script": first }))
     });
     files.insert(INDEX.to_owned(), engine.render("run/index.j2", &Context::new(&json!({ "lines": lines.collect::<Vec<_>>() })))?);
+    let advance = Context::new(advance);
+    files.insert(CHECKS.to_owned(), engine.render("run/checks.j2", &advance)?);
+    files.insert(PROGRAMS.to_owned(), engine.render("run/programs.j2", &advance)?);
     files.insert(INVENTORY.to_owned(), inventory(engine, plan, &head)?);
     Ok(files)
 }

@@ -82,7 +82,10 @@ impl Book<'_> {
         }
         let body = if is_small { pages.iter().map(|page| page.text.as_str()).collect() } else { String::new() };
         let has_batches = self.sections.iter().any(|section| matches!(section, Section::Batch(_)));
-        let own = json!({ "lines": lines, "body": body, "hasBatches": has_batches, "hasParts": !parts.is_empty() });
+        let own = json!({
+            "lines": lines, "body": body, "hasBatches": has_batches, "hasParts": !parts.is_empty(),
+            "requirements": self.plan.requirements, "accepted": self.plan.accepted_findings,
+        });
         let text = self.engine.render("runbook/runbook.md.j2", &Context::new(&own).over(&self.head(language)))?;
         files.insert(language.page("RUNBOOK"), text);
         for (at, part) in parts.iter().enumerate() {

@@ -7,7 +7,7 @@ use serde_json::{Value, json};
 
 use super::alike::Said;
 use crate::render::RenderError;
-use crate::render::document::{Command, PlanDocument, StepDocument};
+use crate::render::document::{PlanDocument, StepDocument};
 use crate::render::engine::{Context, Engine};
 use crate::render::library::{self, Linked};
 
@@ -48,7 +48,7 @@ pub fn render(engine: &Engine, plan: &PlanDocument, steps: &[Said<'_>], head: &C
     let rows: Vec<Value> = batch.iter().filter_map(row).collect();
     let mut values = json!({ "step": step, "first": id, "rows": rows, "root": "../".repeat(id.split('/').count() + 1), "library": "" });
     if let Some(values) = values.as_object_mut().filter(|_| !loads_library(plan)) {
-        let named = commands(&step).flat_map(|command| library::names_in(&command.on, command.call.as_deref().unwrap_or_default()));
+        let named = step.commands().flat_map(|command| library::names_in(&command.on, command.call.as_deref().unwrap_or_default()));
         let names = named.chain(batch.iter().filter_map(Said::machine).map(|(name, _)| name));
         let machines: IndexMap<&str, String> =
             names.filter_map(|name| Some((name, library::machine_row(plan.machines.get(name)?)))).collect();
@@ -68,14 +68,10 @@ pub fn render(engine: &Engine, plan: &PlanDocument, steps: &[Said<'_>], head: &C
     })
 }
 
-fn commands(step: &StepDocument) -> impl Iterator<Item = &Command> {
-    [&step.preconditions, &step.run, &step.verify, &step.rollback].into_iter().flatten()
-}
-
 /// The runner links each call again with `link_call`, to run it or to print it.
 fn link(plan: &PlanDocument, step: &StepDocument) -> Linked {
     let mut linked = Linked::default();
-    for (on, call) in commands(step).filter_map(|command| Some((&command.on, command.call.as_ref()?))) {
+    for (on, call) in step.commands().filter_map(|command| Some((&command.on, command.call.as_ref()?))) {
         linked.add(on, call, &plan.settings);
         linked.add(on, &["link_call".to_owned()], &plan.settings);
     }

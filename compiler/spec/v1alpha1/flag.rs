@@ -47,3 +47,16 @@ impl JsonSchema for FlagValue {
         })
     }
 }
+
+/// The schema of a `FlagValue` that reaches only YAML files and quoted arguments, and may therefore be any text.
+pub struct AnyValue;
+
+impl JsonSchema for AnyValue {
+    fn schema_name() -> Cow<'static, str> {
+        "AnyValue".into()
+    }
+
+    fn json_schema(_: &mut SchemaGenerator) -> Schema {
+        json_schema!({ "type": ["string", "integer", "boolean"], "description": "One line of text, a whole number, or a truth value.", "maxLength": 4096 })
+    }
+}

@@ -6,7 +6,7 @@ use indexmap::IndexMap;
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use super::word;
+use super::{FlagValue, word};
 
 /// A cluster that kubeadm set up, with stacked or external etcd. Without `cluster.virtualIp` and `kubeVip`, `controlPlaneEndpoint` is taken for
 /// an address that others manage.
@@ -31,6 +31,16 @@ pub struct Kubeadm {
     /// The socket of the container runtime on machines that join, such as `/var/run/cri-dockerd.sock`. Default: `runtime-endpoint` of
     /// /etc/crictl.yaml, or else the only runtime on the machine.
     pub cri_socket: Option<word::AbsolutePath>,
+    /// Flags for the kubelets of machines that join, which `kubeadm-config` does not contain. /var/lib/kubelet/kubeadm-flags.env on a node
+    /// shows them. The plan sets `node-ip` itself.
+    #[serde(default)]
+    pub kubelet_extra_args: KubeletArgs,
+    /// The directory with the patches that kubeadm was given on today's nodes, such as `/etc/kubernetes/patches`. A machine that joins gets
+    /// the files of a running node, with its own address in place of the address of that node. Needs v1.22 or later.
+    pub patches: Option<word::AbsolutePath>,
+    /// Preflight checks of `kubeadm join` whose errors are ignored, such as `SystemVerification`.
+    #[serde(default)]
+    pub ignore_preflight_errors: Vec<word::PreflightCheck>,
     /// The port on which every API server listens: `bindPort`. `kubectl get endpoints kubernetes` shows it.
     #[serde(default = "api_server_port")]
     #[schemars(range(min = 1, max = 65535))]
@@ -49,6 +59,18 @@ pub struct Kubeadm {
     /// `Endpoints` objects that list the API servers for a monitoring system. The plan keeps their addresses up to date.
     #[serde(default)]
     pub monitoring: Vec<Monitoring>,
+}
+
+/// Flags of the kubelet, without their dashes.
+#[derive(Debug, Clone, Default, Serialize, Deserialize, JsonSchema)]
+#[serde(deny_unknown_fields, rename_all = "camelCase", default)]
+pub struct KubeletArgs {
+    /// For control planes.
+    #[schemars(schema_with = "super::by_key::<word::FlagName, super::flag::AnyValue>")]
+    pub control_plane: IndexMap<word::FlagName, FlagValue>,
+    /// For workers.
+    #[schemars(schema_with = "super::by_key::<word::FlagName, super::flag::AnyValue>")]
+    pub workers: IndexMap<word::FlagName, FlagValue>,
 }
 
 /// Settings that the plan changes before any machine joins or leaves.

@@ -22,14 +22,16 @@ use serde::{Deserialize, Serialize};
 pub use cluster::{Cluster, CopiedPod, Distribution, Etcd, EtcdApi, EtcdRuns, NoTls, Runs, Secret, Tls, TlsFiles, VirtualIp};
 pub use flag::FlagValue;
 pub use k3s::{ConfigKeys, Datastore, K3s, K3sLoadBalancer, Media, Runtime};
-pub use kubeadm::{Balancer, BalancerConfiguration, BalancerProgram, Calico, KubeVip, Kubeadm, KubeadmTarget, Monitoring, TakesPods};
+pub use kubeadm::{
+    Balancer, BalancerConfiguration, BalancerProgram, Calico, KubeVip, Kubeadm, KubeadmTarget, KubeletArgs, Monitoring, TakesPods,
+};
 pub use kubean::{Around, EtcdDeployment, HookMoment, HookScope, Import, ImportTool, Kubean, LoadBalancer, Offline, PlaybookHook};
 pub use ocboot::{Database, Network, Ocboot, Stack};
-pub use policy::{Accept, Command, EtcdJoin, EtcdPolicy, Hook, HookAt, HookTitle, Order, Policy};
+pub use policy::{Accept, AcceptFinding, Command, EtcdJoin, EtcdPolicy, Hook, HookAt, HookTitle, Order, Policy};
 pub use schedule::{ChangeWindow, Schedule};
 pub use storage::{Application, Data, Operated, Operator, Owner, Volume};
 pub use systemd::{Component, Dns, Flannel, Setting, Systemd};
-pub use topology::{End, Leftovers, Machine, MachineOs, Pods, Rebuilt, Ssh, State, Temporary};
+pub use topology::{End, Leftovers, Machine, MachineOs, Node, Pods, Rebuilt, Ssh, State, Temporary};
 
 /// The version of this format. Both have the same keys. With `replank/v1` the steps of the plan call a shared library; with `replank/v1alpha1` each
 /// `step.sh` contains the functions that it calls, and runs when it is copied to a machine alone.
@@ -105,6 +107,9 @@ pub struct Spec {
     /// Risks that you accept. `replank check` refuses a plan with a risk, and prints the entry that accepts it.
     #[serde(default)]
     pub accept: Vec<Accept>,
+    /// Findings of `run.sh check` that you accept: they are not reported, and stop no step.
+    #[serde(default)]
+    pub accept_findings: Vec<AcceptFinding>,
     /// The change window, and your estimates of how long steps take. `replank page` shows them; they change no step.
     pub schedule: Option<Schedule>,
 }

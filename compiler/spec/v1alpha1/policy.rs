@@ -77,6 +77,16 @@ pub struct Accept {
     pub reason: word::Prose,
 }
 
+/// A finding of `run.sh check` that you accept.
+#[derive(Debug, Clone, Serialize, Deserialize, JsonSchema)]
+#[serde(deny_unknown_fields, rename_all = "camelCase")]
+pub struct AcceptFinding {
+    /// Its name, such as `host-path/monitoring/prometheus`. `host-path/monitoring` accepts all findings whose names continue after a slash.
+    pub name: word::FindingName,
+    /// Why you accept it. The reason is shown in the review and in the runbook.
+    pub reason: word::Prose,
+}
+
 /// A step of your own.
 #[derive(Debug, Clone, Serialize, Deserialize, JsonSchema)]
 #[serde(deny_unknown_fields, rename_all = "camelCase")]

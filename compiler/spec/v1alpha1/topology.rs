@@ -2,10 +2,11 @@
 //!
 //! Does not know whether a named machine exists.
 
+use indexmap::IndexMap;
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use super::word;
+use super::{FlagValue, word};
 
 /// A machine, whatever its roles are. Its name in the spec must be the name of its node in the cluster, as `kubectl get nodes` shows it.
 /// Names with dots, such as `master1.example.com`, are supported with `kubeadm`. A machine that runs etcd alone can have any name.
@@ -30,6 +31,23 @@ pub struct Machine {
     pub state: State,
     /// The operating system, where it differs from `os` of `source` and `target`: one name, or a mapping with `source` and `target`.
     pub os: Option<MachineOs>,
+    /// What its Node object gets when the machine joins. A node that stays is not changed.
+    #[serde(default)]
+    pub node: Node,
+}
+
+/// Labels, annotations and taints for a node. `run.sh check` lists those that only the leaving nodes have.
+#[derive(Debug, Clone, Default, Serialize, Deserialize, JsonSchema)]
+#[serde(deny_unknown_fields, rename_all = "camelCase", default)]
+pub struct Node {
+    /// Labels by their keys.
+    #[schemars(schema_with = "super::by_key::<word::NodeKey, super::flag::AnyValue>")]
+    pub labels: IndexMap<word::NodeKey, FlagValue>,
+    /// Annotations by their keys.
+    #[schemars(schema_with = "super::by_key::<word::NodeKey, super::flag::AnyValue>")]
+    pub annotations: IndexMap<word::NodeKey, FlagValue>,
+    /// Taints, such as `dedicated=gpu:NoSchedule`. They are set when the node is Ready: pods may have started on it before.
+    pub taints: Vec<word::Taint>,
 }
 
 /// One operating system for the whole migration, or one before and one after.

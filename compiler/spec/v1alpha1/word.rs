@@ -46,6 +46,14 @@ words! {
     MachineName 63 "^[a-z0-9]([a-z0-9-]*[a-z0-9])?(\\.[a-z0-9]([a-z0-9-]*[a-z0-9])?)*$" "expected a machine's name: 1 to 63 of a-z, 0-9, `-` and `.`, each part beginning and ending with a letter or digit"
         because "the name is a part of the names of steps, files and nodes: it has no capital letters."
         instead "use the node's name in the cluster; a member of etcd may be called otherwise: `etcd.memberNames`";
+    /// The name of a finding of `run.sh check`, or its beginning up to a slash.
+    FindingName 512 "^[a-z][a-z-]*(/[A-Za-z0-9._:@+-]+)*$" "expected the name of a finding as `run.sh check` prints it, such as host-path/monitoring/prometheus";
+    /// The key of a label or an annotation.
+    NodeKey 317 "^([a-z0-9]([a-z0-9.-]*[a-z0-9])?/)?[A-Za-z0-9]([A-Za-z0-9._-]*[A-Za-z0-9])?$" "expected a key such as example.org/rack";
+    /// A taint, as `kubectl taint` takes it.
+    Taint 400 "^([a-z0-9]([a-z0-9.-]*[a-z0-9])?/)?[A-Za-z0-9]([A-Za-z0-9._-]*[A-Za-z0-9])?(=[A-Za-z0-9._-]*)?:(NoSchedule|PreferNoSchedule|NoExecute)$" "expected a taint such as dedicated=gpu:NoSchedule";
+    /// The name of a preflight check of kubeadm.
+    PreflightCheck 128 "^[A-Za-z][A-Za-z0-9._-]*$" "expected the name of a check as kubeadm prints it after ERROR, such as SystemVerification";
     /// A plain word.
     PlainWord 128 "^[A-Za-z0-9][A-Za-z0-9._-]*$" "expected letters, digits, `.`, `_` or `-`, beginning with a letter or digit";
     /// A flag without its dashes.

@@ -96,7 +96,8 @@ pub fn steps(name: &str, tree: &Tree, seen: &mut BTreeSet<String>) -> Vec<Step> 
     let mut found = Vec::new();
     // What a team adds of its own is the team's to try.
     for step in plan.steps.iter().filter(|step| !step.id.contains("/hook.")) {
-        let parts = [(&step.preconditions, false), (&step.run, true), (&step.verify, false), (&step.rollback, false)];
+        let parts =
+            [(&step.checks, false), (&step.preconditions, false), (&step.run, true), (&step.verify, false), (&step.rollback, false)];
         let calls: Vec<_> = parts.iter().flat_map(|(part, runs)| part.iter().map(move |command| (command, *runs))).collect();
         let text: String = calls.iter().map(|(command, _)| format!("{}\n", command.shell)).collect();
         let names = Names::of(&plan, step, &text);

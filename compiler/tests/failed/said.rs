@@ -11,7 +11,6 @@ const PARTS: [&str; 4] = ["preconditions", "run", "verify", "rollback"];
 fn is_only_named(function: &str, position: usize) -> bool {
     match function {
         "workstation_assert_nodes"
-        | "kubeadm_assert_no_clients"
         | "api_assert_endpoint"
         | "fence_wait_for_confirmation"
         | "fence_withdraw"
@@ -27,6 +26,7 @@ fn is_only_named(function: &str, position: usize) -> bool {
         "etcd_assert_healthy" | "etcd2_assert_healthy" | "etcd2_assert_writable" | "etcd_assert_writable" | "etcd_assert_registered" => {
             position > 1
         }
+        "kubeadm_assert_no_clients" => true,
         "volume_assert_claim_on" | "volume_assert_movable" => position == 3,
         _ => false,
     }
@@ -72,8 +72,10 @@ pub fn nobody_asks(plan: &Compiled, machine: &str, address: &str) {
         }
     }
     // What is installed on machines names it no more. What is compared with the cluster of today still does.
-    let pages =
-        |path: &str| !is_artifact(path) || path.ends_with("k3s-settings") || path.ends_with("workstation/cluster-configuration.yaml");
+    let pages = |path: &str| {
+        !is_artifact(path)
+            || ["k3s-settings", "workstation/cluster-configuration.yaml", "workstation/node-changes"].iter().any(|end| path.ends_with(end))
+    };
     for (path, text) in plan.files.iter().filter(|(path, _)| !pages(path)) {
         assert!(!text.contains(address), "{path} names {machine}:\n{text}");
     }

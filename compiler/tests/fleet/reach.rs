@@ -13,7 +13,7 @@ use crate::calls::script;
 use crate::confined::Confined;
 
 const FIRST: &str = "10-prepare/workstation";
-const ASKS: &str = "workstation_assert_machines";
+const ASKS: &str = "workstation_assert_programs";
 
 /// Prints the login of every machine but those at these addresses.
 fn ssh_that_fails_at(folder: &Path, addresses: &[&str]) {
@@ -27,6 +27,7 @@ fn ssh_that_fails_at(folder: &Path, addresses: &[&str]) {
 fn asked(compiled: &Compiled, silent: &[&str], function: &str) -> Output {
     let directory = tempfile::tempdir().unwrap();
     ssh_that_fails_at(directory.path(), silent);
+    fs::copy(directory.path().join("ssh"), directory.path().join("kubectl")).unwrap();
     let plan = directory.path().join("plan");
     replace(&plan, &compiled.tree, Force::No).unwrap();
     let path = format!("{}:{}", directory.path().display(), std::env::var("PATH").unwrap());
@@ -62,7 +63,11 @@ fn machines_that_do_not_answer_stop_the_plan_and_all_of_them_are_named() {
     let expected: Vec<&str> = errors.iter().filter_map(|line| line.split(',').next()).collect();
     assert_eq!(
         expected,
-        ["expected an ssh connection to w-20", "expected an ssh connection to w-3", "expected on_machine to succeed for all machines"]
+        [
+            "expected workstation_assert_programs_on to succeed for all machines",
+            "on w-20: expected an ssh connection to w-20",
+            "on w-3: expected an ssh connection to w-3"
+        ]
     );
 }
 

@@ -10,11 +10,15 @@ spec:
         version: v1.34.4
         clusterConfiguration: {apiVersion: kubeadm.k8s.io/v1beta4, kind: ClusterConfiguration, kubernetesVersion: v1.34.4}
         criSocket: /run/cri-dockerd.sock
+        kubeletExtraArgs: {controlPlane: {cloud-provider: external}, workers: {cloud-provider: external}}
+        patches: /etc/kubernetes/patches
+        ignorePreflightErrors: [SystemVerification]
         kubeVip: {address: 10.20.0.100, manifest: /etc/kubernetes/manifests/kube-vip.yaml}
         target: {controlPlaneEndpoint: "api.example.org:6443", certSANs: [more.example.org]}
   machines:
     old-1: {address: 10.20.0.11}
-    new-1: {address: 10.20.0.21}
+    new-1: {address: 10.20.0.21, node: {labels: {disk: fast}, annotations: {owner: shop}, taints: ["dedicated=db:NoSchedule"]}}
     work-1: {address: 10.20.0.31}
   source: {controlPlane: [old-1], workers: [work-1]}
   target: {controlPlane: [new-1], workers: [work-1]}
+  acceptFindings: [{name: host-path/monitoring, reason: They only read logs.}]

@@ -53,6 +53,7 @@ impl Story {
             minimum_etcd_tolerance: book.located("/spec/policy/minimumEtcdTolerance", "1", 1),
         };
         let migration = Migration {
+            accepted_findings: std::collections::BTreeMap::new(),
             spec_version: replank::model::SpecVersion::V1,
             name: MigrationName::parse("story").unwrap(),
             title: "A story".into(),
@@ -129,6 +130,7 @@ impl Story {
             controllers_deployment: label("calico-kube-controllers"),
         };
         let kubeadm = Kubeadm {
+            join: replank::model::JoinSettings::default(),
             workers_only: false,
             is_stacked: false,
             endpoint: None,
@@ -212,6 +214,7 @@ fn declared(book: &mut Book, name: &MachineName) -> Machine {
     let ssh = Ssh { user: UserName::parse("root").unwrap(), port: Port::new(22).unwrap(), address: SshAddress::Address(address) };
     let place = book.place(&format!("/spec/machines/{name}"), "{}");
     Machine {
+        node: replank::model::NodeMetadata::default(),
         name: name.clone(),
         address,
         ssh,

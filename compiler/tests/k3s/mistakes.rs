@@ -154,7 +154,10 @@ fn no_secret_is_printed() {
     for base in [DEAD, GROW, SWAP] {
         let plan = of(base);
         for (id, _, shell) in commands(&plan) {
-            for line in shell.lines().filter(|line| line.contains("server/token") || line.contains("join-token")) {
+            // This function is for a variable alone.
+            assert!(shell.lines().filter(|line| line.contains(" k3s_print_token")).all(|line| line.contains("=$(on_machine ")), "{id}");
+            let others = shell.replace(replank::render::library::functions()["k3s_print_token"].definition, "");
+            for line in others.lines().filter(|line| line.contains("server/token") || line.contains("join-token")) {
                 let is_shown = line.contains("cat ") && !line.trim_end().ends_with('|') && !line.contains("> ") && !line.contains("| ");
                 assert!(!is_shown, "{id}: {line}");
             }
@@ -176,7 +179,7 @@ fn a_snapshot_and_the_token_are_kept_first() {
         in_order(&plan.calls("20-back-up/etcd", "run"), &[": k3s_snapshot", "workstation: etcd_fetch_snapshot "]);
         in_order(&plan.part("20-back-up/etcd", "run"), &["k3s etcd-snapshot save", r#"etcd_assert_snapshot "$file""#]);
         let backup = plan.script("20-back-up/control-plane", "run", "workstation", "k3s_back_up");
-        assert!(backup.contains("archive_paths /var/lib/rancher/k3s/server/{token,"), "{backup}");
+        assert!(backup.contains("recipe_archive /var/lib/rancher/k3s/server/{token,"), "{backup}");
     }
     // Taken on one that answers.
     let plan = of(DEAD);

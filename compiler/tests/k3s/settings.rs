@@ -131,8 +131,8 @@ fn a_value_that_would_be_lost_stops_the_plan() {
     stops("another address than the plan reaches it at", &["node-ip=192.168.41.11 (its `address` in the spec is 192.168.40.11)"], |node| {
         node.unit("k3s", &[&EACH[..], &["--node-ip=192.168.41.11"]].concat());
     });
-    stops("a secret, which is not shown", &["agent-token=(not shown)"], |node| {
-        node.unit("k3s", &[&EACH[..], &["--agent-token", "geheim"]].concat());
+    stops("a secret, which is not shown", &["vpn-auth=(not shown; move it into a file, and name that as vpn-auth-file)"], |node| {
+        node.unit("k3s", &[&EACH[..], &["--vpn-auth", "geheim"]].concat());
     });
 }
 

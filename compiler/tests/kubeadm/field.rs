@@ -33,7 +33,7 @@ fn stacked_etcd_does_not_become_external() {
 #[test]
 fn a_second_voter_is_a_risk_and_its_ports_are_tried_first() {
     let grows = cluster(Front::Unmanaged, "a", "abc");
-    assert!(of(&grows.text()).calls("10-prepare/m-b", "preconditions").contains("m-a: stacked_assert_not_filtered m-b\n"));
+    assert!(of(&grows.text()).calls("10-prepare/m-b", "preconditions").contains("m-a: network_assert_open m-b 2379 2380\n"));
     assert_eq!(codes(&grows.at("v1.18.8").text()), "V211");
 }
 

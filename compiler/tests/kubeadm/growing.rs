@@ -98,9 +98,9 @@ fn each_api_server_reads_the_files_of_the_configuration_which_are_looked_for_fir
         let documents = plan.documents(&format!("steps/40-add-control-plane/{name}/kubeadm.yaml"));
         assert_eq!(documents[0]["etcd"]["external"]["certFile"], "/etc/ssl/etcd/ssl/node-m1.pem");
         let looked = plan.calls(&format!("10-prepare/{name}"), "preconditions");
-        let named = "control_plane_assert_possible /etc/kubernetes/audit/policy.yaml /etc/kubernetes/pki/secrets.yaml";
-        in_order(&looked, &[named, "assert_files ", " /etc/ssl/etcd/ssl/node-m1.pem"]);
-        assert!(!looked.contains("/var/log/audit"), "it is made where it is missing");
+        in_order(&looked, &["assert_files ", " /etc/ssl/etcd/ssl/node-m1.pem", "recipe_assert_compatible m1 "]);
+        let copies = plan.script(&format!("40-add-control-plane/{name}"), "run", "workstation", "recipe_copy");
+        assert!(copies.contains("='file:/etc/kubernetes/pki/secrets.yaml optional:/etc/kubernetes/audit/policy.yaml mount:"), "{copies}");
     }
 }
 

@@ -61,7 +61,7 @@ fn show_prints_the_same_call_and_definitions_as_plan_json_has() {
     let (shell, mut seen) = (Shell::new(""), BTreeSet::new());
     for (directory, plan) in example_plans() {
         for step in &plan.steps {
-            let commands: Vec<_> = [&step.preconditions, &step.run, &step.verify, &step.rollback].into_iter().flatten().collect();
+            let commands: Vec<_> = step.commands().collect();
             let called = commands.iter().map(|command| command.call.as_ref().map(|call| call[0].clone()));
             if called.filter(|function| seen.insert(function.clone())).count() == 0 {
                 continue;

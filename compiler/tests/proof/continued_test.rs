@@ -48,7 +48,16 @@ fn old_plan_is_over(first: &Plan, last: &str) -> Told {
         next.id
     );
     let expect = Some(format!("10-prepare/workstation comes before {}, and is not done", next.id));
-    Told { on: "workstation".into(), note: None, call: None, shell, expect, timeout_seconds: 60, retry_every_seconds: None }
+    Told {
+        on: "workstation".into(),
+        note: None,
+        call: None,
+        shell,
+        expect,
+        timeout_seconds: 60,
+        retry_every_seconds: None,
+        in_advance: false,
+    }
 }
 
 fn goes_on(night: &Night) -> Option<Report> {

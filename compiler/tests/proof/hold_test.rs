@@ -45,7 +45,16 @@ stop: the plan has no machine called \"nobody\"
 
 fn wait_once(step: &str) -> Told {
     let shell = format!("if [ ! -e /tmp/{step} ]; then touch /tmp/{step} /tmp/in-the-middle; /usr/bin/sleep 60; fi");
-    Told { on: "workstation".into(), note: None, call: None, shell, expect: None, timeout_seconds: 90, retry_every_seconds: None }
+    Told {
+        on: "workstation".into(),
+        note: None,
+        call: None,
+        shell,
+        expect: None,
+        timeout_seconds: 90,
+        retry_every_seconds: None,
+        in_advance: false,
+    }
 }
 
 #[test]

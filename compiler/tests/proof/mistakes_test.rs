@@ -23,6 +23,7 @@ fn begin_with(plan: &mut Plan, step: &str, on: &str, shell: &str) {
         expect: None,
         timeout_seconds: 120,
         retry_every_seconds: None,
+        in_advance: false,
     };
     plan.step(step).run.insert(0, command);
 }

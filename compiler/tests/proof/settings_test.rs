@@ -25,6 +25,7 @@ impl Change<'_> {
         let note = |at: usize| preconditions[at].note.as_ref().map_or("", |note| note.en.as_str());
         let at = (0..preconditions.len()).find(|at| note(*at).contains(self.compared)).unwrap_or_else(|| panic!("no {}", self.compared));
         let mut question = preconditions[at].clone();
+        question.in_advance = false;
         question.shell = format!(
             "said=$(\n(\n{}\n) 2>&1\n) && {{ echo \"not noticed: $said\" >&2; exit 1; }}\n\
              grep -qF -- '{}' <<< \"$said\" || {{ echo \"not named: $said\" >&2; exit 1; }}",

@@ -160,6 +160,9 @@ fn copied(program: &str, words: &[String]) -> Vec<Act> {
     if program == "install" && words.iter().any(|word| word == "-d") {
         return Vec::new();
     }
+    if program == "cp" && words.iter().any(|word| word == "-n") {
+        return Vec::new();
+    }
     let mut paths = Vec::new();
     let mut words = words.iter();
     while let Some(word) = words.next() {

@@ -119,7 +119,16 @@ fn advice(step: &StepDocument) -> Vec<Command> {
 }
 
 pub fn inline(on: &str, shell: &str) -> Command {
-    Command { on: on.into(), call: None, note: None, shell: shell.into(), expect: None, timeout_seconds: 0, retry_every_seconds: None }
+    Command {
+        on: on.into(),
+        call: None,
+        note: None,
+        shell: shell.into(),
+        expect: None,
+        timeout_seconds: 0,
+        retry_every_seconds: None,
+        in_advance: false,
+    }
 }
 
 /// Whether the reader cannot tell on which machine it runs, or whether it leads to one.

@@ -41,7 +41,16 @@ impl Ran {
 
 pub fn told(on: &str, shell: &str) -> Told {
     let note = Text { en: format!("It's `{shell}`"), zh: String::new() };
-    Told { on: on.into(), note: Some(note), call: None, shell: shell.into(), expect: None, timeout_seconds: 300, retry_every_seconds: None }
+    Told {
+        on: on.into(),
+        note: Some(note),
+        call: None,
+        shell: shell.into(),
+        expect: None,
+        timeout_seconds: 300,
+        retry_every_seconds: None,
+        in_advance: false,
+    }
 }
 
 impl Site {
@@ -56,6 +65,7 @@ impl Site {
             .map(|id| {
                 let step = plan.steps.iter().find(|step| step.id == *id).unwrap_or_else(|| panic!("{id}")).clone();
                 StepDocument {
+                    checks: Vec::new(),
                     preconditions: vec![told("workstation", "echo ready")],
                     run: vec![told("node-4", "echo done >> \"$SITE/work\"")],
                     verify: vec![Told {

@@ -52,7 +52,7 @@ fn a_batch_has_one_script_that_takes_the_machine() {
     let ran = show(&["show", name]);
     ran.says(0, &[&step.title.en]);
     let calls = ran.out.split("\n)\n").filter_map(|block| replank::render::library::call_words(block.lines().last()?));
-    let commands = [&step.preconditions, &step.run, &step.verify, &step.rollback].into_iter().flatten();
+    let commands = step.commands();
     assert_eq!(calls.collect::<Vec<_>>(), commands.map(|command| command.call.clone().unwrap()).collect::<Vec<_>>());
     show(&["show"]).says(64, &["one of several machines"]);
 }

@@ -336,7 +336,7 @@ fn a_batch_prints_the_result_of_each_node_and_names_those_that_failed() {
     assert_eq!(run("rollback")[0], "l-33-39: as before\n");
     node.let_it_be("refuses", "kubelet");
     let [_, errors] = run("run");
-    assert!(errors.contains("l-33-39: kubelet did not restart\nl-33-39: rolled back\n"), "{errors}");
+    assert!(errors.contains("on l-33-39: kubelet did not restart\non l-33-39: rolled back\n"), "{errors}");
     assert_eq!(node.files(), before);
 }
 

@@ -2,12 +2,13 @@
 # The values that the functions in lib/ read. `yes` and the empty string are true and false.
 # shellcheck shell=bash disable=SC2034,SC2209
 
-LIBRARY='backup.sh core.sh etcd.sh host.sh k3s-embedded.sh k3s-settings.sh k3s.sh keepalived.sh kubeconfig.sh kubectl.sh node-deletion.sh node.sh '\
-'service.sh ssh.sh step.sh virtual-ip.sh workstation.sh'
+LIBRARY='backup.sh core.sh etcd.sh findings.sh host.sh k3s-embedded.sh k3s-recipe.sh k3s-settings.sh k3s.sh keepalived.sh kubeconfig.sh kubectl.sh '\
+'network.sh node-deletion.sh node.sh recipe.sh service.sh ssh.sh step.sh virtual-ip.sh workstation.sh'
 
 PLAN_MIGRATION=one-becomes-three
 PLAN_CLUSTER=edge
 PLAN_API_REFUSES_ANONYMOUS=yes
+PLAN_ACCEPTED_FINDINGS=''
 PLAN_KUBECTL_IS_OLD=''
 PLAN_ETCD_BIN=/usr/local/bin
 PLAN_ETCD_SCHEME=https
@@ -27,6 +28,12 @@ PLAN_K3S_VERSION=v1.31.4+k3s1
 PLAN_K3S_INSTALL_SCRIPT=/opt/k3s/vendor/install-k3s.sh
 PLAN_K3S_TOKEN_FILE=/etc/rancher/k3s/join-token
 PLAN_K3S_DOCKER=''
+PLAN_K3S_COPIES_SECRETS=yes
+PLAN_RECIPE_CONTROL_PLANE='optional:/var/lib/rancher/k3s/agent/etc/containerd/config-v3.toml.tmpl '\
+'optional:/var/lib/rancher/k3s/agent/etc/containerd/config.toml.tmpl optional:/var/lib/rancher/k3s/server/manifests'
+PLAN_RECIPE_WORKER='optional:/var/lib/rancher/k3s/agent/etc/containerd/config-v3.toml.tmpl '\
+'optional:/var/lib/rancher/k3s/agent/etc/containerd/config.toml.tmpl'
+PLAN_RECIPE_GENERATED=''
 
 # Address, ssh login and ssh port of each machine.
 declare -A PLAN_MACHINES=(

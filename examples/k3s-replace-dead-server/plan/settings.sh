@@ -2,11 +2,12 @@
 # The values that the functions in lib/ read. `yes` and the empty string are true and false.
 # shellcheck shell=bash disable=SC2034,SC2209
 
-LIBRARY='backup.sh core.sh etcd.sh fence.sh host.sh k3s-embedded.sh k3s.sh kubectl.sh node-deletion.sh node.sh ocboot-server.sh ocboot.sh onecloud.sh '\
-'ssh.sh step.sh virtual-ip.sh volume.sh workstation.sh'
+LIBRARY='backup.sh core.sh etcd.sh fence.sh findings.sh host.sh k3s-embedded.sh k3s-recipe.sh k3s-settings.sh k3s.sh kubectl.sh node-deletion.sh node.sh '\
+'ocboot-server.sh ocboot.sh onecloud.sh recipe.sh references.sh ssh.sh step.sh virtual-ip.sh volume.sh workload-health.sh workloads.sh workstation.sh'
 
 PLAN_MIGRATION=replace-dead-server
 PLAN_CLUSTER=cloudpods
+PLAN_ACCEPTED_FINDINGS=''
 PLAN_KUBECTL_IS_OLD=''
 PLAN_ETCD_BIN=/usr/local/bin
 PLAN_ETCD_SCHEME=https
@@ -19,6 +20,11 @@ PLAN_ETCD_CLIENT=etcd
 PLAN_VIP=192.168.0.66
 PLAN_K3S_VERSION=v1.28.5+k3s1
 PLAN_K3S_DOCKER=''
+PLAN_RECIPE_CONTROL_PLANE='optional:/var/lib/rancher/k3s/agent/etc/containerd/config-v3.toml.tmpl '\
+'optional:/var/lib/rancher/k3s/agent/etc/containerd/config.toml.tmpl optional:/var/lib/rancher/k3s/server/manifests'
+PLAN_RECIPE_WORKER='optional:/var/lib/rancher/k3s/agent/etc/containerd/config-v3.toml.tmpl '\
+'optional:/var/lib/rancher/k3s/agent/etc/containerd/config.toml.tmpl'
+PLAN_RECIPE_GENERATED=''
 
 # Address, ssh login and ssh port of each machine.
 declare -A PLAN_MACHINES=(

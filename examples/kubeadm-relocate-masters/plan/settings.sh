@@ -2,15 +2,18 @@
 # The values that the functions in lib/ read. `yes` and the empty string are true and false.
 # shellcheck shell=bash disable=SC2034,SC2209
 
-LIBRARY='backup.sh calico.sh core.sh cri.sh etcd-access.sh etcd-external.sh etcd-process.sh etcd-service.sh etcd.sh host.sh keepalived-hand-over.sh '\
-'keepalived-settings.sh keepalived.sh kubeadm-clients.sh kubeadm-cluster.sh kubeadm-control-plane.sh kubeadm-external.sh kubeconfig.sh kubectl.sh '\
-'load-balancer.sh nginx.sh node.sh service.sh ssh.sh step.sh virtual-ip.sh workstation.sh'
+LIBRARY='backup.sh calico.sh core.sh cri.sh etcd-access.sh etcd-external.sh etcd-process.sh etcd-service.sh etcd.sh findings.sh host.sh '\
+'keepalived-hand-over.sh keepalived-settings.sh keepalived.sh kubeadm-clients.sh kubeadm-cluster.sh kubeadm-control-plane.sh kubeadm-external.sh '\
+'kubeadm-recipe.sh kubeconfig.sh kubectl.sh load-balancer.sh network.sh nginx.sh node.sh recipe.sh references.sh service.sh ssh.sh step.sh virtual-ip.sh '\
+'workload-health.sh workloads.sh workstation.sh'
 
 PLAN_MIGRATION=relocate-masters
 PLAN_CLUSTER=test
 PLAN_API_PORT=6443
 PLAN_API_REFUSES_ANONYMOUS=''
 PLAN_API_UNIT=''
+PLAN_ACCEPTED_FINDINGS=''
+PLAN_FAILED_MACHINES=''
 PLAN_KUBECTL_IS_OLD=''
 PLAN_ETCD_BIN=/usr/local/bin
 PLAN_ETCD_DATA_DIR=/var/lib/etcd
@@ -50,6 +53,10 @@ PLAN_KUBEADM_KNOWS_DOCKER=''
 PLAN_KUBEADM_PKI=/etc/kubernetes/pki
 PLAN_KUBEADM_CONTROL_PLANE_FILES='ca.key sa.key sa.pub front-proxy-ca.crt front-proxy-ca.key apiserver.crt apiserver.key apiserver-kubelet-client.crt '\
 'apiserver-kubelet-client.key front-proxy-client.crt front-proxy-client.key'
+PLAN_KUBEADM_PATCHES=''
+PLAN_RECIPE_CONTROL_PLANE=''
+PLAN_RECIPE_WORKER=''
+PLAN_RECIPE_GENERATED=''
 
 # Address, ssh login and ssh port of each machine.
 declare -A PLAN_MACHINES=(

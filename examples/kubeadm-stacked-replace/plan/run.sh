@@ -3,6 +3,7 @@
 migration=replace-control-1
 title='Replace the control plane control-1 by control-4'
 # Carries this plan out, one step at a time, and keeps a record of it. Needs bash 4.2 or later, ssh and coreutils.
+if [ -z "${BASH_VERSION:-}" ]; then echo 'stop: this is not bash: start it with bash run.sh' >&2; exit 64; fi
 set -uo pipefail
 # bash ends every `read` after TMOUT seconds, and hardened systems export it.
 unset TMOUT 2> /dev/null
@@ -16,7 +17,7 @@ bash run.sh STEP         run this step; those before it must be done
 bash run.sh back STEP    roll back the last step that was started; then the one before it, and so on
 bash run.sh done STEP    verify a step that was run by hand, and record it as done
 bash run.sh show STEP    print the commands of a step, and run none
-bash run.sh check        run the checks of the first phase, and change nothing
+bash run.sh check        check machines, cluster and workloads for the whole plan, and change nothing
 bash run.sh log          print the record: steps, times, users and all output
 
 STEP is the id of a step, or its number in the runbook.
@@ -224,7 +225,7 @@ one_command() {
   exec 7> "$work/input"
   # Descriptor 6 gets a line each second, and one when the command has ended. `read` has no timeout here: with one, bash 5.2 may block signals at
   # random on a busy machine, and never learn that its child has ended.
-  { exec 7>&-; (begin_command); status=$?; echo "$BASHPID" >&6; exit "$status"; } > /dev/null 2>&1 &
+  { exec 7>&-; (begin_command attached); status=$?; echo "$BASHPID" >&6; exit "$status"; } > /dev/null 2>&1 &
   child=$!
   exec 5<&-
   if [ "$on" != workstation ]; then cat "$work/standalone" >&7 2> /dev/null; fi
@@ -249,13 +250,14 @@ one_command() {
   return "$status"
 }
 
+# begin_command attached|once: see lib/step.sh.
 begin_command() {
   local login=${reach% *} port=${reach##* } there options=(-o BatchMode=yes -o ConnectTimeout=10 -o ServerAliveInterval=15)
   exec <&5 > "$work/output" 2>&1 5<&- 6<&-
-  if [ "$on" = workstation ]; then exec bash "${files[$step]}" attached "$id" "${step##*/}"; fi
+  if [ "$on" = workstation ]; then exec bash "${files[$step]}" "$1" "$id" "${step##*/}"; fi
   # The machine takes the whole file first; what follows it is the input that is held open.
   there="file=\$(mktemp) && trap \"rm -f \$file\" EXIT && head -c $(wc -c < "$work/standalone") > \"\$file\" && bash \"\$file\" \"\$@\""
-  there="bash -c '$there' bash attached $id ${step##*/}"
+  there="bash -c '$there' bash $1 $id ${step##*/}"
   case $login in root@*) ;; *) there="sudo -n -H $there" ;; esac
   options+=(-o ControlMaster=auto -o ControlPersist=600 -o "ControlPath=$REPLANK_SSH_SOCKETS/$(cksum <<< "$on" | cut -d ' ' -f 1)")
   exec ssh "${options[@]}" -p "$port" "$login" "$there"
@@ -362,22 +364,10 @@ record_done() {
   remember "done" "$step"
 }
 
-# Every step of the first phase, whatever the others find.
-check() {
-  local id phase=${ids[0]%%/*} failed=0
-  logged=''
-  for id in "${ids[@]}"; do
-    case $id in "$phase"/*) ;; *) break ;; esac
-    check_files "${files[$id]}" "steps/$id/*"
-    read_step "$id"
-    if only_described preconditions; then continue; fi
-    printf '\n%s: %s (step %s of %s)\n' "$step" "$step_title" "${numbers[$step]}" "${#ids[@]}"
-    perform preconditions || failed=$((failed + 1))
-  done
-  if [ -n "$dry_run" ]; then return; fi
-  echo
-  if [ "$failed" -gt 0 ]; then echo "$failed of the steps that were checked would stop; nothing was changed"; exit 1; fi
-  echo 'All checks of the first phase have passed; nothing was changed'
+load_check() {
+  check_files check.sh steps/checks
+  # shellcheck source=/dev/null
+  source ./check.sh
 }
 
 show() {
@@ -408,6 +398,7 @@ read_arguments() {
 check_workstation() {
   local program
   if [ "$((BASH_VERSINFO[0] * 100 + BASH_VERSINFO[1]))" -lt 402 ]; then stop "this is bash $BASH_VERSION: install bash 4.2 or later"; fi
+  type -P awk > /dev/null || stop 'awk is not installed: install gawk or mawk'
   for program in sha256sum timeout; do
     type -P "$program" > /dev/null || stop "$program is not installed: install GNU coreutils"
   done
@@ -424,7 +415,7 @@ main() {
   case $REPLANK_RECORD in /*) ;; *) stop "REPLANK_RECORD must begin with /, and is $REPLANK_RECORD" ;; esac
   record=$REPLANK_RECORD/$migration
   lock=$record.lock
-  check_files run.sh settings.sh 'lib/*' steps/index steps/help
+  check_files run.sh settings.sh 'lib/*' steps/index steps/help steps/programs
   plan=$(sha256sum < SHA256SUMS) || exit 1
   plan=${plan:0:12}
   progress=$record/steps-$plan
@@ -442,13 +433,13 @@ main() {
   resolve_number action
   resolve_number operand
   case $action in
-    '') overview ;;
+    '' | status) overview ;;
     next) if [ -n "$next" ]; then carry_out "$next"; finished; else echo 'The plan is carried out.'; fi ;;
     until) carry_out_until "$operand"; finished ;;
     back) roll_back "$operand" ;;
     show) show "$operand"; return ;;
     done) record_done "$operand" ;;
-    check) check ;;
+    check) load_check; check ;;
     log) log; return ;;
     for-a-playbook) for_a_playbook "${@:2}"; return ;;
     *) find_step "$action"; carry_out "$action"; finished ;;

@@ -2,15 +2,17 @@
 # The values that the functions in lib/ read. `yes` and the empty string are true and false.
 # shellcheck shell=bash disable=SC2034,SC2209
 
-LIBRARY='backup.sh core.sh cri.sh etcd-process.sh etcd.sh haproxy.sh home.sh host.sh keepalived-hand-over.sh keepalived-settings.sh keepalived.sh '\
-'kubeadm-cluster.sh kubeadm-control-plane.sh kubeadm-stacked.sh kubeadm.sh kubectl.sh load-balancer.sh node.sh service.sh ssh.sh step.sh virtual-ip.sh '\
-'workstation.sh'
+LIBRARY='backup.sh core.sh cri.sh etcd-process.sh etcd.sh findings.sh haproxy.sh home.sh host.sh keepalived-hand-over.sh keepalived-settings.sh '\
+'keepalived.sh kubeadm-cluster.sh kubeadm-control-plane.sh kubeadm-recipe.sh kubeadm-route.sh kubeadm-stacked.sh kubeadm.sh kubectl.sh load-balancer.sh '\
+'network.sh node.sh recipe.sh references.sh service.sh ssh.sh step.sh virtual-ip.sh workload-health.sh workloads.sh workstation.sh'
 
 PLAN_MIGRATION=replace-control-1
 PLAN_CLUSTER=shop
 PLAN_API_PORT=6443
 PLAN_API_REFUSES_ANONYMOUS=''
 PLAN_API_UNIT=''
+PLAN_ACCEPTED_FINDINGS=''
+PLAN_FAILED_MACHINES=''
 PLAN_KUBECTL_IS_OLD=''
 PLAN_ETCD_BIN=/opt/replank/bin
 PLAN_ETCD_DATA_DIR=/var/lib/etcd
@@ -47,6 +49,11 @@ PLAN_KUBEADM_KNOWS_DOCKER=''
 PLAN_KUBEADM_PKI=/etc/kubernetes/pki
 PLAN_KUBEADM_NODE_FILES='ca.crt ca.key sa.key sa.pub front-proxy-ca.crt front-proxy-ca.key apiserver.crt apiserver.key apiserver-kubelet-client.crt '\
 'apiserver-kubelet-client.key front-proxy-client.crt front-proxy-client.key'
+PLAN_KUBEADM_PATCHES=''
+PLAN_KUBEADM_IGNORED_ERRORS=''
+PLAN_RECIPE_CONTROL_PLANE=''
+PLAN_RECIPE_WORKER=''
+PLAN_RECIPE_GENERATED=''
 
 # Address, ssh login and ssh port of each machine.
 declare -A PLAN_MACHINES=(

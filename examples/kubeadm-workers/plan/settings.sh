@@ -2,11 +2,13 @@
 # The values that the functions in lib/ read. `yes` and the empty string are true and false.
 # shellcheck shell=bash disable=SC2034,SC2209
 
-LIBRARY='backup.sh core.sh cri.sh home.sh host.sh kubeadm-cluster.sh kubeadm.sh kubectl.sh node.sh ssh.sh step.sh workstation.sh'
+LIBRARY='backup.sh core.sh cri.sh findings.sh home.sh host.sh kubeadm-cluster.sh kubeadm-recipe.sh kubeadm.sh kubectl.sh network.sh node.sh references.sh '\
+'ssh.sh step.sh workload-health.sh workloads.sh workstation.sh'
 
 PLAN_MIGRATION=new-worker
 PLAN_CLUSTER=shop
 PLAN_API_REFUSES_ANONYMOUS=''
+PLAN_ACCEPTED_FINDINGS=''
 PLAN_KUBECTL_IS_OLD=''
 PLAN_ETCD_PEER_PORT=2380
 PLAN_KUBEADM_VERSION=v1.33.5
@@ -17,6 +19,7 @@ PLAN_KUBEADM_KNOWS_DOCKER=''
 PLAN_KUBEADM_PKI=/etc/kubernetes/pki
 PLAN_KUBEADM_NODE_FILES='ca.crt ca.key sa.key sa.pub front-proxy-ca.crt front-proxy-ca.key apiserver.crt apiserver.key apiserver-kubelet-client.crt '\
 'apiserver-kubelet-client.key front-proxy-client.crt front-proxy-client.key'
+PLAN_KUBEADM_IGNORED_ERRORS=''
 
 # Address, ssh login and ssh port of each machine.
 declare -A PLAN_MACHINES=(

@@ -2,12 +2,13 @@
 # The values that the functions in lib/ read. `yes` and the empty string are true and false.
 # shellcheck shell=bash disable=SC2034,SC2209
 
-LIBRARY='backup.sh bootstrap.sh core.sh etcd.sh fence.sh home.sh host.sh kubean-operation.sh kubean-settings.sh kubean.sh kubeconfig.sh kubectl.sh '\
-'kubespray-cluster.sh kubespray-machine.sh node.sh os.sh service.sh ssh.sh step.sh workstation.sh'
+LIBRARY='backup.sh bootstrap.sh core.sh etcd.sh fence.sh findings.sh home.sh host.sh kubean-operation.sh kubean-settings.sh kubean.sh kubeconfig.sh '\
+'kubectl.sh kubespray-cluster.sh kubespray-machine.sh node.sh os.sh references.sh service.sh ssh.sh step.sh workload-health.sh workloads.sh workstation.sh'
 
 PLAN_MIGRATION=new-racks
 PLAN_CLUSTER=billing
 PLAN_API_PORT=6443
+PLAN_ACCEPTED_FINDINGS=''
 PLAN_KUBECTL_IS_OLD=''
 PLAN_ETCD_BIN=/usr/local/bin
 PLAN_ETCD_DATA_DIR=/var/lib/etcd

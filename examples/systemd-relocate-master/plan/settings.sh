@@ -2,12 +2,13 @@
 # The values that the functions in lib/ read. `yes` and the empty string are true and false.
 # shellcheck shell=bash disable=SC2034,SC2209
 
-LIBRARY='backup.sh binaries-nodes.sh binaries.sh core.sh etcd-external.sh etcd-process.sh etcd-service.sh etcd.sh etcd2.sh host.sh kubeconfig.sh kubectl.sh '\
-'skydns.sh ssh.sh step.sh units.sh workstation.sh'
+LIBRARY='backup.sh binaries-nodes.sh binaries.sh core.sh etcd-external.sh etcd-process.sh etcd-service.sh etcd.sh etcd2.sh findings.sh host.sh '\
+'kubeconfig.sh kubectl.sh skydns.sh ssh.sh step.sh units.sh workstation.sh'
 
 PLAN_MIGRATION=relocate-master
 PLAN_CLUSTER=domeos
 PLAN_API_PORT=8080
+PLAN_ACCEPTED_FINDINGS=''
 PLAN_KUBECTL_IS_OLD=yes
 PLAN_ETCD_BIN=/usr/sbin/domeos/etcd/current
 PLAN_ETCD_DATA_DIR=/var/lib/etcd

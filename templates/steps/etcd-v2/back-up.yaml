@@ -7,20 +7,24 @@ preconditions:
   - note: {en: "All members are voters and healthy{% if etcd.failed.count %}, except for the failed ones{% endif %}", zh: "所有成员都是投票成员且状态健康{% if etcd.failed.count %}（故障成员除外）{% endif %}"}
     on: "{{ etcd.witness.name }}"
     call: etcd2_assert_healthy {{ etcd.voters | names }}{% if etcd.failed.count %} {{ etcd.failed | names }}{% endif %}
+    inAdvance: always
     timeoutSeconds: 120
     retryEverySeconds: 5
   - note: {en: "The members are registered with the names and addresses from the spec", zh: "成员注册的名称与地址与 spec 文件一致"}
     on: "{{ etcd.witness.name }}"
     call: etcd_assert_registered {{ etcd.voters | names }}{% for m in etcd.voters.list %} {{ (m.name ~ '=' ~ m.peer_url) | quoted }}{% endfor %}
+    inAdvance: always
     retryEverySeconds: 5
   - each: compared
     note: {en: "{{ item.machine.name }} runs with the flags that new members will get", zh: "{{ item.machine.name }} 的运行参数与新成员将使用的参数一致"}
     on: "{{ item.machine.name }}"
     call: etcd2_assert_flags {{ own_flags | join(',') | quoted }} {{ item.flags | map('quoted') | join(' ') }}
+    inAdvance: always
   - each: leaving
     note: {en: "The data of {{ item.machine.name }} is in the directory from the spec, where it is backed up and later deleted", zh: "{{ item.machine.name }} 的数据位于 spec 文件中写明的目录，备份与之后的删除都在该目录进行"}
     on: "{{ item.machine.name }}"
     call: etcd_assert_data_directory
+    inAdvance: always
 run:
   - note: {en: "Copy the data of etcd with `etcdctl backup`, and save all keys as JSON", zh: "复制数据"}
     on: "{{ here.name }}"

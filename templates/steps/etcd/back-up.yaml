@@ -7,32 +7,39 @@ preconditions:
   - note: {en: "All members are voters and healthy{% if etcd.failed.count %}, except for the failed ones{% endif %}", zh: "{% if etcd.failed.count %}除已故障的成员外，{% endif %}所有成员都是投票成员且状态健康"}
     on: "{{ etcd.witness.name }}"
     call: etcd_assert_healthy {{ etcd.voters | names }}{% if etcd.failed.count %} {{ etcd.failed | names }}{% endif %}
+    inAdvance: has_etcdctl
     retryEverySeconds: 5
   - note: {en: "This release of etcd can change members safely", zh: "该 etcd 版本可安全地变更成员"}
     on: "{{ etcd.witness.name }}"
     call: etcd_assert_safe_version {{ etcd.voters | names }}
+    inAdvance: has_etcdctl
     timeoutSeconds: 120
     retryEverySeconds: 5
   - note: {en: "All members hold the same data", zh: "所有成员的数据一致"}
     on: "{{ etcd.witness.name }}"
     call: etcd_assert_same_data {{ etcd.voters | names }}
+    inAdvance: has_etcdctl
     timeoutSeconds: 120
     retryEverySeconds: 5
   - note: {en: "The members are registered with the names and addresses from the spec", zh: "成员注册的名称与地址与 spec 文件一致"}
     on: "{{ etcd.witness.name }}"
     call: etcd_assert_registered {{ etcd.voters | names }}{% for m in etcd.voters.list %} {{ m.name }}={{ m.peer_url }}{% endfor %}
+    inAdvance: has_etcdctl
     retryEverySeconds: 5
   - each: compared
     note: {en: "{{ item.machine.name }} runs with the flags that new members will get", zh: "{{ item.machine.name }} 的运行参数与新成员将使用的参数一致"}
     on: "{{ item.machine.name }}"
     call: etcd_assert_flags {{ item.flags | map('quoted') | join(' ') }}
+    inAdvance: always
   - each: leaving
     note: {en: "The data of {{ item.machine.name }} is in the directory from the spec, where it will be deleted later", zh: "{{ item.machine.name }} 的数据位于 spec 文件中写明的目录，之后会从该目录删除"}
     on: "{{ item.machine.name }}"
     call: etcd_assert_data_directory
+    inAdvance: always
   - note: {en: "This machine has a program that can check a snapshot", zh: "本机有可以校验快照的程序"}
     on: "{{ here.name }}"
     call: etcd_assert_snapshot_tool
+    inAdvance: has_etcdctl
 run:
   - note: {en: "Take a snapshot and check it", zh: "创建快照并校验"}
     on: "{{ here.name }}"

@@ -26,8 +26,14 @@ run:
     on: "{{ etcd.witness.name }}"
     call: etcd_snapshot
     timeoutSeconds: 600
+  - when: etcd.has_one_member
+    note: {en: "Copy that snapshot to the workstation: etcd has only one member", zh: "将该快照复制到操作机：etcd 只有一个成员"}
+    on: workstation
+    call: etcd_fetch_snapshot {{ etcd.witness.name }} etcd-before-{{ step | replace('/', '.') }}.db
+    timeoutSeconds: 600
   - ship: config.yaml
   - ship: install.env
+  - include: node/copy-recipe
   - note: {en: "Install and start k3s in a clean environment", zh: "清空环境变量后安装并启动 k3s"}
     on: "{{ here.name }}"
     call: k3s_join_server
@@ -94,6 +100,8 @@ leaves:
   - "/usr/local/bin/kubectl"
   - "/usr/local/bin/crictl"
   - "/usr/local/bin/ctr"
+  - "{{ recipe.control_plane | join('\\n') }}"
+  - "{% if etcd.has_one_member %}~/replank-backups/{{ migration }}{% endif %}"
 trouble:
   - symptom: {en: "`Node password rejected, duplicate hostname`", zh: "`Node password rejected, duplicate hostname`"}
     action: {en: "The cluster still has the password of an earlier node with this name. Run the step again: it deletes that password as long as no node of this name exists.", zh: "集群中仍保留着同名旧节点的密码。请重新执行本步骤：只要集群中没有同名节点，本步骤就会删除旧密码。"}

@@ -16,6 +16,7 @@ preconditions:
 run:
   - ship: config.yaml
   - ship: install.env
+  - include: node/copy-recipe
   - note: {en: "Install and start k3s in a clean environment", zh: "清空环境变量后安装并启动 k3s"}
     on: "{{ here.name }}"
     call: k3s_start {{ service }} 300
@@ -51,6 +52,7 @@ leaves:
   - "/usr/local/bin/kubectl"
   - "/usr/local/bin/crictl"
   - "/usr/local/bin/ctr"
+  - "{{ recipe.control_plane | join('\\n') }}"
 trouble:
   - symptom: {en: "`bootstrap data already found and encrypted with different token`", zh: "`bootstrap data already found and encrypted with different token`"}
     action: {en: "The token in {{ k3s.token_file }} is not the token of the cluster. Compare it with {{ k3s.server_token }} on {{ api.machine.name }} without printing either, put the correct one in place, and run the step again.", zh: "{{ k3s.token_file }} 中的 token 与集群的不一致。请与 {{ api.machine.name }} 上的 {{ k3s.server_token }} 比对（不要打印内容），换成正确的 token，然后重做本步骤。"}

@@ -8,26 +8,31 @@ preconditions:
     note: {en: "{{ item.name }} runs with exactly the settings in the spec", zh: "{{ item.name }} 的运行参数与 spec 完全一致"}
     on: workstation
     call: k3s_assert_settings {{ item.name }} {{ service }}
+    inAdvance: always
     timeoutSeconds: 60
   - each: leaving
     note: {en: "{{ item.name }}, which will be removed: the settings that other machines take over match the spec", zh: "{{ item.name }}（即将下线）：其中由其他机器沿用的参数与 spec 一致"}
     on: workstation
     call: k3s_assert_settings {{ item.name }} {{ service }} leaves
+    inAdvance: always
     timeoutSeconds: 60
   - when: asks_agents
     note: {en: "{% if are_repointed %}The agents that get another join address later also match the spec{% else %}The remaining agents join at an address that remains valid{% endif %}", zh: "{% if are_repointed %}稍后更换加入地址的 agent 也与 spec 一致{% else %}保留的 agent 所用的加入地址迁移后仍然有效{% endif %}"}
     on: workstation
     call: k3s_assert_agent_settings{{ ' joins' if not are_repointed }}
+    inAdvance: always
     timeoutSeconds: 1800
   - when: balancer_url
     note: {en: "The API is available through the load balancer, and the certificate of the servers includes its address", zh: "可通过负载均衡访问 API，且 server 的证书包含其地址"}
     on: workstation
     call: api_assert_ready {{ balancer_url }}
+    inAdvance: always
     timeoutSeconds: 60
     retryEverySeconds: 5
   - note: {en: "The server token is where k3s keeps it", zh: "server token 位于 k3s 的默认位置"}
     on: "{{ here.name }}"
     call: assert_files {{ k3s.server_token }}
+    inAdvance: always
 run:
   - note: {en: "Copy the token, the certificates and the configuration to the workstation", zh: "将 token、证书与配置复制到操作机"}
     on: workstation

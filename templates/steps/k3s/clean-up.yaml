@@ -12,6 +12,7 @@ preconditions:
   - note: {en: "Uninstalling k3s affects no other service on the machine", zh: "卸载 k3s 不会影响该机器上的其他服务"}
     on: "{{ here.name }}"
     call: k3s_assert_killall_is_safe
+    inAdvance: always
     timeoutSeconds: 60
 run:
   - note: {en: "Uninstall k3s and delete its data", zh: "卸载 k3s 并删除其数据"}

@@ -20,6 +20,14 @@ preconditions:
     on: "{{ here.name }}"
     call: k3s_assert_killall_is_safe
     timeoutSeconds: 60
+  - when: protects_kernel
+    note: {en: "The kernel has the settings that `protect-kernel-defaults` requires", zh: "内核参数符合 `protect-kernel-defaults` 的要求"}
+    on: "{{ here.name }}"
+    call: k3s_assert_kernel_defaults
+  - when: own_files
+    note: {en: "The files that its own settings name exist", zh: "其专属配置所引用的文件均已存在"}
+    on: "{{ here.name }}"
+    call: assert_files {{ own_files | join(' ') }}
 run:
   - when: remove_leftovers
     note: {en: "Remove the older k3s and its containers; other containers are kept", zh: "删除旧的 k3s 及其容器，其他容器不受影响"}
@@ -29,9 +37,9 @@ run:
   - note: {en: "Install the k3s binary", zh: "安装 k3s 程序"}
     on: "{{ here.name }}"
     call: k3s_install_binary {{ k3s.binary }}
-  - note: {en: "The SELinux policy of k3s is installed on {{ here.name }}, if {{ like.name }} has it", zh: "若 {{ like.name }} 装有 k3s 的 SELinux 策略，{{ here.name }} 也已安装"}
+  - note: {en: "The SELinux policy of k3s is installed on {{ here.name }}, if {{ model.name }} has it", zh: "若 {{ model.name }} 装有 k3s 的 SELinux 策略，{{ here.name }} 也已安装"}
     on: workstation
-    call: k3s_assert_selinux_like {{ like.name }} {{ here.name }}
+    call: k3s_assert_selinux_like {{ model.name }} {{ here.name }}
     timeoutSeconds: 60
   - when: k3s.images
     note: {en: "Load the container images", zh: "导入镜像"}
@@ -39,9 +47,9 @@ run:
     call: k3s_load_images {{ k3s.images | join(' ') }}
     timeoutSeconds: 1800
   - when: registries
-    note: {en: "Copy the registry configuration of {{ like.name }}, unless this machine has one; it may contain passwords, and is not shown", zh: "复制 {{ like.name }} 的镜像仓库配置（本机已有则保留）；其中可能含有密码，不会显示"}
+    note: {en: "Copy the registry configuration of {{ model.name }}, unless this machine has one; it may contain passwords, and is not shown", zh: "复制 {{ model.name }} 的镜像仓库配置（本机已有则保留）；其中可能含有密码，不会显示"}
     on: workstation
-    call: k3s_copy_registries {{ like.name }} {{ here.name }} {{ registries }}
+    call: k3s_copy_registries {{ model.name }} {{ here.name }} {{ registries }}
 verify:
   - note: {en: "The cluster runs the same k3s release", zh: "版本与集群一致"}
     on: workstation

@@ -22,6 +22,7 @@ preconditions:
   - note: {en: "Stopping the containers of k3s affects no other service on the machine", zh: "停止 k3s 的容器不会影响该机器上的其他服务"}
     on: "{{ here.name }}"
     call: k3s_assert_killall_is_safe
+    inAdvance: always
     timeoutSeconds: 60
 run:
   - note: {en: "Cordon the nodes that will be removed", zh: "将即将下线的节点设为禁止调度"}
@@ -50,6 +51,12 @@ verify:
     on: workstation
     call: api_assert_endpoints {{ serving | join(' ') }}
     timeoutSeconds: 120
+    retryEverySeconds: 5
+  - when: is_server
+    note: {en: "Every kubelet still renews its Lease", zh: "每个 kubelet 仍在续订其 Lease"}
+    on: workstation
+    call: node_assert_all_report
+    timeoutSeconds: 180
     retryEverySeconds: 5
 rollback:
   - note: {en: "Start k3s again; the node registers itself", zh: "重新启动 k3s，节点会自行注册"}

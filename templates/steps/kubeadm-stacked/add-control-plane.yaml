@@ -26,7 +26,13 @@ run:
     on: "{{ etcd.witness.name }}"
     call: etcd_snapshot
     timeoutSeconds: 600
+  - when: etcd.has_one_member
+    note: {en: "Copy that snapshot to the workstation: etcd has only one member", zh: "将该快照复制到操作机：etcd 只有一个成员"}
+    on: workstation
+    call: etcd_fetch_snapshot {{ etcd.witness.name }} etcd-before-{{ step | replace('/', '.') }}.db
+    timeoutSeconds: 600
   - ship: join.yaml
+  - include: node/copy-recipe
   - note: {en: "Copy the CA certificates and keys and the service account key (their content is not shown)", zh: "复制 CA 证书与私钥以及 service account 密钥（不显示内容）"}
     on: workstation
     call: control_plane_copy_keys {{ api.machine.name }} {{ here.name }} etcd/ca.crt etcd/ca.key
@@ -52,6 +58,11 @@ verify:
     timeoutSeconds: 300
     retryEverySeconds: 5
   - include: node/joined
+  - note: {en: "The API server reaches its kubelet", zh: "API server 可访问其 kubelet"}
+    on: workstation
+    call: node_assert_kubelet_reached {{ here.name }}
+    timeoutSeconds: 120
+    retryEverySeconds: 5
 rollback:
   - note: {en: "Drain the node, remove its member from etcd, reset the machine, and delete the Node object", zh: "排空节点，从 etcd 中移除其成员，重置该机器，并删除节点"}
     on: workstation
@@ -65,6 +76,7 @@ leaves:
   - "{{ kubeadm.certificates }}"
   - "{{ etcd.bin }}"
   - "{{ etcd.data_dir }}"
+  - "{{ recipe.control_plane | join('\\n') }}"
 trouble:
   - symptom: {en: "`expected kubeadm join to succeed`, or the step was interrupted", zh: "`expected kubeadm join to succeed`，或步骤中途中断"}
     action: {en: "Read kubeadm's output and, on {{ here.name }}, `journalctl -u kubelet` and `crictl logs` of etcd. Fix the cause and run this step again: it first removes what the attempt has left. Never run `kubeadm reset` yourself: it can delete the data of a member that still counts for quorum.", zh: "请查看 kubeadm 的输出，以及 {{ here.name }} 上的 `journalctl -u kubelet` 与 etcd 的 `crictl logs`。排除原因后重新执行本步骤：它会先清除上次尝试的残留。不要自行执行 `kubeadm reset`：它可能删除仍计入法定人数的成员的数据。"}

@@ -7,7 +7,7 @@ preconditions:
   - each: etcd.others.list
     note: {en: "No firewall blocks connections from {{ item.machine.name }} to the etcd ports of {{ here.name }}", zh: "{{ item.machine.name }} 到其 etcd 端口的连接未被防火墙拦截"}
     on: "{{ item.machine.name }}"
-    call: stacked_assert_not_filtered {{ here.name }}
+    call: network_assert_open {{ here.name }} {{ etcd.client_port }} {{ etcd.peer_port }}
     timeoutSeconds: 60
 trouble:
   - symptom: {en: "`expected a TCP connection`", zh: "`expected a TCP connection`（端口不可达）"}

@@ -1,4 +1,10 @@
 # Compares the members with what kubeadm would set up, and gets etcdctl.
+checks:
+  - note: {en: "All etcd members are healthy and hold the same data, and their release can change members safely", zh: "所有 etcd 成员均健康且数据一致，其版本可安全变更成员"}
+    on: "{{ etcd.witness.name }}"
+    call: stacked_check_etcd {{ etcd.voters | names }} {{ etcd.failed | names }}
+    timeoutSeconds: 120
+    retryEverySeconds: 5
 preconditions:
   - each: servers
     note: {en: "etcd on {{ item.name }} runs with the data directory and the flags of the cluster's configuration", zh: "{{ item.name }} 上 etcd 的数据目录与参数与集群配置一致"}

@@ -24,6 +24,10 @@ preconditions:
     call: node_assert_no_volumes {{ here.name }}
     timeoutSeconds: 60
     retryEverySeconds: 5
+  - note: {en: "No remaining node reaches the API through {{ here.name }}", zh: "其余节点均不经由 {{ here.name }} 访问 API"}
+    on: workstation
+    call: kubeadm_assert_unused {{ here.name }} {{ "''" if comes_back else here.name }} {{ leaving | names }}
+    timeoutSeconds: 1800
 run:
   - note: {en: "Cordon the nodes that will be removed", zh: "将即将下线的节点设为禁止调度"}
     on: workstation
@@ -80,6 +84,11 @@ verify:
     on: workstation
     call: api_assert_endpoints {{ serving | join(' ') }}
     timeoutSeconds: 120
+    retryEverySeconds: 5
+  - note: {en: "Every kubelet still renews its Lease", zh: "每个 kubelet 仍在续订其 Lease"}
+    on: workstation
+    call: node_assert_all_report
+    timeoutSeconds: 180
     retryEverySeconds: 5
 noWayBack:
   en: "A removed member cannot come back with its ID and data. {% if comes_back %}The next steps add {{ here.name }} as a new machine.{% else %}To have {{ here.name }} in the cluster again, compile a plan whose target lists it.{% endif %}"

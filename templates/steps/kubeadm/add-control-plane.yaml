@@ -46,6 +46,7 @@ run:
   - when: was_worker
     include: node/drain
   - ship: kubeadm.yaml
+  - include: node/copy-recipe
   - when: joins
     ship: join.yaml
   - when: joins
@@ -116,6 +117,7 @@ leaves:
   - "/var/backups/replank/{{ migration }}"
   - "{% if joins %}/var/lib/kubelet{% endif %}"
   - "{% if joins %}{{ kubeadm.certificates }}{% endif %}"
+  - "{{ recipe.control_plane | join('\\n') }}"
 trouble:
   - symptom: {en: "`expected an apiserver.crt that covers …`", zh: "`expected an apiserver.crt that covers …`（证书不包含该地址）"}
     action: {en: "kubeadm never overwrites a certificate. Move apiserver.crt and apiserver.key out of {{ kubeadm.certificates }} on {{ here.name }}, and run this step again. `kubeadm certs renew` does not help: it keeps the old names.", zh: "kubeadm 不会覆盖已有证书。请将 {{ here.name }} 上 {{ kubeadm.certificates }} 中的 apiserver.crt 与 apiserver.key 移到别处，再重新执行本步骤。`kubeadm certs renew` 不起作用：它会沿用旧的名称。"}

@@ -18,6 +18,11 @@ run:
   - include: kubeadm/revoke-token
 verify:
   - include: node/joined
+  - note: {en: "The API server reaches its kubelet", zh: "API server 可访问其 kubelet"}
+    on: workstation
+    call: node_assert_kubelet_reached {{ here.name }}
+    timeoutSeconds: 120
+    retryEverySeconds: 5
 rollback:
   - note: {en: "Reset the machine", zh: "重置该机器"}
     on: "{{ here.name }}"

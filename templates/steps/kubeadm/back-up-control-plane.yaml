@@ -8,10 +8,12 @@ preconditions:
     note: {en: "{{ item.name }} has all keys, and its CA certificate is valid for more than 30 days", zh: "{{ item.name }} 上密钥齐备，且 CA 证书的有效期在 30 天以上"}
     on: "{{ item.name }}"
     call: control_plane_assert_keys
+    inAdvance: always
     timeoutSeconds: 60
   - note: {en: "All control planes have the same keys", zh: "各控制平面节点的密钥一致"}
     on: workstation
     call: control_plane_assert_same_keys {{ servers | names }}
+    inAdvance: always
     timeoutSeconds: 300
 run:
   - each: servers

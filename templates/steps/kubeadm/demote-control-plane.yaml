@@ -57,6 +57,11 @@ verify:
     call: api_assert_endpoints {{ serving | join(' ') }}
     timeoutSeconds: 120
     retryEverySeconds: 5
+  - note: {en: "Every kubelet still renews its Lease", zh: "每个 kubelet 仍在续订其 Lease"}
+    on: workstation
+    call: node_assert_all_report
+    timeoutSeconds: 180
+    retryEverySeconds: 5
 rollback:
   - when: leads
     note: {en: "Start its load balancer again", zh: "重新启动其负载均衡"}

@@ -3,6 +3,7 @@ preconditions:
   - note: {en: "The machine runs no part of the control plane, and does not have the address of the API", zh: "其上没有控制平面组件，也不持有 API 的地址"}
     on: "{{ here.name }}"
     call: kubeadm_assert_only_worker {{ kubeadm.endpoint_address }}
+    inAdvance: always
     timeoutSeconds: 60
 trouble:
   - symptom: {en: "`expected only a worker`", zh: "`expected only a worker`（该机器不只是工作节点）"}

@@ -2,6 +2,10 @@
 why:
   en: "The machine becomes a node of the cluster. Its kubelet and kubeadm must have the cluster's release, {{ kubeadm.version }}, and there must be no leftovers of an older cluster."
   zh: "该机器将成为集群节点：kubelet 与 kubeadm 必须与集群同为 {{ kubeadm.version }}，且不能有旧集群的残留。"
+checks:
+  - note: {en: "No proxy is in the way to the API", zh: "访问 API 不经过代理"}
+    on: "{{ here.name }}"
+    call: network_check_proxy {{ direct_hosts | join(' ') }}
 preconditions:
   - note: {en: "The cluster has no node of this name", zh: "集群中没有同名节点"}
     on: workstation
@@ -17,6 +21,12 @@ preconditions:
     on: "{{ here.name }}"
     call: assert_resolves {{ kubeadm.endpoint_name }} {{ kubeadm.endpoint_address }}
     timeoutSeconds: 60
+  - note: {en: "The preflight checks of `kubeadm join` pass", zh: "`kubeadm join` 的预检全部通过"}
+    on: "{{ here.name }}"
+    call: kubeadm_assert_preflight
+  - note: {en: "Its kubelet will have the flags of that on {{ model.name }}", zh: "其 kubelet 的参数将与 {{ model.name }} 的一致"}
+    on: workstation
+    call: kubelet_assert_like {{ model.name }} {{ here.name }} {{ 'workers' if role == 'worker' else 'controlPlane' }} {{ kubelet_flags | map('quoted') | join(' ') }}
 trouble:
   - symptom: {en: "`expected no pod network of an older cluster`", zh: "`expected no pod network of an older cluster`（残留旧集群的 Pod 网络）"}
     action: {en: "A reset leaves it behind, and no pod would start on the node. Delete the files that the message names, reboot {{ here.name }}, and run this step again.", zh: "重置不会清除这些内容，节点上将无法启动 Pod。请删除消息中列出的文件，重启 {{ here.name }}，然后重新执行本步骤。"}

@@ -7,9 +7,9 @@ preconditions:
     timeoutSeconds: 60
     retryEverySeconds: 5
   - when: going
-    note: {en: "No kubeconfig of the workstation, of kube-proxy or of a node names a control plane that will be removed", zh: "操作机、kube-proxy 与各节点的 kubeconfig 均未指向即将下线的控制平面节点"}
+    note: {en: "Neither the workstation, kube-proxy nor a node reaches the API through a control plane that will be removed", zh: "操作机、kube-proxy 与各节点均不经由即将移除的控制平面访问 API"}
     on: workstation
-    call: kubeadm_assert_no_clients {{ going | names }}
+    call: kubeadm_assert_no_clients {{ going | names }} {{ gone | names }}
     timeoutSeconds: 1800
   - each: behind_others
     note: {en: "The address of the API does not depend on {{ item.name }}", zh: "API 地址不依赖于 {{ item.name }}"}

@@ -19,6 +19,11 @@ preconditions:
     call: node_assert_no_volumes {{ here.name }}
     timeoutSeconds: 60
     retryEverySeconds: 5
+  - when: is_server
+    note: {en: "No remaining node reaches the API through {{ here.name }}", zh: "其余节点均不经由 {{ here.name }} 访问 API"}
+    on: workstation
+    call: kubeadm_assert_unused {{ here.name }} {{ here.name }} {{ leaving | names }}
+    timeoutSeconds: 1800
 run:
   - note: {en: "Cordon the nodes that will be removed", zh: "将即将下线的节点设为禁止调度"}
     on: workstation
@@ -55,6 +60,12 @@ verify:
     on: workstation
     call: api_assert_endpoints {{ serving | join(' ') }}
     timeoutSeconds: 120
+    retryEverySeconds: 5
+  - when: is_server
+    note: {en: "Every kubelet still renews its Lease", zh: "每个 kubelet 仍在续订其 Lease"}
+    on: workstation
+    call: node_assert_all_report
+    timeoutSeconds: 180
     retryEverySeconds: 5
 noWayBack:
   en: "kubeadm keeps no copy of what it resets. To bring {{ here.name }} back, add it as a new machine: compile a plan whose target lists it."

@@ -67,6 +67,7 @@ preconditions:
     note: {en: "The machine runs no containers outside Kubernetes and no nginx service: the reset would delete them", zh: "该机器上没有 Kubernetes 以外的容器，也没有 nginx 服务：reset 会将其删除"}
     on: "{{ here.name }}"
     call: kubespray_assert_can_reset
+    inAdvance: always
     timeoutSeconds: 60
 run:
   - {when: self_reliant, include: kubean/use-own-api-server}

@@ -6,6 +6,11 @@ why:
 risk:
   en: "{% if balancer.is_whole %}Ten seconds after the reload, {{ balancer.name }} closes every connection from before it. Kubelets and controllers reconnect; `kubectl exec`, `port-forward` and `logs -f` end.{% endif %}"
   zh: "{% if balancer.is_whole %}重新加载十秒后，{{ balancer.name }} 会关闭此前的所有连接。kubelet 与控制器会自动重连；`kubectl exec`、`port-forward` 与 `logs -f` 会中断。{% endif %}"
+checks:
+  - when: balancer.can_be_checked
+    note: {en: "{{ balancer.name }} accepts the configuration of the plan", zh: "{{ balancer.name }} 接受本计划的配置"}
+    on: workstation
+    call: balancer_check_step_file {{ balancer.artifact }} {{ here.name }}
 preconditions:
   - note: {en: "The machine reaches all API servers of the new list", zh: "它可访问新列表中的所有 API server"}
     on: "{{ here.name }}"

@@ -3,6 +3,11 @@ title: {en: "Start {{ balancer.name }} on {{ here.name }}", zh: "在 {{ here.nam
 why:
   en: "Clients connect to {{ here.name }}, port {{ balancer.port }}, once it holds the virtual IP. {{ balancer.name }} forwards their connections to {% for m in upstreams %}{{ m.name }}{% if not loop.last %}, {% endif %}{% endfor %}, all of which already run; an API server that fails is skipped after a second."
   zh: "虚拟 IP 漂移到本机后，客户端将访问 {{ here.name }} 的端口 {{ balancer.port }}。{{ balancer.name }} 将连接转发到已提供服务的 {% for m in upstreams %}{{ m.name }}{% if not loop.last %}、{% endif %}{% endfor %}；某个 API server 失效时，一秒后即跳过它。"
+checks:
+  - when: balancer.can_be_checked
+    note: {en: "{{ balancer.name }} accepts the configuration of the plan", zh: "{{ balancer.name }} 接受本计划的配置"}
+    on: workstation
+    call: balancer_check_step_file {{ balancer.artifact }} {{ here.name }}
 preconditions:
   - note: {en: "The machine reaches all API servers of the list", zh: "它可访问列表中的所有 API server"}
     on: "{{ here.name }}"

@@ -1,5 +1,10 @@
 # Included by every step that drains a node. `kubectl drain` ends when the evicted pods are gone, whether or not their replacements run.
 run:
+  - note: {en: "No workload and no replicated storage is worse than before the first removal", zh: "工作负载与多副本存储的状态均不差于第一次移除之前"}
+    on: workstation
+    call: workloads_wait_no_worse
+    timeoutSeconds: 1900
+    retryEverySeconds: 5
   - note: {en: "Record how many Ready pods the workloads on the node have", zh: "记录该节点上各工作负载的就绪 Pod 数量"}
     on: workstation
     call: node_save_workloads {{ here.name }}

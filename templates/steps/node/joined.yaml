@@ -6,6 +6,24 @@ run:
     call: node_wait_ready {{ here.name }}
     timeoutSeconds: 300
     retryEverySeconds: 2
+  - when: here.node.taints
+    note: {en: "Set the taints from the spec", zh: "设置 spec 中的污点"}
+    on: workstation
+    call: node_set taint {{ here.name }} {{ here.node.taints | map('quoted') | join(' ') }}
+    timeoutSeconds: 60
+    retryEverySeconds: 5
+  - when: here.node.labels
+    note: {en: "Set the labels from the spec", zh: "设置 spec 中的标签"}
+    on: workstation
+    call: node_set label {{ here.name }} {{ here.node.labels | map('quoted') | join(' ') }}
+    timeoutSeconds: 60
+    retryEverySeconds: 5
+  - when: here.node.annotations
+    note: {en: "Set the annotations from the spec", zh: "设置 spec 中的注解"}
+    on: workstation
+    call: node_annotate {{ here.name }} {{ here.node.annotations | map('quoted') | join(' ') }}
+    timeoutSeconds: 60
+    retryEverySeconds: 5
   - note: {en: "A test pod starts on the node and gets a pod IP; it is deleted again", zh: "使用 Pod 网络的 Pod 可在该节点上运行；随后删除该 Pod"}
     on: workstation
     call: node_assert_pod_starts {{ here.name }}

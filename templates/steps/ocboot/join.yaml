@@ -45,11 +45,13 @@ preconditions:
     note: {en: "{{ item.name }} meets the requirements of ocboot", zh: "{{ item.name }} 满足 ocboot 的要求"}
     on: "{{ item.name }}"
     call: ocboot_assert_requirements
+    inAdvance: always
     timeoutSeconds: 60
   - each: survivors
     note: {en: "{{ item.name }} has the token that ocboot writes into every unit", zh: "{{ item.name }} 的 token 与 ocboot 写入每个 unit 的一致"}
     on: "{{ item.name }}"
     call: ocboot_assert_token {{ k3s.server_token }} {{ ocboot.token | quoted }}
+    inAdvance: always
     timeoutSeconds: 60
   - note: {en: "The existing servers run with the networks that ocboot will configure", zh: "保留的 server 使用的网络配置与 ocboot 将写入的一致"}
     on: workstation

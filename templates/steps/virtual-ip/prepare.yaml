@@ -14,6 +14,10 @@ preconditions:
     note: {en: "The password file is in place: up to 8 letters and digits, the same on every candidate", zh: "密码文件已就位：至多 8 位字母与数字，所有候选机器相同"}
     on: "{{ here.name }}"
     call: assert_files {{ virtual_ip.password_file }}
+  - when: advertiser
+    note: {en: "VRRP advertisements of the other candidates arrive", zh: "可以收到其他候选机器的 VRRP 通告"}
+    on: workstation
+    call: keepalived_assert_vrrp {{ advertiser.name }} {{ here.name }}
 run:
   - when: virtual_ip.daemon.pod
     note: {en: "Copy the manifest of keepalived from {{ virtual_ip.daemon.pod.copied_from.name }} without starting the pod, and pull its image", zh: "从 {{ virtual_ip.daemon.pod.copied_from.name }} 复制 keepalived 的清单（暂不启动 Pod），并拉取其镜像"}

@@ -6,6 +6,11 @@ why:
 risk:
   en: "If a reload adds a health check, keepalived 2.0 releases the address for about two seconds, and {{ here.name }} takes it back (seen with 2.0.20; 2.2.7 keeps it). The API is not available at {{ virtual_ip.address }} meanwhile."
   zh: "若 reload 新增了健康检查，keepalived 2.0 会释放该地址约两秒，随后由 {{ here.name }} 重新取得（2.0.20 实测如此；2.2.7 不会释放）。期间无法通过 {{ virtual_ip.address }} 访问 API。"
+checks:
+  - when: "!virtual_ip.daemon.pod"
+    note: {en: "keepalived accepts the configuration of the plan, and SELinux allows its health check", zh: "keepalived 接受本计划的配置，且 SELinux 允许其健康检查"}
+    on: workstation
+    call: keepalived_check_step_file {{ here.name }}
 preconditions:
   - note: {en: "keepalived runs", zh: "keepalived 正在运行"}
     on: "{{ here.name }}"

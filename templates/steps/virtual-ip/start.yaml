@@ -3,11 +3,17 @@ title: {en: "Start keepalived on {{ here.name }} with priority {{ priority }}", 
 why:
   en: "{{ here.name }} already serves the API, and becomes a candidate. {% if others %}It starts in the state BACKUP and, because of `nopreempt`, does not take the address. If candidates are removed later, their priorities are lower, so that the address then moves directly to a remaining one.{% else %}It is the first candidate and takes the address.{% endif %}"
   zh: "{{ here.name }} 已提供 API 服务，现在成为候选节点。{% if others %}它以备节点身份启动，由于 `nopreempt` 不会抢占虚拟 IP；若之后有候选节点被移除，它们的优先级都更低，因此它们停止时虚拟 IP 会直接漂移到保留的候选节点。{% else %}它是第一个候选节点，将持有虚拟 IP。{% endif %}"
+checks:
+  - when: "!virtual_ip.daemon.pod"
+    note: {en: "keepalived accepts the configuration of the plan, and SELinux allows its health check", zh: "keepalived 接受本计划的配置，且 SELinux 允许其健康检查"}
+    on: workstation
+    call: keepalived_check_step_file {{ here.name }}
 preconditions:
   - when: "!others"
     note: {en: "No machine uses the address yet", zh: "该地址尚未被占用"}
     on: "{{ here.name }}"
     call: keepalived_assert_address_unused
+    inAdvance: always
     timeoutSeconds: 30
   - note: {en: "The API responds on this machine", zh: "本机可访问 API"}
     on: "{{ here.name }}"

@@ -12,10 +12,16 @@ preconditions:
     on: workstation
     call: workstation_assert_kubectl
     timeoutSeconds: 60
-  - note: {en: "ssh and sudo work on every machine, and each has the address from the spec", zh: "每台机器均可通过 ssh 与 sudo 访问，且具有其地址"}
+  - note: {en: "ssh and sudo work on every machine, and each has its address and the programs that the plan runs", zh: "每台机器均可通过 ssh 与 sudo 访问，且具有其地址与本计划所用的程序"}
     on: workstation
-    call: workstation_assert_machines
+    call: workstation_assert_programs
     timeoutSeconds: 1800
+  - when: kubectl_is_of_today
+    note: {en: "The workstation has a kubeconfig, and the API responds", zh: "操作机具有 kubeconfig，且 API 正常响应"}
+    on: workstation
+    call: workstation_assert_api
+    timeoutSeconds: 60
+    retryEverySeconds: 5
   - note: {en: "The nodes of the cluster are those in the spec, and all are Ready", zh: "集群节点与 spec 一致，且全部就绪（Ready）"}
     on: workstation
     call: workstation_assert_nodes{% if failed_nodes %} {{ failed_nodes | names }}{% endif %}

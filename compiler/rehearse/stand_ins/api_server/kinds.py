@@ -51,6 +51,11 @@ KINDS = (
     Kind("CustomResourceDefinition", "customresourcedefinitions", "apiextensions.k8s.io", short=("crd", "crds"), is_namespaced=False),
     Kind("Lease", "leases", "coordination.k8s.io"),
     Kind("PodDisruptionBudget", "poddisruptionbudgets", "policy", short=("pdb",)),
+    Kind("ValidatingWebhookConfiguration", "validatingwebhookconfigurations", "admissionregistration.k8s.io", is_namespaced=False),
+    Kind("MutatingWebhookConfiguration", "mutatingwebhookconfigurations", "admissionregistration.k8s.io", is_namespaced=False),
+    Kind("Volume", "volumes", "longhorn.io", "v1beta2"),
+    Kind("Replica", "replicas", "longhorn.io", "v1beta2"),
+    Kind("CephCluster", "cephclusters", "ceph.rook.io"),
     Kind("Cluster", "clusters", "kubean.io", "v1alpha1", is_namespaced=False),
     Kind("ClusterOperation", "clusteroperations", "kubean.io", "v1alpha1", is_namespaced=False),
     Kind("LocalArtifactSet", "localartifactsets", "kubean.io", "v1alpha1", is_namespaced=False),
@@ -60,7 +65,7 @@ KINDS = (
 )
 
 # Groups that a cluster has only when somebody installed them.
-EXTENSIONS = ("kubean.io", "crd.projectcalico.org", "onecloud.yunion.io")
+EXTENSIONS = ("kubean.io", "crd.projectcalico.org", "onecloud.yunion.io", "longhorn.io", "ceph.rook.io")
 # What `scale` may be asked of.
 SCALED = ("deployments", "statefulsets", "replicasets", "replicationcontrollers")
 

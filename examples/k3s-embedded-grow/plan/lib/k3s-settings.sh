@@ -131,7 +131,7 @@ k3s_file_settings() {
 
 # k3s_canonical LEAVES: filters settings into one form, without defaults, secrets, and those that the plan gives each machine itself.
 k3s_canonical() {
-  awk -v name="$THIS_HOST" -v address="$THIS_ADDRESS" -v leaves="$1" '
+  awk -v name="$THIS_HOST" -v address="$THIS_ADDRESS" -v leaves="$1" -v copies_secrets="$PLAN_K3S_COPIES_SECRETS" '
     BEGIN {
       split("c config d data-dir i node-ip l log o write-kubeconfig s server t token no-deploy disable " \
         "kube-controller-arg kube-controller-manager-arg kube-cloud-controller-arg kube-cloud-controller-manager-arg", words, " ")
@@ -142,16 +142,19 @@ k3s_canonical() {
       if (key == "tls-san" && (value == address || value == name || value ~ /^(localhost|127[.]0[.]0[.]1|::1)$/)) return
       if (key == "advertise-address" && value == address && !("node-external-ip" in all)) return
       if (key == "https-listen-port" && value == 6443) return
+      if (key == "data-dir" && value ~ /^\/var\/lib\/rancher\/k3s\/?$/) return
       if (key == "disable-selinux" && value == "true") return
       if (key == "no-flannel" && value == "true") { key = "flannel-backend"; value = "none" }
       if (value == "" || value == "false" && key != "tls-san-security" || value == "true" && key == "tls-san-security") return
-      if (key ~ /^(agent-token|vpn-auth|etcd-s3-(access-key|secret-key|session-token))$/) value = "(not shown)"
+      if (key ~ /^(agent-token|etcd-s3-(access-key|secret-key|session-token))$/) { if (copies_secrets) return; value = "(not shown; this plan cannot copy it)" }
+      if (key == "vpn-auth") value = "(not shown; move it into a file, and name that as vpn-auth-file)"
       if (key == "write-kubeconfig-mode") sub(/^0+/, "", value)
       if (key ~ /-arg$/) { sub(/^--?/, "", value); if (value !~ /=/) value = value "=true" }
       print key "=" value own()
     }
     # In serverConfig or agentConfig, such a key would give the value to all machines of the role.
     function own() {
+      if (key ~ /^(data-dir|with-node-id|container-runtime-endpoint|disable-(apiserver|agent|etcd))$/) return " (no plan supports this setting)"
       if (key == "node-ip" && !index(all[key], address)) return " (its `address` in the spec is " address ")"
       if (key !~ /^(bind-address|advertise-address|node-(ip|external-ip|internal-dns|external-dns))$/) return ""
       return " (if only this machine has it: `machineConfig`, under " name ")"
@@ -197,17 +200,35 @@ k3s_assert_external_etcd() {
   esac
 }
 
+# k3s_config_file UNIT
+k3s_config_file() {
+  { k3s_variables "$1" | k3s_variables_as_settings; k3s_unit_settings "$1" arguments; echo config=/etc/rancher/k3s/config.yaml; } |
+    sed -n 's/^\(config\|c\)=//p' | sed -n 1p
+}
+
+# k3s_running_settings UNIT
+k3s_running_settings() {
+  k3s_variables "$1" | k3s_variables_as_settings
+  k3s_file_settings "$(k3s_config_file "$1")"
+  k3s_unit_settings "$1" arguments
+}
+
+# k3s_assert_unit UNIT
+k3s_assert_unit() {
+  local others
+  others=$(existing_paths /etc/systemd/system/k3s*.service)
+  unit_exists "$1" || fail "the unit $1.service" "${others:-none}" 'plans need k3s as its install script sets it up: run that with the same options first'
+}
+
 # k3s_compare_settings UNIT [leaves|joins]: standard input is the file k3s-settings. Of a node that leaves, its own settings do not count; with `joins`,
 # only the join address does. An additional name in a certificate does no harm.
 k3s_compare_settings() {
-  local expected settings arguments file running planned role=agent advice='if it is a load balancer, write it under loadBalancer of k3s'
+  local expected settings file running planned role=agent advice='if it is a load balancer, write it under loadBalancer of k3s'
   if [ "$1" = k3s ]; then role=server; else advice+='; if it is a server, write it as source.joinAddress'; fi
   expected=$(cat)
-  settings=$(k3s_variables "$1" | k3s_variables_as_settings)
-  arguments=$(k3s_unit_settings "$1" arguments)
-  file=$(sed -n 's/^\(config\|c\)=//p' <<< "$settings"$'\n'"$arguments" | sed -n 1p)
-  file=${file:-/etc/rancher/k3s/config.yaml}
-  settings=$(echo "$settings"; k3s_file_settings "$file"; echo "$arguments")
+  k3s_assert_unit "$1"
+  file=$(k3s_config_file "$1")
+  settings=$(k3s_running_settings "$1")
   running=$(k3s_canonical "${2:-}" <<< "$settings")
   k3s_assert_join_address "$(sed -n 's/^\(server\|s\)=//p' <<< "$settings" | tail -n 1)" "$(sed -n "s/^$role-joins //p" <<< "$expected")" "$advice"
   if [ "${2:-}" = joins ]; then return; fi

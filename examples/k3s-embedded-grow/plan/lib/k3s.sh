@@ -29,9 +29,9 @@ k3s_assert_media() {
 # k3s_assert_absent
 k3s_assert_absent() {
   local found
-  found=$(existing_paths /etc/systemd/system/k3s*.service /usr/local/bin/k3s*-uninstall.sh /var/lib/rancher/k3s/server /etc/rancher/k3s/config.yaml.d/* \
-    /etc/kubernetes/manifests/*)
-  [ -z "$found" ] || fail 'no older Kubernetes installation' "$found"
+  found=$(existing_paths /etc/systemd/system/k3s*.service /usr/local/bin/k3s*-uninstall.sh /var/lib/rancher/k3s/server/{db,token,tls} \
+    /etc/rancher/k3s/config.yaml.d/* /etc/kubernetes/manifests/*)
+  [ -z "$found" ] || soft fail 'no older Kubernetes installation' "$found"
   [ ! -e /etc/rancher/k3s/config.yaml ] || made_by_plan /etc/rancher/k3s/config.yaml ||
     fail 'no /etc/rancher/k3s/config.yaml, which the plan writes' 'one' 'copy its settings into the spec, and remove the file'
 }
@@ -225,15 +225,19 @@ k3s_accept_token() {
 
 # k3s_copy_token SERVER NAME UNIT: on the workstation.
 k3s_copy_token() {
-  copy_file "$1" "$2" /var/lib/rancher/k3s/server/token 0600 "$PLAN_K3S_TOKEN_FILE.new"
+  local token
+  token=$(on_machine "$1" k3s_print_token "$3")
+  install_text "$2" "$PLAN_K3S_TOKEN_FILE.new" "$token"
   on_machine "$2" k3s_accept_token "$3"
+  if [ "$3" = k3s ]; then k3s_copy_secret_settings "$1" "$2"; fi
 }
 
-# k3s_send_token VARIABLE NAME UNIT: on the workstation, from its environment.
+# k3s_send_token VARIABLE NAME UNIT SERVER: on the workstation, from its environment.
 k3s_send_token() {
   assert_variable "$1" 'the join token'
   install_text "$2" "$PLAN_K3S_TOKEN_FILE.new" "${!1}"
   on_machine "$2" k3s_accept_token "$3"
+  if [ "$3" = k3s ]; then k3s_copy_secret_settings "$4" "$2"; fi
 }
 
 # k3s_assert_no_etcd_data: with it, k3s neither joins nor uses its datastore endpoint.
@@ -273,6 +277,7 @@ k3s_start() {
 # k3s_undo_start UNIT: removes what this step has installed. install.env marks that, and is deleted last, so that an interrupted rollback can continue.
 # The data of a server contains the CA keys.
 k3s_undo_start() {
+  rm -f /etc/rancher/k3s/config.yaml.d/replank-secrets.yaml
   if ! made_in_this_run /etc/rancher/k3s/install.env; then
     echo 'this step has installed no k3s here: no unit is stopped or deleted'
     if made_in_this_run /etc/rancher/k3s/config.yaml; then rm -f /etc/rancher/k3s/config.yaml; fi
@@ -291,7 +296,9 @@ k3s_backup_configuration() { backup_paths tar.gz "/etc/systemd/system/$1.service
 
 # k3s_reconfigure: files in config.yaml.d would override config.yaml. Their settings were compared with the spec, and are backed up.
 k3s_reconfigure() {
-  if [ -d /etc/rancher/k3s/config.yaml.d ]; then find /etc/rancher/k3s/config.yaml.d -maxdepth 1 ! -type d -iregex '.*\.ya?ml' -delete; fi
+  if [ -d /etc/rancher/k3s/config.yaml.d ]; then
+    find /etc/rancher/k3s/config.yaml.d -maxdepth 1 ! -type d -iregex '.*\.ya?ml' ! -name replank-secrets.yaml -delete
+  fi
   k3s_write_unit
 }
 
@@ -315,14 +322,14 @@ k3s_restore_configuration() {
 # k3s_back_up NAME: on the workstation.
 k3s_back_up() {
   save_output "$(record_directory)/$1.tar.gz" \
-    on_machine "$1" archive_paths /var/lib/rancher/k3s/server/{token,tls,cred} /etc/systemd/system/k3s.service{,.env} /etc/rancher
+    on_machine "$1" recipe_archive /var/lib/rancher/k3s/server/{token,tls,cred} /etc/systemd/system/k3s.service{,.env} /etc/rancher
 }
 
 # k3s_assert_backup NAME: on the workstation.
 k3s_assert_backup() {
   local name paths
   paths=$(tar -tzf "$(record_directory)/$1.tar.gz")
-  for name in server/token server/tls/ server/cred/ k3s.service k3s.service.env; do
+  for name in server/token server/tls/ server/cred/ k3s.service; do
     grep -q "/$name\$" <<< "$paths" || fail "$name in the backup of $1" 'no such path'
   done
 }

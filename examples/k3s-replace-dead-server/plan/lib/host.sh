@@ -2,13 +2,13 @@
 # Checks and settings of the operating system: ports, names, clock, processes and systemd units.
 
 # assert_ports_free PORT...
-assert_ports_free() {
+assert_ports_free() (
   local port listener
   for port in "$@"; do
     listener=$(ss -ltnp "sport = :$port" | sed 1d)
-    [ -z "$listener" ] || fail "port $port to be free" "the listener $listener"
+    [ -z "$listener" ] || soft fail "port $port to be free" "the listener $listener" 'stop that service'
   done
-}
+)
 
 # tcp_connects HOST PORT
 tcp_connects() { timeout 5 bash -c ": < /dev/tcp/$1/$2"; }
@@ -17,12 +17,15 @@ tcp_connects() { timeout 5 bash -c ": < /dev/tcp/$1/$2"; }
 assert_reaches() { tcp_connects "$1" "$2" || fail "a TCP connection from $THIS_HOST to $1 port $2" 'none' 'check routes and firewalls'; }
 
 # assert_reaches_machines NAMES PORT...
-assert_reaches_machines() {
+assert_reaches_machines() (
   local name port
   for name in ${1//,/ }; do
-    for port in "${@:2}"; do assert_reaches "$(machine_address "$name")" "$port"; done
+    for port in "${@:2}"; do soft assert_reaches "$(machine_address "$name")" "$port"; done
   done
-}
+)
+
+# machine_size: prints the number of processors, and the memory in KiB.
+machine_size() { echo "$(nproc) $(awk '$1 == "MemTotal:" { print $2 }' /proc/meminfo)"; }
 
 # pod_network_interfaces: prints those that network plugins and kube-proxy create.
 pod_network_interfaces() {

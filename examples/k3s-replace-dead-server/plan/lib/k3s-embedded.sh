@@ -82,18 +82,21 @@ k3s_await_member_removal() {
   etcd_remove_member "$1" "$2"
 }
 
+# k3s_unzip FILE
+k3s_unzip() { unzip -p "$1"; }
+
 # k3s_snapshot [OPTION]: the option names the server that takes the snapshot.
 k3s_snapshot() {
   local directory newest file
   file=$(backup_directory)/etcd-latest.db
   /usr/local/bin/k3s etcd-snapshot save "$@" --name "$PLAN_MIGRATION" > /dev/null || fail 'k3s to take a snapshot' 'the error above'
-  directory=$(sed -n 's/^etcd-snapshot-dir: *"\{0,1\}\([^"]*\)"\{0,1\} *$/\1/p' /etc/rancher/k3s/config.yaml 2> /dev/null || true)
+  directory=$(k3s_running_settings k3s | sed -n 's/^etcd-snapshot-dir=//p' | tail -n 1)
   directory=${directory:-/var/lib/rancher/k3s/server/db/snapshots}
   newest=$(find "$directory/" -maxdepth 1 -type f -name "$PLAN_MIGRATION-*" ! -name '*.part' -printf '%T@ %p\n' |
     sort -n | tail -n 1 | cut -d ' ' -f 2-)
   case $newest in
     '') fail "a snapshot in $directory" 'none' ;;
-    *.zip) save_output "$file" unzip -p "$newest" ;;
+    *.zip) save_output "$file" k3s_unzip "$newest" ;;
     *) save_output "$file" cat "$newest" ;;
   esac
   etcd_assert_snapshot "$file"

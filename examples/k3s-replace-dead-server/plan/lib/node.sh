@@ -163,3 +163,43 @@ node_wait_reported() {
   wait_until 120 2 node_lease_changed "$1" "$before" || fail "the kubelet of $1 to renew its Lease within 2 minutes" "the time ${before:-none}"
   node_wait_ready "$1"
 }
+
+# node_leases: prints the name of each node and when its kubelet last renewed its Lease, except for machines that have failed.
+node_leases() {
+  kube -n kube-node-lease get leases --no-headers -o custom-columns=NAME:.metadata.name,TIME:.spec.renewTime |
+    awk -v failed=" $PLAN_FAILED_MACHINES " -v file=<(node_names) 'BEGIN { while ((getline name < file) > 0) nodes[name] = 1 }
+      $1 in nodes && !index(failed, " " $1 " ") { print $1, $2 }' | sort
+}
+
+# node_leases_changed LEASES
+node_leases_changed() {
+  local now
+  now=$(node_leases) && STALE=$(comm -12 <(echo "$1") <(echo "$now") | cut -d ' ' -f 1) && [ -z "$STALE" ]
+}
+
+# node_assert_all_report: every kubelet still reaches the API, after a control plane has stopped.
+node_assert_all_report() {
+  local before
+  before=$(node_leases)
+  wait_until 120 2 node_leases_changed "$before" ||
+    fail 'every kubelet to renew its Lease within 2 minutes' "none of ${STALE:-the nodes}" 'on these nodes, see which server the kubelet connects to'
+}
+
+# node_assert_kubelet_reached NAME: Ready shows only the other direction. This one is needed by logs and exec, if it works on any node.
+node_assert_kubelet_reached() {
+  local other
+  if kube get --raw "/api/v1/nodes/$1/proxy/healthz" > /dev/null 2>&1; then return; fi
+  other=$(node_names | awk -v name="$1" '$1 != name && !seen++')
+  kube get --raw "/api/v1/nodes/$other/proxy/healthz" > /dev/null 2>&1 || return 0
+  fail "the API server to reach the kubelet of $1" 'no response' 'open port 10250, and approve a pending request in kubectl get csr'
+}
+
+# node_set label|annotate|taint NAME ENTRY...
+node_set() { kube "$1" nodes "$2" --overwrite "${@:3}"; }
+
+# node_annotate NAME [KEY VALUE]...
+node_annotate() {
+  local entries
+  mapfile -t entries < <(printf '%s=%s\n' "${@:2}")
+  node_set annotate "$1" "${entries[@]}"
+}

@@ -19,7 +19,7 @@ keepalived_assert_version() {
 
 # keepalived_assert_unused: an unused file of the package is no obstacle, and neither is one of this run.
 keepalived_assert_unused() {
-  keepalived_assert_version
+  soft keepalived_assert_version
   if [ ! -s /etc/keepalived/keepalived.conf ] || made_in_this_run /etc/keepalived/keepalived.conf '.*'; then return; fi
   if keepalived_runs_anywhere; then fail 'no other keepalived' 'one that runs' 'stop it, or give this role to another machine'; fi
   if service_is_enabled keepalived; then fail 'no other keepalived' 'one that starts at boot' 'disable it, or give this role to another machine'; fi
@@ -31,6 +31,36 @@ keepalived_assert_interface() {
     fail "$THIS_ADDRESS on the interface $PLAN_KEEPALIVED_INTERFACE" "it on $(ip -o addr show to "$THIS_ADDRESS" | awk '{ print $2 }')"
   assert_programs curl
 }
+
+# keepalived_assert_vrrp CANDIDATE NAME: on the workstation. The new candidate receives the advertisements of today's, unless those are unicast.
+keepalived_assert_vrrp() {
+  local unicast
+  unicast=$(on_machine "$1" keepalived_unicast_files)
+  if [ -z "$unicast" ]; then on_machine "$2" network_check_vrrp; fi
+}
+
+# keepalived_unicast_files
+keepalived_unicast_files() { grep -rlsE '^[^#!]*unicast_peer' /etc/keepalived || true; }
+
+# keepalived_check_selinux: the health check may connect to the ports of http_port_t without the boolean.
+keepalived_check_selinux() {
+  case $PLAN_VIP_LOCAL_URL in *:443 | *:8443 | *:9000) ;; *) check_selinux_boolean keepalived keepalived_connect_any ;; esac
+}
+
+# keepalived_check_text: checks the configuration on standard input, without the files that later steps install.
+keepalived_check_text() {
+  local file status=0
+  keepalived_check_selinux
+  type -P keepalived > /dev/null || return 0
+  file=$(mktemp)
+  sed '/^ *include /d; /^vrrp_script /,/}/d; /^ *track_script /,/}/d' > "$file"
+  keepalived --config-test --use-file "$file" || status=$?
+  rm -f "$file"
+  [ "$status" = 0 ] || fail 'keepalived to accept the configuration of the plan' 'the errors above'
+}
+
+# keepalived_check_step_file NAME: on the workstation.
+keepalived_check_step_file() { into_machine "$1" keepalived_check_text < "steps/$PLAN_STEP/keepalived.conf"; }
 
 # keepalived_assert_address_unused
 keepalived_assert_address_unused() {

@@ -20,7 +20,8 @@ balancer_assert_only_api() {
 
 # balancer_assert_possible: a service that neither runs nor starts at boot has no users, and its configuration is backed up.
 balancer_assert_possible() {
-  "${PLAN_BALANCER}_assert_usable"
+  soft "${PLAN_BALANCER}_assert_usable"
+  "${PLAN_BALANCER}_check_selinux"
   if made_in_this_run "$PLAN_BALANCER_FILE" '.*'; then return; fi
   if [ -n "$PLAN_BALANCER_IS_WHOLE" ]; then
     if service_runs "$PLAN_BALANCER" || service_is_enabled "$PLAN_BALANCER"; then balancer_services none; fi
@@ -29,6 +30,20 @@ balancer_assert_possible() {
   fi
   assert_ports_free "$PLAN_BALANCER_PORT"
 }
+
+# balancer_check_text: on a machine. Checks the configuration on standard input, without installing it.
+balancer_check_text() {
+  local directory status=0
+  type -P "$PLAN_BALANCER" > /dev/null || return 0
+  directory=$(mktemp -d)
+  sed "s|^pid .*|pid $directory/pid;|" > "$directory/file"
+  "${PLAN_BALANCER}_check_file" "$directory/file" || status=$?
+  rm -rf -- "$directory"
+  [ "$status" = 0 ] || fail "$PLAN_BALANCER to accept the configuration of the plan" 'the errors above' 'install a later release, or the missing module'
+}
+
+# balancer_check_step_file FILE NAME: on the workstation.
+balancer_check_step_file() { into_machine "$2" balancer_check_text < "steps/$PLAN_STEP/$1"; }
 
 # balancer_state
 balancer_state() { systemctl is-active "$PLAN_BALANCER" || true; systemctl is-enabled "$PLAN_BALANCER" 2> /dev/null || true; }

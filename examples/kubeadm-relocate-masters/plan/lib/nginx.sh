@@ -4,9 +4,18 @@
 # nginx_check: succeeds if the configuration is valid.
 nginx_check() { nginx -t; }
 
-# nginx_assert_usable
+# nginx_check_file FILE
+nginx_check_file() { nginx -t -q -c "$1" -g 'error_log stderr;'; }
+
+# nginx_check_selinux
+nginx_check_selinux() { check_selinux_boolean nginx httpd_can_network_connect; }
+
+# nginx_assert_usable: `proxy_socket_keepalive` came with 1.15.6 (nginx.org, ngx_stream_proxy_module).
 nginx_assert_usable() {
+  local version
   assert_programs nginx
+  version=$(nginx -v 2>&1 | sed -n 's|^nginx version: [a-z]*/\([0-9.]*\).*|\1|p')
+  is_at_least "$version" 1.15.6 || fail 'nginx 1.15.6 or later' "${version:-no version}" 'install a later release'
   [[ $(nginx -V 2>&1) == *--with-stream* ]] || fail 'nginx with the stream module' 'one without it'
   if [ -n "$PLAN_BALANCER_IS_WHOLE" ]; then return; fi
   nginx -T 2> /dev/null | awk '/^stream/ { on = 1 } on && /include/ { print } /^}/ { on = 0 }' | grep -F "${PLAN_BALANCER_FILE%/*}/" > /dev/null ||

@@ -8,6 +8,12 @@ haproxy_check() {
   file=$("${PLAN_BALANCER_RUNNER}_configuration" haproxy "$PLAN_BALANCER_FILE") && "${PLAN_BALANCER_RUNNER}_run" haproxy haproxy -c -f "$file"
 }
 
+# haproxy_check_file FILE
+haproxy_check_file() { haproxy -c -f "$1"; }
+
+# haproxy_check_selinux
+haproxy_check_selinux() { check_selinux_boolean HAProxy haproxy_connect_any; }
+
 # haproxy_assert_version: `hard-stop-after` and the master process came with 1.8, and `log stdout`, which a pod uses, with 1.9.
 haproxy_assert_version() {
   local version oldest=1.8

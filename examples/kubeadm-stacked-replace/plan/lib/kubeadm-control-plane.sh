@@ -34,41 +34,13 @@ control_plane_compare_flags() {
   expected=$(cat)
   running=$(control_plane_flags apiServer kube-apiserver; control_plane_flags controllerManager kube-controller-manager
     control_plane_flags scheduler 'kube-scheduler .*--kubeconfig=/etc/kubernetes/scheduler.conf')
-  running=$(grep -vxF -f <(sed -n 's/^kubeadm //p' <<< "$expected") <<< "$running" || true)
+  running=$(grep -vxF -f <(sed -n 's/^kubeadm //p' <<< "$expected") <<< "$running" | kubeadm_without_patched || true)
   assert_same_settings "the control plane of $THIS_HOST" cluster.distribution.kubeadm.clusterConfiguration "$running" \
-    "$(sed -n 's/^spec //p' <<< "$expected")" /etc/kubernetes/manifests/kube-*.yaml
+    "$(sed -n 's/^spec //p' <<< "$expected" | kubeadm_without_patched)" /etc/kubernetes/manifests/kube-*.yaml
 }
 
 # control_plane_assert_flags NAME: on the workstation.
 control_plane_assert_flags() { into_machine "$1" control_plane_compare_flags < "steps/$PLAN_STEP/control-plane-flags"; }
-
-# assert_not_using CLIENT TEXT NAMES: the text contains the URL of none of these control planes, except the client's own.
-assert_not_using() {
-  local name
-  for name in ${3//,/ }; do
-    if [ "$name" != "$1" ] && grep -qF -e "//$name:" -e "//$(machine_host "$name"):" <<< "$2"; then fail "$1 to use a lasting API address" "that of $name"; fi
-  done
-}
-
-# kubeadm_kubeconfig_servers
-kubeadm_kubeconfig_servers() { grep -hs server: /etc/kubernetes/{kubelet,admin,controller-manager,scheduler}.conf || true; }
-
-# kubeadm_assert_node_not_using NAME LEAVING: on the workstation.
-kubeadm_assert_node_not_using() {
-  local servers
-  servers=$(on_machine "$1" kubeadm_kubeconfig_servers)
-  assert_not_using "$1" "$servers" "$2"
-}
-
-# kubeadm_assert_no_clients LEAVING: on the workstation. No kubeconfig of the workstation, kube-proxy or a node names these control planes.
-kubeadm_assert_no_clients() {
-  local servers
-  servers=$(kubectl config view --minify -o jsonpath='{.clusters[0].cluster.server}')
-  assert_not_using 'the workstation' "$servers" "$1"
-  servers=$(kube -n kube-system get configmap kube-proxy --ignore-not-found -o jsonpath='{.data.kubeconfig\.conf}')
-  assert_not_using kube-proxy "$servers" "$1"
-  for_each_machine "steps/$PLAN_STEP/machines" kubeadm_assert_node_not_using "$1"
-}
 
 # kubeadm_assert_endpoint_elsewhere HOST: this machine neither holds the address of the endpoint nor is configured to.
 kubeadm_assert_endpoint_elsewhere() {
@@ -104,7 +76,7 @@ control_plane_assert_same_keys() {
 control_plane_back_up() {
   local name paths=(/etc/kubernetes)
   if [[ $PLAN_KUBEADM_PKI != /etc/kubernetes/* ]]; then for name in $(control_plane_shared_keys); do paths+=("$PLAN_KUBEADM_PKI/$name"); done; fi
-  save_output "$(record_directory)/$1.tar.gz" on_machine "$1" archive_paths "${paths[@]}"
+  save_output "$(record_directory)/$1.tar.gz" on_machine "$1" recipe_archive "${paths[@]}"
 }
 
 # control_plane_assert_backup NAME: on the workstation.
@@ -126,14 +98,13 @@ control_plane_copy_keys() {
   control_plane_assert_same_keys "$1,$2"
 }
 
-# control_plane_assert_possible [FILE]...: the files are those that the ClusterConfiguration names, which kubeadm does not copy.
+# control_plane_assert_possible: kubeadm would use a certificate that it finds, with the names of another machine (kubernetes/kubeadm#1321).
 control_plane_assert_possible() {
-  local file
-  kubeadm_assert_version
-  command -v crictl > /dev/null || echo 'crictl is in the package cri-tools' >&2
-  assert_programs kubectl crictl curl openssl tar
-  assert_ports_free "$PLAN_API_PORT" 10257 10259
-  for file in "$@"; do [ -e "$file" ] || fail "the file $file, which the ClusterConfiguration names" 'none' 'copy it from another control plane'; done
+  local found
+  soft kubeadm_assert_version
+  soft assert_ports_free "$PLAN_API_PORT" 10257 10259
+  found=$(existing_paths "$PLAN_KUBEADM_PKI"/{apiserver,apiserver-kubelet-client,front-proxy-client}.crt)
+  [ -z "$found" ] || fail 'no certificates of another control plane' "$found" 'delete them with their keys: the plan copies the authorities'
 }
 
 # control_plane_assert_mounts: the disk of etcd is mounted at boot, by /etc/fstab, a mount unit or ZFS. `findmnt --verify` came with util-linux 2.29.

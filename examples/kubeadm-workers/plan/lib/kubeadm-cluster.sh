@@ -3,7 +3,9 @@
 
 # kubeadm_assert_version
 kubeadm_assert_version() {
-  [ "$(kubeadm version -o short)" = "$PLAN_KUBEADM_VERSION" ] || fail "kubeadm $PLAN_KUBEADM_VERSION" "$(kubeadm version -o short || echo none)"
+  local found
+  found=$(kubeadm version -o short 2> /dev/null || echo none)
+  [ "$found" = "$PLAN_KUBEADM_VERSION" ] || fail "kubeadm $PLAN_KUBEADM_VERSION" "$found" 'install that release'
 }
 
 # kubeadm_configuration: on the workstation. Prints the ClusterConfiguration.

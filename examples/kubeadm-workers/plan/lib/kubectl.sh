@@ -19,7 +19,7 @@ configmap_set() {
 api_assert_ready() {
   local answer
   if [ -n "$PLAN_KUBECTL_IS_OLD" ]; then
-    answer=$(curl --globoff --silent --show-error --fail --max-time 20 "$1/healthz" 2>&1) || true
+    answer=$(curl --globoff --noproxy '*' --silent --show-error --fail --max-time 20 "$1/healthz" 2>&1) || true
   else
     answer=$(kube_at "$1" ${2:+"--tls-server-name=$2"} get --raw=/readyz 2>&1) || true
   fi
@@ -31,7 +31,7 @@ api_assert_ready() {
 api_status() {
   local trust=--insecure
   if [ -n "${2:-}" ]; then trust=--cacert; fi
-  curl --globoff --silent --show-error "$trust" ${2:+"$2"} --max-time 5 --output /dev/null --write-out '%{http_code}' "$1/readyz" 2>&1 || true
+  curl --globoff --noproxy '*' --silent --show-error "$trust" ${2:+"$2"} --max-time 5 --output /dev/null --write-out '%{http_code}' "$1/readyz" 2>&1 || true
 }
 
 # api_responds URL [CA]: k3s answers 503 until its API server runs, which then refuses the request (k3s, pkg/server/handlers/handlers.go).

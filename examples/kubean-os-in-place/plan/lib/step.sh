@@ -33,6 +33,7 @@ setting() { step_fill "$1" "$2"; }
 title() { local text; step_fill text "$1"; step_list title "$1"; if [ "$what" = show ]; then echo "# $text"; fi; }
 asks() { step_list asks "$1"; }
 trouble() { step_list trouble "$1" "$2"; }
+check() { step_command checks "$@"; }
 precondition() { step_command preconditions "$@"; }
 run() { step_command run "$@"; }
 verify() { step_command verify "$@"; }
@@ -52,7 +53,7 @@ step_command() {
   fi
   if [ "$#" -gt 1 ]; then
     for word in "${@:2}"; do step_fill word "$word"; call+=("$word"); done
-    text=$(unset -f commands machines step setting title asks trouble precondition run verify rollback main; link_call "$on" "${call[@]}") || exit
+    text=$(unset -f commands machines step setting title asks trouble check precondition run verify rollback main; link_call "$on" "${call[@]}") || exit
   else
     IFS= read -r -d '' text
     step_fill text "${text%$'\n'}"
@@ -82,6 +83,7 @@ step_try() {
 }
 
 # step_execute: runs `text` until it succeeds or its time is over. In an attached run, the end of the input means that run.sh has ended.
+# `once` repeats a command only once, for `run.sh check`.
 step_execute() {
   local status reason
   # Not local: bash 4.2 runs the EXIT trap after it has dropped the local variables.
@@ -105,6 +107,7 @@ step_execute() {
       124 | 137) reason="it did not end within $within s" ;;
       *) if [ -n "${call[0]:-}" ]; then reason=${call[0]} status=1; else reason="expected exit status 0, found $status"; fi ;;
     esac
+    if [ "$once" = repeated ]; then break; elif [ -n "$once" ]; then once=repeated every=${every:+1}; fi
     if [ -z "$every" ] || [ "$((SECONDS + every))" -ge "$within" ]; then break; fi
     sleep "$every" > /dev/null 2>&1 9>&- &
     child=$!
@@ -119,8 +122,9 @@ main() {
   set -uo pipefail
   unset TMOUT 2> /dev/null
   local -A count=()
-  local name='' address='' ssh='' attached='' step_id='' what machine id symptom action
+  local name='' address='' ssh='' attached='' once='' step_id='' what machine id symptom action
   if [ "${1:-}" = attached ]; then attached=yes; shift; exec 5<&0; fi
+  if [ "${1:-}" = once ]; then once=yes; shift; fi
   what=${1:-show} machine=${2:-}
   if [ "$#" -gt 2 ] || [[ $machine == -* ]]; then echo "stop: expected a command and at most the name of a machine, found: $*" >&2; exit 64; fi
   if [ "$what" = standalone ]; then cat "$0"; return; fi

@@ -21,6 +21,12 @@ fail() {
   exit 97
 }
 
+# soft COMMAND...: for checks. If the command fails, the script goes on, and fails at its end. In the background, strict mode holds inside of it.
+soft() {
+  "$@" <&0 &
+  wait "$!" || trap 'exit 97' EXIT
+}
+
 # wait_until SECONDS INTERVAL COMMAND...: repeats the command until it succeeds. Returns 1 at the deadline.
 wait_until() {
   local deadline=$((SECONDS + $1)) interval=$2
@@ -50,10 +56,10 @@ assert_programs() {
 }
 
 # assert_files PATH...: the files exist and are not empty.
-assert_files() {
+assert_files() (
   local file
-  for file in "$@"; do [ -s "$file" ] || fail "the file $file" 'none, or an empty one'; done
-}
+  for file in "$@"; do [ -s "$file" ] || soft fail "the file $file" 'none, or an empty one'; done
+)
 
 # existing_paths PATH...: prints those that exist.
 existing_paths() {

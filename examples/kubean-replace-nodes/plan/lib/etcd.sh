@@ -145,7 +145,7 @@ etcd_assert_safe_version() {
         [ -n "${2:-}" ] || fail 'an etcd version that does not revive removed members' "$version" 'upgrade to 3.5.3 or later first'
         echo "etcd $version can revive removed members when it restarts: check the member list after each restart" ;;
       3.5.[12] | 3.5.[12][-+]*) echo "etcd $version may lose writes of a member that is killed under load: upgrade it to 3.5.3 or later soon" ;;
-      3.5.? | 3.5.1? | 3.5.2[0-5]) echo "note: upgrade etcd $version to 3.5.26 or later before 3.6, which may otherwise undo membership changes" ;;
+      3.5.? | 3.5.1? | 3.5.2[0-5]) echo "upgrade etcd $version to 3.5.26 or later before 3.6, which may otherwise undo membership changes" ;;
     esac
   done
 }
@@ -164,6 +164,14 @@ etcd_assert_registered() {
 etcd_assert_snapshot_tool() {
   [ -x "$PLAN_ETCD_BIN/etcdutl" ] || grep -q 'snapshot status' <<< "$(ETCDCTL_API=3 "$PLAN_ETCD_BIN/etcdctl" help 2>&1)" ||
     fail 'a program that checks snapshots' 'none' "put etcdutl of the running etcd release into $PLAN_ETCD_BIN"
+}
+
+# etcd_check MEMBERS FAILED [accepted]: the preconditions of the backup, for `run.sh check`.
+etcd_check() {
+  etcd_assert_healthy "$1" "$2"
+  soft etcd_assert_safe_version "$1" "${3:-}"
+  soft etcd_assert_same_data "$1"
+  etcd_assert_snapshot_tool
 }
 
 # etcd_assert_snapshot FILE

@@ -54,7 +54,7 @@ binaries_assert_readable() {
 binaries_assert_reach_etcd() {
   local name
   for name in ${1//,/ }; do
-    curl --globoff --silent --show-error --fail --max-time 10 --output /dev/null "$(etcd_url "$name" "$PLAN_ETCD_CLIENT_PORT")/version" ||
+    curl --globoff --noproxy '*' --silent --show-error --fail --max-time 10 --output /dev/null "$(etcd_url "$name" "$PLAN_ETCD_CLIENT_PORT")/version" ||
       fail "a response from etcd on $name" 'the error above'
   done
 }
@@ -173,7 +173,7 @@ binaries_assert_api_moved() {
   local names
   names=$(kube_at "$2" get nodes --no-headers | awk '{ print $1 }')
   assert_same_lines 'the nodes' "$(binaries_listed nodes)" "$names"
-  if curl --globoff --silent --max-time 5 --output /dev/null "$1/healthz"; then fail "no API server at $1" 'a response'; fi
+  if curl --globoff --noproxy '*' --silent --max-time 5 --output /dev/null "$1/healthz"; then fail "no API server at $1" 'a response'; fi
 }
 
 # binaries_backup_units UNIT...: the archive is written last, and marks the backup as complete.

@@ -6,6 +6,9 @@ step 10-prepare/agent-2
 title 'Prepare agent-2'
 setting PLAN_API_SERVER https://10.30.0.11:6443
 
+check on=workstation within=120 note='Its ports can be reached from agent-1, and large packets arrive' \
+  -- network_check agent-1 agent-2 10250
+
 precondition on=workstation within=30 note='The clocks of agent-2 and the workstation differ by at most 2 s' \
   -- assert_clock agent-2
 precondition on=workstation within=60 every=5 note='The cluster has no node with this name or address' \
@@ -25,6 +28,8 @@ run on=workstation within=60 note='The SELinux policy of k3s is installed on age
   -- k3s_assert_selinux_like agent-1 agent-2
 run on=workstation within=120 note='Copy the registry configuration of agent-1, unless this machine has one; it may contain passwords, and is not shown' \
   -- k3s_copy_registries agent-1 agent-2 /etc/rancher/k3s/registries.yaml
+run on=workstation within=600 note='Copy those files (their content is not shown)' \
+  -- recipe_copy agent-1 agent-2 worker
 
 verify on=agent-2 within=120 note='Its name resolves to its address' \
   -- assert_resolves agent-2 10.30.0.22

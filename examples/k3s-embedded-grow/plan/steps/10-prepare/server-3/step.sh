@@ -6,6 +6,9 @@ step 10-prepare/server-3
 title 'Prepare server-3'
 setting PLAN_API_SERVER https://10.30.0.11:6443
 
+check on=workstation within=120 note='Its ports can be reached from server-1, and large packets arrive' \
+  -- network_check server-1 server-3 2379 2380 6443 10250
+
 precondition on=workstation within=30 note='The clocks of server-3 and the workstation differ by at most 2 s' \
   -- assert_clock server-3
 precondition on=server-3 within=120 note='keepalived is installed, recent enough and not in use' \

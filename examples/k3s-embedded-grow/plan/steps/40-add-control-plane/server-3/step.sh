@@ -17,7 +17,7 @@ run on=workstation within=60 note='Delete the node-password Secret of an earlier
   -- k3s_free_node_name server-3
 run on=workstation within=60 note='Disable the components that are disabled on server-1 by `.skip` files' \
   -- k3s_copy_skip_files server-1 server-3
-run on=workstation within=120 note='Copy the token of the running servers; stop if this server has a different one' \
+run on=workstation within=120 note='Copy the token of the running servers and their secret settings; stop if this server has a different one' \
   -- k3s_copy_token server-1 server-3 k3s
 run on=server-1 within=600 note='Take a snapshot of etcd' \
   -- etcd_snapshot
@@ -25,6 +25,8 @@ run on=workstation within=120 note='Copy config.yaml to server-3' \
   -- install_file config.yaml server-3 /etc/rancher/k3s/config.yaml root:root 0600
 run on=workstation within=120 note='Copy install.env to server-3' \
   -- install_file install.env server-3 /etc/rancher/k3s/install.env root:root 0600
+run on=workstation within=600 note='Copy the files that settings name from server-1 (their content is not shown)' \
+  -- recipe_copy server-1 server-3 control-plane
 run on=server-3 within=720 note='Install and start k3s in a clean environment' \
   -- k3s_join_server
 run on=workstation within=180 note='Every other member can reach its peer port' \

@@ -5,6 +5,9 @@ commands() {
 step 50-move-virtual-ip/server-1
 title 'Start keepalived on server-1 with priority 250'
 
+check on=workstation within=120 note='keepalived accepts the configuration of the plan, and SELinux allows its health check' \
+  -- keepalived_check_step_file server-1
+
 precondition on=server-1 within=30 note='No machine uses the address yet' \
   -- keepalived_assert_address_unused
 precondition on=server-1 within=60 every=5 note='The API responds on this machine' \

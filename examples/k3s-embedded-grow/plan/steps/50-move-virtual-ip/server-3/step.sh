@@ -5,6 +5,9 @@ commands() {
 step 50-move-virtual-ip/server-3
 title 'Start keepalived on server-3 with priority 150'
 
+check on=workstation within=120 note='keepalived accepts the configuration of the plan, and SELinux allows its health check' \
+  -- keepalived_check_step_file server-3
+
 precondition on=server-3 within=60 every=5 note='The API responds on this machine' \
   -- api_assert_responds https://127.0.0.1:6443
 

@@ -7,6 +7,9 @@ title 'Prepare phy-1 and remove its older installation'
 asks 'This step cannot be rolled back completely. The older installation on phy-1 is removed with its data, and cannot be brought back.'
 setting PLAN_API_SERVER https://10.20.0.11:10443
 
+check on=workstation within=120 note='Its ports can be reached from vm-1, and large packets arrive' \
+  -- network_check vm-1 phy-1 2379 2380 10250 10443
+
 precondition on=workstation within=30 note='The clocks of phy-1 and the workstation differ by at most 2 s' \
   -- assert_clock phy-1
 precondition on=vm-1 within=120 every=5 note='phy-1 is not an etcd member' \
@@ -19,6 +22,8 @@ precondition on=phy-1 within=120 note='keepalived is installed, recent enough an
   -- keepalived_assert_unused
 precondition on=phy-1 within=120 note='Its address is on the interface LAN1, and curl is installed' \
   -- keepalived_assert_interface
+precondition on=workstation within=120 note='VRRP advertisements of the other candidates arrive' \
+  -- keepalived_assert_vrrp vm-1 phy-1
 precondition on=workstation within=60 every=5 note='The cluster has no node with this name or address' \
   -- node_assert_unknown phy-1
 precondition on=phy-1 within=120 note='The files to install are present, and Docker runs' \

@@ -7,6 +7,9 @@ title 'Prepare phy-5 and remove its older installation'
 asks 'This step cannot be rolled back completely. The older installation on phy-5 is removed with its data, and cannot be brought back.'
 setting PLAN_API_SERVER https://10.20.0.11:10443
 
+check on=workstation within=120 note='Its ports can be reached from vm-1, and large packets arrive' \
+  -- network_check vm-1 phy-5 2379 2380 10250
+
 precondition on=workstation within=30 note='The clocks of phy-5 and the workstation differ by at most 2 s' \
   -- assert_clock phy-5
 precondition on=vm-1 within=120 every=5 note='phy-5 is not an etcd member' \
@@ -40,6 +43,8 @@ run on=workstation within=60 note='The SELinux policy of k3s is installed on phy
 run on=phy-5 within=1800 note='Load the container images' \
   -- k3s_load_images /opt/k3s/vendor/k3s-airgap-images-amd64.tar /opt/k3s/image/k3s-ecology-customized-airgap-images.tar \
   /opt/k3s/image/k3s-ecology-vendor-airgap-images.tar
+run on=workstation within=600 note='Copy those files (their content is not shown)' \
+  -- recipe_copy vm-1 phy-5 worker
 
 verify on=phy-5 within=120 note='Its name resolves to its address' \
   -- assert_resolves phy-5 10.20.0.25

@@ -15,12 +15,14 @@ run on=workstation within=60 note='Delete the node-password Secret of an earlier
   -- k3s_free_node_name phy-2
 run on=workstation within=60 note='Disable the components that are disabled on phy-1 by `.skip` files' \
   -- k3s_copy_skip_files phy-1 phy-2
-run on=workstation within=120 note='Copy the token of the running servers; stop if this server has a different one' \
+run on=workstation within=120 note='Copy the token of the running servers and their secret settings; stop if this server has a different one' \
   -- k3s_copy_token phy-1 phy-2 k3s
 run on=workstation within=120 note='Copy config.yaml to phy-2' \
   -- install_file config.yaml phy-2 /etc/rancher/k3s/config.yaml root:root 0600
 run on=workstation within=120 note='Copy install.env to phy-2' \
   -- install_file install.env phy-2 /etc/rancher/k3s/install.env root:root 0600
+run on=workstation within=600 note='Copy the files that settings name from phy-1 (their content is not shown)' \
+  -- recipe_copy phy-1 phy-2 control-plane
 run on=phy-2 within=420 note='Install and start k3s in a clean environment' \
   -- k3s_start k3s 300
 

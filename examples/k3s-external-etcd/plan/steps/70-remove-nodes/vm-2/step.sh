@@ -18,6 +18,8 @@ precondition on=vm-2 within=60 note='Stopping the containers of k3s affects no o
 
 run on=workstation within=300 every=5 note='Cordon the nodes that will be removed' \
   -- node_cordon vm-2,vm-3
+run on=workstation within=1900 every=5 note='No workload and no replicated storage is worse than before the first removal' \
+  -- workloads_wait_no_worse
 run on=workstation within=120 every=5 note='Record how many Ready pods the workloads on the node have' \
   -- node_save_workloads vm-2
 run on=workstation within=960 note='Drain the node' \
@@ -33,6 +35,8 @@ verify on=workstation within=60 every=5 note='The Node object is gone, and the n
   -- node_assert_stays_absent vm-2
 verify on=workstation within=120 every=5 note='The endpoints of the `kubernetes` Service are exactly the running API servers' \
   -- api_assert_endpoints 10.20.0.13 10.20.0.21 10.20.0.22 10.20.0.23
+verify on=workstation within=180 every=5 note='Every kubelet still renews its Lease' \
+  -- node_assert_all_report
 
 rollback on=vm-2 within=120 note='Start k3s again; the node registers itself' \
   -- k3s_undo_stop k3s

@@ -6,12 +6,23 @@ step 10-prepare/workstation
 title 'Check the plan, the machines and the cluster'
 setting PLAN_API_SERVER https://192.168.0.244:6443
 
+check on=workstation within=300 every=5 note='All etcd members are healthy and hold the same data, and their release can change members safely' \
+  -- k3s_check_etcd lzx-ha-env-2 lzx-ha-env-2,lzx-ha-env-3,lzx-test-add-node lzx-ha-env-2,lzx-ha-env-3 lzx-ha-env
+check on=workstation within=900 note='Every drain can end, and nothing depends on a machine that leaves' \
+  -- workloads_check
+check on=lzx-ha-env-2 within=120 note='No certificate expires within 30 days' \
+  -- check_certificates
+check on=lzx-ha-env-3 within=120 note='No certificate expires within 30 days' \
+  -- check_certificates
+
 precondition on=workstation within=120 note='The files of the plan are unchanged since it was compiled' \
   -- workstation_assert_plan_unchanged
 precondition on=workstation within=60 note='This release of kubectl supports the options that the plan uses' \
   -- workstation_assert_kubectl
-precondition on=workstation within=1800 note='ssh and sudo work on every machine, and each has the address from the spec' \
-  -- workstation_assert_machines
+precondition on=workstation within=1800 note='ssh and sudo work on every machine, and each has its address and the programs that the plan runs' \
+  -- workstation_assert_programs
+precondition on=workstation within=60 every=5 note='The workstation has a kubeconfig, and the API responds' \
+  -- workstation_assert_api
 precondition on=workstation within=60 every=5 note='The nodes of the cluster are those in the spec, and all are Ready' \
   -- workstation_assert_nodes lzx-ha-env
 precondition on=workstation within=300 note='/usr/local/bin/etcdctl is on every server, or can be copied from another machine' \

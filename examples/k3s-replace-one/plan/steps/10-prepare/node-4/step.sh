@@ -6,6 +6,9 @@ step 10-prepare/node-4
 title 'Prepare node-4'
 setting PLAN_API_SERVER https://192.168.40.11:6443
 
+check on=workstation within=120 note='Its ports can be reached from node-1, and large packets arrive' \
+  -- network_check node-1 node-4 2379 2380 6443 10250
+
 precondition on=workstation within=30 note='The clocks of node-4 and the workstation differ by at most 2 s' \
   -- assert_clock node-4
 precondition on=node-1 within=120 every=5 note='node-4 is not an etcd member' \
@@ -24,6 +27,8 @@ precondition on=node-4 within=120 note='keepalived is installed, recent enough a
   -- keepalived_assert_unused
 precondition on=node-4 within=120 note='Its address is on the interface eth0, and curl is installed' \
   -- keepalived_assert_interface
+precondition on=workstation within=120 note='VRRP advertisements of the other candidates arrive' \
+  -- keepalived_assert_vrrp node-1 node-4
 precondition on=workstation within=60 every=5 note='The cluster has no node with this name or address' \
   -- node_assert_unknown node-4
 precondition on=node-4 within=120 note='The files to install are present' \

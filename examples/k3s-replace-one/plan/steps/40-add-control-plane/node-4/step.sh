@@ -15,12 +15,14 @@ run on=workstation within=60 note='Delete the node-password Secret of an earlier
   -- k3s_free_node_name node-4
 run on=workstation within=60 note='Disable the components that are disabled on node-1 by `.skip` files' \
   -- k3s_copy_skip_files node-1 node-4
-run on=workstation within=120 note='Copy the token from the environment of the workstation' \
-  -- k3s_send_token K3S_JOIN_TOKEN node-4 k3s
+run on=workstation within=120 note='Copy the token from the environment of the workstation, and the secret settings of the running servers' \
+  -- k3s_send_token K3S_JOIN_TOKEN node-4 k3s node-1
 run on=workstation within=120 note='Copy config.yaml to node-4' \
   -- install_file config.yaml node-4 /etc/rancher/k3s/config.yaml root:root 0600
 run on=workstation within=120 note='Copy install.env to node-4' \
   -- install_file install.env node-4 /etc/rancher/k3s/install.env root:root 0600
+run on=workstation within=600 note='Copy the files that settings name from node-1 (their content is not shown)' \
+  -- recipe_copy node-1 node-4 control-plane
 run on=node-4 within=420 note='Install and start k3s in a clean environment' \
   -- k3s_start k3s 300
 

@@ -5,6 +5,9 @@ commands() {
 step 50-move-virtual-ip/node-1
 title 'Set the priority of keepalived on node-1 to 250'
 
+check on=workstation within=120 note='keepalived accepts the configuration of the plan, and SELinux allows its health check' \
+  -- keepalived_check_step_file node-1
+
 precondition on=node-1 within=60 every=5 note='keepalived runs' \
   -- keepalived_assert_runs
 precondition on=node-1 within=60 every=5 note='The API responds on this machine' \

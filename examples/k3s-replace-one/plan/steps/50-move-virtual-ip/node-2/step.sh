@@ -5,6 +5,9 @@ commands() {
 step 50-move-virtual-ip/node-2
 title 'Set the priority of keepalived on node-2 to 200'
 
+check on=workstation within=120 note='keepalived accepts the configuration of the plan, and SELinux allows its health check' \
+  -- keepalived_check_step_file node-2
+
 precondition on=node-2 within=60 every=5 note='keepalived runs' \
   -- keepalived_assert_runs
 precondition on=node-2 within=60 every=5 note='The API responds on this machine' \

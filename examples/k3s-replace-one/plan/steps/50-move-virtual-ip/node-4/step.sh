@@ -5,6 +5,9 @@ commands() {
 step 50-move-virtual-ip/node-4
 title 'Start keepalived on node-4 with priority 150'
 
+check on=workstation within=120 note='keepalived accepts the configuration of the plan, and SELinux allows its health check' \
+  -- keepalived_check_step_file node-4
+
 precondition on=node-4 within=60 every=5 note='The API responds on this machine' \
   -- api_assert_responds https://127.0.0.1:6443
 

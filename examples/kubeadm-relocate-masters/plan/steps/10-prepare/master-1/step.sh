@@ -5,6 +5,9 @@ commands() {
 step 10-prepare/master-1
 title 'Prepare master-1'
 
+check on=workstation within=120 note='Its ports can be reached from oldmaster-1, and large packets arrive' \
+  -- network_check oldmaster-1 master-1 443 2379 2380 6443 10250
+
 precondition on=workstation within=30 note='The clocks of master-1 and the workstation differ by at most 2 s' \
   -- assert_clock master-1
 precondition on=oldmaster-1 within=120 every=5 note='master-1 is not an etcd member' \
@@ -19,9 +22,11 @@ precondition on=master-1 within=120 note='keepalived is installed, recent enough
   -- keepalived_assert_unused
 precondition on=master-1 within=120 note='Its address is on the interface eth0, and curl is installed' \
   -- keepalived_assert_interface
+precondition on=workstation within=120 note='VRRP advertisements of the other candidates arrive' \
+  -- keepalived_assert_vrrp oldmaster-1 master-1
 precondition on=master-1 within=60 note='nginx has its stream module, and the port is free' \
   -- balancer_assert_possible
-precondition on=master-1 within=60 note='kubeadm has the cluster'\''s release, the ports are free, and all files that the API server needs exist' \
+precondition on=master-1 within=60 note='kubeadm has the cluster'\''s release, the ports are free, and the machine has no certificates of another one' \
   -- control_plane_assert_possible
 precondition on=master-1 within=60 note='/etc/fstab is valid, and the file system for the data of etcd is mounted again after a reboot' \
   -- control_plane_assert_mounts

@@ -6,22 +6,29 @@ step 10-prepare/workstation
 title 'Check the plan, the machines and the cluster'
 setting PLAN_API_SERVER https://10.200.20.11:6443
 
+check on=workstation within=900 note='Every drain can end, and nothing depends on a machine that leaves' \
+  -- workloads_check
+check on=oldmaster-1 within=120 note='No certificate expires within 30 days' \
+  -- check_certificates
+check on=oldmaster-2 within=120 note='No certificate expires within 30 days' \
+  -- check_certificates
+check on=oldmaster-3 within=120 note='No certificate expires within 30 days' \
+  -- check_certificates
+
 precondition on=workstation within=120 note='The files of the plan are unchanged since it was compiled' \
   -- workstation_assert_plan_unchanged
 precondition on=workstation within=60 note='This release of kubectl supports the options that the plan uses' \
   -- workstation_assert_kubectl
-precondition on=workstation within=1800 note='ssh and sudo work on every machine, and each has the address from the spec' \
-  -- workstation_assert_machines
+precondition on=workstation within=1800 note='ssh and sudo work on every machine, and each has its address and the programs that the plan runs' \
+  -- workstation_assert_programs
+precondition on=workstation within=60 every=5 note='The workstation has a kubeconfig, and the API responds' \
+  -- workstation_assert_api
 precondition on=workstation within=60 every=5 note='The nodes of the cluster are those in the spec, and all are Ready' \
   -- workstation_assert_nodes
 precondition on=workstation within=60 every=5 note='The cluster'\''s configuration is the one in the spec' \
   -- kubeadm_assert_configuration
 precondition on=workstation within=60 every=5 note='All nodes run v1.27.16' \
   -- kubeadm_assert_node_versions
-precondition on=oldmaster-2 within=60 note='oldmaster-2 has the programs that later steps call' \
-  -- assert_programs kubeadm kubectl crictl curl openssl tar
-precondition on=oldmaster-3 within=60 note='oldmaster-3 has the programs that later steps call' \
-  -- assert_programs kubeadm kubectl crictl curl openssl tar
 precondition on=workstation within=60 note='The control plane of oldmaster-1 runs with the flags of the spec, and no others' \
   -- control_plane_assert_flags oldmaster-1
 precondition on=workstation within=60 note='The control plane of oldmaster-2 runs with the flags of the spec, and no others' \
@@ -34,6 +41,8 @@ precondition on=workstation within=60 every=5 note='The DaemonSet kube-proxy, wh
   -- daemonset_assert_rolling kube-system kube-proxy
 precondition on=workstation within=60 every=5 note='The DaemonSet calico-node, which the plan restarts, has the update strategy RollingUpdate' \
   -- daemonset_assert_rolling kube-system calico-node
+precondition on=oldmaster-1 within=120 note='The spec describes the patches of oldmaster-1' \
+  -- kubeadm_assert_recipe_is_known
 
 run on=workstation within=120 note='Start the record of this run: backups, notes and confirmations from here on belong to this run only' \
   -- record_start

@@ -5,6 +5,9 @@ commands() {
 step 47-start-load-balancers/master-3
 title 'Start nginx on master-3'
 
+check on=workstation within=120 note='nginx accepts the configuration of the plan' \
+  -- balancer_check_step_file nginx.conf master-3
+
 precondition on=master-3 within=60 every=5 note='The machine reaches all API servers of the list' \
   -- api_assert_servers_respond master-1,master-2,master-3
 

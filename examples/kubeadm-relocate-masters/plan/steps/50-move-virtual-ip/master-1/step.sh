@@ -5,6 +5,9 @@ commands() {
 step 50-move-virtual-ip/master-1
 title 'Start keepalived on master-1 with priority 250'
 
+check on=workstation within=120 note='keepalived accepts the configuration of the plan, and SELinux allows its health check' \
+  -- keepalived_check_step_file master-1
+
 precondition on=master-1 within=60 every=5 note='The API responds on this machine' \
   -- api_assert_responds https://127.0.0.1:443
 

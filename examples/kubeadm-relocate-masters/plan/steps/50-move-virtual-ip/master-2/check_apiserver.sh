@@ -5,4 +5,4 @@
 [ -s /etc/keepalived/auth.conf ] || exit 1
 # Only a machine whose API server responds is healthy: if it hangs or fails, the address moves to another candidate.
 # A slow one is healthy: under load all are slow at once, and no candidate would hold the address.
-exec curl --globoff --silent --fail --insecure --max-time 5 --output /dev/null https://127.0.0.1:443/readyz
+exec curl --globoff --noproxy '*' --silent --fail --insecure --max-time 5 --output /dev/null https://127.0.0.1:443/readyz

@@ -5,6 +5,9 @@ commands() {
 step 50-move-virtual-ip/master-2
 title 'Start keepalived on master-2 with priority 200'
 
+check on=workstation within=120 note='keepalived accepts the configuration of the plan, and SELinux allows its health check' \
+  -- keepalived_check_step_file master-2
+
 precondition on=master-2 within=60 every=5 note='The API responds on this machine' \
   -- api_assert_responds https://127.0.0.1:443
 

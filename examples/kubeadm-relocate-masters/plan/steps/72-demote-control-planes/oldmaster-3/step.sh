@@ -29,6 +29,8 @@ verify on=workstation within=360 every=5 note='Its kubelet has reported through 
   -- node_wait_reported oldmaster-3
 verify on=workstation within=120 every=5 note='The endpoints of the `kubernetes` Service are exactly the running API servers' \
   -- api_assert_endpoints 10.200.20.101 10.200.20.102 10.200.20.103
+verify on=workstation within=180 every=5 note='Every kubelet still renews its Lease' \
+  -- node_assert_all_report
 
 rollback on=workstation within=900 note='Restore its files, restart the kubelet, and restore the labels and taints of the node' \
   -- control_plane_undo_demotion oldmaster-3

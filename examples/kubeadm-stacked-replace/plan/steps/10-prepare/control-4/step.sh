@@ -6,12 +6,19 @@ step 10-prepare/control-4
 title 'Prepare control-4'
 setting PLAN_API_SERVER https://10.40.0.12:6443
 
+check on=control-4 within=120 note='No proxy is in the way to the API' \
+  -- network_check_proxy api.shop.example 10.40.0.11 10.40.0.12 10.40.0.13
+check on=workstation within=120 note='Its ports can be reached from control-2, and large packets arrive' \
+  -- network_check control-2 control-4 2379 2380 6443 8443 10250
+
 precondition on=workstation within=30 note='The clocks of control-4 and the workstation differ by at most 2 s' \
   -- assert_clock control-4
 precondition on=control-4 within=120 note='keepalived is installed, recent enough and not in use' \
   -- keepalived_assert_unused
 precondition on=control-4 within=120 note='Its address is on the interface eth0, and curl is installed' \
   -- keepalived_assert_interface
+precondition on=workstation within=120 note='VRRP advertisements of the other candidates arrive' \
+  -- keepalived_assert_vrrp control-1 control-4
 precondition on=control-4 within=60 note='HAProxy is recent enough, and the port is free' \
   -- balancer_assert_possible
 precondition on=workstation within=60 every=5 note='The cluster has no node of this name' \
@@ -20,18 +27,22 @@ precondition on=control-4 within=60 note='kubelet, kubeadm and the container run
   -- kubeadm_assert_can_be_node
 precondition on=control-4 within=60 note='The host name of the API resolves to the virtual IP' \
   -- assert_resolves api.shop.example 10.40.0.100
-precondition on=control-4 within=60 note='kubeadm has the cluster'\''s release, the ports are free, and all files that the API server needs exist' \
+precondition on=control-4 within=120 note='The preflight checks of `kubeadm join` pass' \
+  -- kubeadm_assert_preflight
+precondition on=workstation within=120 note='Its kubelet will have the flags of that on control-2' \
+  -- kubelet_assert_like control-2 control-4 controlPlane
+precondition on=control-4 within=60 note='kubeadm has the cluster'\''s release, the ports are free, and the machine has no certificates of another one' \
   -- control_plane_assert_possible
 precondition on=control-4 within=60 note='/etc/fstab is valid, and the file system for the data of etcd is mounted again after a reboot' \
   -- control_plane_assert_mounts
 precondition on=control-4 within=120 note='The machine has no etcd data, its etcd ports are free, and it reaches every control plane' \
   -- stacked_assert_possible control-1,control-2,control-3
 precondition on=control-1 within=60 note='No firewall blocks connections from control-1 to the etcd ports of control-4' \
-  -- stacked_assert_not_filtered control-4
+  -- network_assert_open control-4 2379 2380
 precondition on=control-2 within=60 note='No firewall blocks connections from control-2 to the etcd ports of control-4' \
-  -- stacked_assert_not_filtered control-4
+  -- network_assert_open control-4 2379 2380
 precondition on=control-3 within=60 note='No firewall blocks connections from control-3 to the etcd ports of control-4' \
-  -- stacked_assert_not_filtered control-4
+  -- network_assert_open control-4 2379 2380
 
 run on=workstation within=120 note='Copy hosts to control-4' \
   -- install_file hosts control-4 /etc/hosts.replank root:root 0644

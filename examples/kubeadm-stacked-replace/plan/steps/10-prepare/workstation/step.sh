@@ -6,12 +6,25 @@ step 10-prepare/workstation
 title 'Check the plan, the machines and the cluster'
 setting PLAN_API_SERVER https://10.40.0.12:6443
 
+check on=control-2 within=120 every=5 note='All etcd members are healthy and hold the same data, and their release can change members safely' \
+  -- stacked_check_etcd control-1,control-2,control-3 ''
+check on=workstation within=900 note='Every drain can end, and nothing depends on a machine that leaves' \
+  -- workloads_check
+check on=control-1 within=120 note='No certificate expires within 30 days' \
+  -- check_certificates
+check on=control-2 within=120 note='No certificate expires within 30 days' \
+  -- check_certificates
+check on=control-3 within=120 note='No certificate expires within 30 days' \
+  -- check_certificates
+
 precondition on=workstation within=120 note='The files of the plan are unchanged since it was compiled' \
   -- workstation_assert_plan_unchanged
 precondition on=workstation within=60 note='This release of kubectl supports the options that the plan uses' \
   -- workstation_assert_kubectl
-precondition on=workstation within=1800 note='ssh and sudo work on every machine, and each has the address from the spec' \
-  -- workstation_assert_machines
+precondition on=workstation within=1800 note='ssh and sudo work on every machine, and each has its address and the programs that the plan runs' \
+  -- workstation_assert_programs
+precondition on=workstation within=60 every=5 note='The workstation has a kubeconfig, and the API responds' \
+  -- workstation_assert_api
 precondition on=workstation within=60 every=5 note='The nodes of the cluster are those in the spec, and all are Ready' \
   -- workstation_assert_nodes
 precondition on=workstation within=60 every=5 note='The cluster'\''s configuration is the one in the spec' \
@@ -24,10 +37,12 @@ precondition on=workstation within=60 note='The control plane of control-2 runs 
   -- control_plane_assert_flags control-2
 precondition on=workstation within=60 note='The control plane of control-3 runs with the flags of the spec, and no others' \
   -- control_plane_assert_flags control-3
+precondition on=control-2 within=120 note='The spec describes the patches of control-2' \
+  -- kubeadm_assert_recipe_is_known
 precondition on=workstation within=60 every=5 note='cluster-info directs new nodes to https://api.shop.example:8443' \
   -- kubeadm_assert_cluster_info https://api.shop.example:8443
-precondition on=workstation within=1800 note='No kubeconfig of the workstation, of kube-proxy or of a node names a control plane that will be removed' \
-  -- kubeadm_assert_no_clients control-1
+precondition on=workstation within=1800 note='Neither the workstation, kube-proxy nor a node reaches the API through a control plane that will be removed' \
+  -- kubeadm_assert_no_clients control-1 control-1
 precondition on=control-1 within=60 note='etcd on control-1 runs with the data directory and the flags of the cluster'\''s configuration' \
   -- stacked_assert_member_flags
 precondition on=control-2 within=60 note='etcd on control-2 runs with the data directory and the flags of the cluster'\''s configuration' \

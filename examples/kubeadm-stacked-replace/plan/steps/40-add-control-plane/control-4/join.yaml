@@ -11,6 +11,9 @@ nodeRegistration:
   taints:
   - key: node-role.kubernetes.io/control-plane
     effect: NoSchedule
+  kubeletExtraArgs:
+  - name: node-ip
+    value: 10.40.0.14
 controlPlane:
   localAPIEndpoint:
     advertiseAddress: 10.40.0.14

@@ -34,6 +34,8 @@ verify on=workstation within=300 every=2 note='The node has registered, and is R
   -- node_wait_ready control-4
 verify on=workstation within=240 every=60 note='A test pod starts on the node and gets a pod IP; it is deleted again' \
   -- node_assert_pod_starts control-4
+verify on=workstation within=120 every=5 note='The API server reaches its kubelet' \
+  -- node_assert_kubelet_reached control-4
 
 rollback on=workstation within=1800 note='Drain the node, remove its member from etcd, reset the machine, and delete the Node object' \
   -- stacked_undo_join control-4 control-2 control-1,control-2,control-3

@@ -16,9 +16,13 @@ precondition on=workstation within=60 every=5 note='The other nodes have room fo
   -- node_assert_capacity control-1 control-1
 precondition on=workstation within=60 every=5 note='No local PersistentVolume is bound to the node' \
   -- node_assert_no_volumes control-1
+precondition on=workstation within=1800 note='No remaining node reaches the API through control-1' \
+  -- kubeadm_assert_unused control-1 control-1 control-1
 
 run on=workstation within=300 every=5 note='Cordon the nodes that will be removed' \
   -- node_cordon control-1
+run on=workstation within=1900 every=5 note='No workload and no replicated storage is worse than before the first removal' \
+  -- workloads_wait_no_worse
 run on=workstation within=120 every=5 note='Record how many Ready pods the workloads on the node have' \
   -- node_save_workloads control-1
 run on=workstation within=960 note='Drain the node' \
@@ -48,6 +52,8 @@ verify on=workstation within=60 every=5 note='The Node object is gone and does n
   -- node_assert_stays_absent control-1
 verify on=workstation within=120 every=5 note='The endpoints of the `kubernetes` Service are exactly the running API servers' \
   -- api_assert_endpoints 10.40.0.12 10.40.0.13 10.40.0.14
+verify on=workstation within=180 every=5 note='Every kubelet still renews its Lease' \
+  -- node_assert_all_report
 }
 # shellcheck source=/dev/null
 source "$(dirname "$0")/../../../lib/load.sh" || ! echo 'expected the plan around this file; elsewhere, use: bash step.sh standalone > FILE' >&2

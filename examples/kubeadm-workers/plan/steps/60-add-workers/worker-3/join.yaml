@@ -9,3 +9,6 @@ discovery:
 nodeRegistration:
   name: worker-3
   taints: []
+  kubeletExtraArgs:
+  - name: node-ip
+    value: 10.40.0.23

@@ -20,6 +20,8 @@ verify on=workstation within=300 every=2 note='The node has registered, and is R
   -- node_wait_ready worker-3
 verify on=workstation within=240 every=60 note='A test pod starts on the node and gets a pod IP; it is deleted again' \
   -- node_assert_pod_starts worker-3
+verify on=workstation within=120 every=5 note='The API server reaches its kubelet' \
+  -- node_assert_kubelet_reached worker-3
 
 rollback on=worker-3 within=300 note='Reset the machine' \
   -- kubeadm_undo_join

@@ -19,6 +19,8 @@ precondition on=worker-1 within=60 note='The machine runs no part of the control
 
 run on=workstation within=300 every=5 note='Cordon the nodes that will be removed' \
   -- node_cordon worker-1
+run on=workstation within=1900 every=5 note='No workload and no replicated storage is worse than before the first removal' \
+  -- workloads_wait_no_worse
 run on=workstation within=120 every=5 note='Record how many Ready pods the workloads on the node have' \
   -- node_save_workloads worker-1
 run on=workstation within=960 note='Drain the node' \

@@ -38,6 +38,8 @@ run on=master-5 within=120 every=5 note='Point the kubeconfigs on master-5 at it
   -- kubespray_use_own_api_server https://10.8.0.15:6443 https://10.8.0.11:6443 https://10.8.0.12:6443 https://10.8.0.13:6443 https://10.8.0.14:6443
 run on=workstation within=60 note='Record which pods are Pending before the first removal' \
   -- kubespray_save_pending_pods
+run on=workstation within=1900 every=5 note='No workload and no replicated storage is worse than before the first removal' \
+  -- workloads_wait_no_worse
 run on=workstation within=120 every=5 note='Record how many Ready pods the workloads on the node have' \
   -- node_save_workloads master-2
 run on=workstation within=960 note='Drain the node' \

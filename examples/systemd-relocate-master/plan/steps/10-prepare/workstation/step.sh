@@ -8,8 +8,8 @@ setting PLAN_API_SERVER http://10.17.33.30:8080
 
 precondition on=workstation within=120 note='The files of the plan are unchanged since it was compiled' \
   -- workstation_assert_plan_unchanged
-precondition on=workstation within=1800 note='ssh and sudo work on every machine, and each has the address from the spec' \
-  -- workstation_assert_machines
+precondition on=workstation within=1800 note='ssh and sudo work on every machine, and each has its address and the programs that the plan runs' \
+  -- workstation_assert_programs
 precondition on=workstation within=60 every=5 note='The nodes of the cluster are those in the spec, and all are Ready' \
   -- workstation_assert_nodes
 precondition on=workstation within=120 note='kubectl has a context, which the plan will point to the new control plane' \

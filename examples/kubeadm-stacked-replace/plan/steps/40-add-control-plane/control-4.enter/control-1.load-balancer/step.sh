@@ -5,6 +5,9 @@ commands() {
 step 40-add-control-plane/control-4.enter/control-1.load-balancer
 title 'Point HAProxy on control-1 to control-1, control-2, control-3, control-4'
 
+check on=workstation within=120 note='HAProxy accepts the configuration of the plan' \
+  -- balancer_check_step_file haproxy.cfg control-1
+
 precondition on=control-1 within=60 every=5 note='The machine reaches all API servers of the new list' \
   -- api_assert_servers_respond control-1,control-2,control-3,control-4
 

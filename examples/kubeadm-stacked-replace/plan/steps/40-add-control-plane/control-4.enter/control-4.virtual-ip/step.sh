@@ -5,6 +5,9 @@ commands() {
 step 40-add-control-plane/control-4.enter/control-4.virtual-ip
 title 'Start keepalived on control-4 with priority 150'
 
+check on=workstation within=120 note='keepalived accepts the configuration of the plan, and SELinux allows its health check' \
+  -- keepalived_check_step_file control-4
+
 precondition on=control-4 within=60 every=5 note='The API responds on this machine' \
   -- api_assert_responds https://127.0.0.1:8443
 

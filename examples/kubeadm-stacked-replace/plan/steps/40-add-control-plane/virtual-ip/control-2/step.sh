@@ -5,6 +5,9 @@ commands() {
 step 40-add-control-plane/virtual-ip/control-2
 title 'Set the priority of keepalived on control-2 to 250'
 
+check on=workstation within=120 note='keepalived accepts the configuration of the plan, and SELinux allows its health check' \
+  -- keepalived_check_step_file control-2
+
 precondition on=control-2 within=60 every=5 note='keepalived runs' \
   -- keepalived_assert_runs
 precondition on=control-2 within=60 every=5 note='The API responds on this machine' \

@@ -1,0 +1,75 @@
+//! What the plan does to the nodes, as the list from which `lib/workloads.sh` predicts the drains.
+
+use std::collections::BTreeSet;
+
+use serde_json::json;
+
+use super::etcd::object;
+use super::workstation;
+use crate::ir::Action;
+use crate::lower::artifact::ArtifactKind;
+use crate::lower::moment::{Moment, row};
+use crate::lower::sheet::Sheet;
+use crate::model::{Machine, MachineName, NodeMetadata};
+
+/// Objects that Kubernetes, k3s or the plan keep current, by namespace and name.
+const UPDATED: [&str; 6] = [
+    "default/kubernetes",
+    "kube-public/cluster-info",
+    "kube-system/coredns",
+    "kube-system/k3s-etcd-snapshots",
+    "kube-system/kube-proxy",
+    "kube-system/kubeadm-config",
+];
+
+/// `given` returns the labels and taints that the distribution gives a node that joins. `updated` are further objects that the plan changes.
+pub fn check(moment: &Moment<'_>, given: impl Fn(&MachineName) -> NodeMetadata, updated: &[String]) -> Sheet {
+    let migration = moment.migration;
+    let mut lines = drains(moment);
+    let leaves = |machine: &&Machine| migration.source.has_role(&machine.name) && !migration.target.has_role(&machine.name);
+    lines.extend(migration.machines.values().filter(leaves).map(|machine| format!("leaves|{}|{}", machine.name, machine.address)));
+    lines.extend(migration.facts().former_endpoint().map(|endpoint| format!("endpoint|{}", endpoint.host)));
+    let context = json!({ "changes_nodes": !lines.is_empty(), "certified": moment.machines(&moment.step.standing.api) });
+    let sheet = Sheet::new("workstation/check-cluster", object(context));
+    if lines.is_empty() {
+        return sheet;
+    }
+    let joins = |machine: &&Machine| {
+        let name = &machine.name;
+        !migration.source.is_node(name) && (migration.becomes_worker(name) || migration.becomes_control_plane(name))
+    };
+    lines.extend(migration.machines.values().filter(joins).map(|machine| joining(machine, &given(&machine.name))));
+    let claims = migration.storage.iter().flat_map(|application| application.volumes.iter().map(move |volume| (application, volume)));
+    lines.extend(claims.map(|(application, volume)| format!("recreated|{}/{}", application.namespace, volume.claim)));
+    lines.extend(UPDATED.into_iter().chain(updated.iter().map(String::as_str)).map(|name| format!("updated|{name}")));
+    sheet.with(workstation::list("node-changes", ArtifactKind::NodeList, &lines))
+}
+
+/// A worker that becomes a control plane `closes` for ordinary pods, and a control plane that becomes a worker `opens`.
+fn drains(moment: &Moment<'_>) -> Vec<String> {
+    let migration = moment.migration;
+    let runs = |name: &MachineName| migration.source.is_node(name) && !migration.is_failed(name);
+    let mut lines = BTreeSet::new();
+    for step in moment.later {
+        match &step.action {
+            Action::RemoveNode { machine, .. } | Action::LeaveCluster { machine, .. } if runs(machine) => {
+                lines.insert(format!("drained|{machine}"));
+            }
+            Action::AddControlPlane { machine, .. } if runs(machine) => {
+                lines.extend([format!("drained|{machine}"), format!("closes|{machine}")])
+            }
+            Action::DemoteControlPlane { machine } => drop(lines.insert(format!("opens|{machine}"))),
+            _ => {}
+        }
+    }
+    lines.into_iter().collect()
+}
+
+fn joining(machine: &Machine, given: &NodeMetadata) -> String {
+    let is_plain = |entry: &&String| !entry.contains(['|', ',', '\n']);
+    let list =
+        |own: &[String], given: &[String]| own.iter().chain(given).filter(is_plain).map(|entry| format!("{entry},")).collect::<String>();
+    let keys: Vec<String> = machine.node.annotations.keys().cloned().collect();
+    let (labels, taints) = (list(&machine.node.labels, &given.labels), list(&machine.node.taints, &given.taints));
+    format!("joins|{}|{}|{labels}|{taints}|{}", machine.name, row(machine), list(&keys, &[]))
+}

@@ -1,0 +1,150 @@
+//! The files that the settings of a role name, and the running node from which a new one gets them.
+
+use std::collections::BTreeSet;
+
+use serde_json::{Value, json};
+
+use super::etcd::object;
+use crate::ir::Phase;
+use crate::lower::moment::Moment;
+use crate::lower::settings::Settings;
+use crate::lower::sheet::Sheet;
+use crate::model::{AbsolutePath, MachineName};
+
+pub const KUBELET_PORT: u16 = 10250;
+
+/// So many workers are searched for one that can serve as a model. Where a whole fleet is replaced, none stays.
+const SEARCHED: usize = 64;
+
+/// `lib/recipe.sh` describes each kind.
+#[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Entry {
+    File(String),
+    Optional(String),
+    Own(String),
+    Directory(String),
+    Mount { inside: String, host: String },
+}
+
+#[derive(Default)]
+pub struct Recipe {
+    pub control_plane: BTreeSet<Entry>,
+    pub worker: BTreeSet<Entry>,
+    /// Files that the installer writes, besides those that the library knows.
+    pub generated: Vec<String>,
+}
+
+/// Flags and settings whose path a program writes to, or creates itself.
+const OUTPUTS: [&str; 6] = ["audit-log-path", "log", "log-file", "write-kubeconfig", "log-outputs", "private-registry"];
+
+/// Flags and settings that name a directory with the data of one machine.
+const DIRECTORIES: [&str; 10] = [
+    "cert-dir",
+    "data-dir",
+    "default-local-storage-path",
+    "etcd-snapshot-dir",
+    "flex-volume-plugin-dir",
+    "log-dir",
+    "pod-manifest-path",
+    "root-dir",
+    "volume-plugin-dir",
+    "wal-dir",
+];
+
+/// Flags of the kubelet whose value is a cgroup.
+const CGROUPS: [&str; 2] = ["cgroup", "cgroups"];
+
+impl Entry {
+    /// For a flag or setting with this value, if that is a path.
+    pub fn of(name: &str, value: &str) -> Option<Self> {
+        let path = plain_path(value).filter(|_| !name.split('-').any(|word| CGROUPS.contains(&word)))?;
+        if OUTPUTS.contains(&name) {
+            let directory =
+                path.rsplit_once('/').map(|(directory, _)| directory).filter(|_| name == "audit-log-path" && !path.starts_with("/dev/"));
+            return directory.and_then(plain_path).map(Self::Directory);
+        }
+        Some(if DIRECTORIES.contains(&name) { Self::Directory(path) } else { Self::File(path) })
+    }
+
+    /// Each kubelet has its own serving certificate.
+    pub fn of_kubelet(name: &str, value: &str) -> Option<Self> {
+        if name.starts_with("tls-") { plain_path(value).map(Self::Own) } else { Self::of(name, value) }
+    }
+
+    /// The path that the plan may create.
+    fn path(&self) -> Option<&str> {
+        match self {
+            Self::File(path) | Self::Optional(path) | Self::Directory(path) | Self::Mount { host: path, .. } => Some(path),
+            Self::Own(_) => None,
+        }
+    }
+
+    fn word(&self) -> String {
+        match self {
+            Self::File(path) => format!("file:{path}"),
+            Self::Optional(path) => format!("optional:{path}"),
+            Self::Own(path) => format!("own:{path}"),
+            Self::Directory(path) => format!("directory:{path}"),
+            Self::Mount { inside, host } => format!("mount:{inside}:{host}"),
+        }
+    }
+}
+
+/// Without a trailing slash. None for other text, and for a path with characters that have a meaning in a shell.
+pub fn plain_path(text: &str) -> Option<String> {
+    AbsolutePath::parse(text.trim_end_matches('/')).ok().map(|path| path.to_string())
+}
+
+impl Recipe {
+    pub fn settings(&self) -> Settings {
+        let words = |entries: &BTreeSet<Entry>| entries.iter().map(Entry::word).collect::<Vec<_>>().join(" ");
+        vec![
+            ("PLAN_RECIPE_CONTROL_PLANE", words(&self.control_plane)),
+            ("PLAN_RECIPE_WORKER", words(&self.worker)),
+            ("PLAN_RECIPE_GENERATED", self.generated.join(" ")),
+        ]
+    }
+
+    /// `recipe` in the surroundings of a step.
+    pub fn value(&self) -> Value {
+        json!({ "control_plane": paths(&self.control_plane) })
+    }
+
+    /// For a machine that becomes a node, or a control plane. A control plane gets its files when it joins.
+    pub fn prepare(&self, moment: &Moment<'_>, machine: &MachineName) -> Sheet {
+        let is_server = moment.migration.becomes_control_plane(machine);
+        let entries = if is_server { &self.control_plane } else { &self.worker };
+        let context = json!({
+            "model": model(moment, machine), "role": if is_server { "control-plane" } else { "worker" },
+            "open_ports": open_ports(moment, machine), "recipe_paths": paths(entries),
+            "can_differ": entries.iter().any(|entry| matches!(entry, Entry::File(_) | Entry::Own(_))),
+            "copies_recipe": !entries.is_empty() && !is_server,
+        });
+        Sheet::new("machine/like-today", object(context))
+    }
+}
+
+fn paths(entries: &BTreeSet<Entry>) -> BTreeSet<&str> {
+    entries.iter().filter_map(Entry::path).collect()
+}
+
+/// A running node of the same role, or else a control plane. In the first phase, the nodes that leave still run.
+fn model(moment: &Moment<'_>, machine: &MachineName) -> Value {
+    let migration = moment.migration;
+    let workers = migration.source.workers.iter().map(|role| &role.value).filter(|_| !migration.becomes_control_plane(machine));
+    let stays = |name: &MachineName| migration.target.is_node(name) && !migration.is_rebuilt(name);
+    let runs = |name: &&MachineName| *name != machine && !migration.is_failed(name) && (moment.step.phase == Phase::Prepare || stays(name));
+    let server = || moment.api().get("machine").cloned().unwrap_or_default();
+    workers.take(SEARCHED).find(runs).map_or_else(server, |name| moment.machine(name))
+}
+
+fn open_ports(moment: &Moment<'_>, machine: &MachineName) -> BTreeSet<u16> {
+    let (migration, etcd) = (moment.migration, &moment.migration.cluster.etcd);
+    let ports = [
+        (migration.becomes_control_plane(machine), migration.facts().api_port),
+        (migration.is_balancer(&migration.target, machine), migration.cluster.endpoint_port()),
+        (migration.becomes_etcd_member(machine), etcd.client_port),
+        (migration.becomes_etcd_member(machine), etcd.peer_port),
+    ];
+    ports.into_iter().filter_map(|(is_used, port)| is_used.then_some(port.get())).chain([KUBELET_PORT]).collect()
+}

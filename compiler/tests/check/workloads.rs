@@ -1,0 +1,149 @@
+//! The findings about workloads, from records as `workloads_objects` prints them. The scenario `kubeadm-hardened` has a real API server.
+
+use std::fs;
+
+use super::names;
+use crate::library::Shell;
+
+const NODES: &str = "drained|old
+leaves|old|10.0.0.1
+Node||old|kubernetes.io/os=linux,kubernetes.io/hostname=old,disk=fast,zone=a,|||4|8Gi|gpu:NoSchedule,node.kubernetes.io/unschedulable:NoSchedule,|team/owner,node.alpha.kubernetes.io/ttl,
+Node||master|kubernetes.io/os=linux,kubernetes.io/hostname=master,zone=b,|||4|8Gi|node-role.kubernetes.io/control-plane:NoSchedule,|
+Node||new|kubernetes.io/hostname=new,|new||2|4194304Ki||";
+
+/// A pod of a Deployment on `old`; the fields replace those from its selector on.
+fn pod(name: &str, edits: &[(usize, &str)]) -> String {
+    let line = format!("Pod|shop|{name}-5d-x|app={name},||old|Running|ReplicaSet {name}-5d |||0 0,|");
+    let mut fields: Vec<&str> = line.split('|').collect();
+    edits.iter().for_each(|(number, text)| fields[number - 1] = text);
+    fields.join("|")
+}
+
+fn found(check: &str, records: &[String]) -> Vec<String> {
+    names(
+        &Shell::new("")
+            .run_with(&format!("RECORDS=$1; workloads_check_{check}"), &[&format!("{NODES}\n{}", records.join("\n"))])
+            .says(0, &[])
+            .out,
+    )
+}
+
+#[test]
+fn drains_that_cannot_end_are_found_and_others_are_not() {
+    let budget = |name: &str, selector: &str, allowed| format!("PodDisruptionBudget|shop|{name}||{selector}|{allowed}|1");
+    let records = [
+        pod("bare", &[(8, "")]),
+        pod("done", &[(8, ""), (7, "Succeeded")]),
+        pod("mirror", &[(8, "Node ")]),
+        pod("single", &[]),
+        pod("twice", &[]),
+        pod("elsewhere", &[(6, "master")]),
+        pod("agent", &[(8, "DaemonSet agent ")]),
+        budget("single", "app=single,", 0),
+        budget("one", "app In other twice,", 1),
+        budget("two", "app NotIn single bare,tier DoesNotExist,", 1),
+        budget("elsewhere", "app=elsewhere,", 0),
+        budget("agent", "app=agent,", 0),
+    ];
+    assert_eq!(found("drains", &records), ["problem bare-pod/shop/bare-5d-x", "problem budget/shop/single", "problem budgets/shop/twice"]);
+}
+
+#[test]
+fn pods_that_fit_on_no_remaining_node_are_found() {
+    let records = [
+        pod("anywhere", &[(5, "kubernetes.io/os=linux,"), (11, "500m 1Gi,250m 512Mi,")]),
+        pod("labelled", &[(5, "disk=fast,")]),
+        pod("named", &[(9, "metadata.name In old,;")]),
+        pod("either", &[(9, "disk Exists,;kubernetes.io/hostname In new,;")]),
+        pod("tainted", &[(5, "zone=b,")]),
+        pod("tolerant", &[(5, "zone=b,"), (10, "node-role.kubernetes.io/control-plane,")]),
+        pod("memory", &[(11, "0 3G,")]),
+        pod("cpu", &[(11, "1500m 0,")]),
+        pod("small", &[(11, "1 2Gi,")]),
+    ];
+    let expected = ["capacity/shop/cpu", "capacity/shop/memory", "pinned/shop/labelled", "pinned/shop/named", "pinned/shop/tainted"];
+    assert_eq!(found("placement", &records), expected.map(|name| format!("problem {name}")));
+}
+
+#[test]
+fn data_on_the_disk_of_a_drained_node_is_found() {
+    let volume = |claim: &str, terms: &str| format!("PersistentVolume||pv-{claim}||{terms}|shop/{claim}|/srv/{claim}");
+    let records = [
+        "recreated|shop/declared".to_owned(),
+        pod("files", &[(12, "hostPath /srv/files,persistentVolumeClaim loose,")]),
+        pod("clock", &[(12, "hostPath /etc/localtime,emptyDir cache,")]),
+        pod("db", &[(8, "StatefulSet db "), (12, "emptyDir data,")]),
+        volume("bound", "kubernetes.io/hostname In old,;"),
+        volume("declared", "kubernetes.io/hostname In old,;"),
+        volume("stays", "kubernetes.io/hostname In master,;"),
+        volume("zonal", "zone In a,;"),
+        volume("loose", ""),
+    ];
+    let expected = ["note empty-dir/shop/db", "note host-path/shop/files", "note host-path/shop/loose", "problem local-volume/shop/bound"];
+    assert_eq!(found("data", &records), expected);
+}
+
+#[test]
+fn webhooks_and_shared_services_on_one_drained_node_are_found() {
+    let service = |name: &str, kind: &str| format!("Service|shop|{name}||app={name},|{kind}");
+    let mut records: Vec<String> = ["policy", "certs", "lenient", "ingress", "spread", "plain"].map(|name| pod(name, &[])).into();
+    records.push(pod("spread", &[(6, "master")]));
+    records.extend(["policy", "certs", "lenient", "ingress", "plain"].map(|name| service(name, "ClusterIP")));
+    records.push(service("spread", "LoadBalancer"));
+    records
+        .push("ValidatingWebhookConfiguration||all|||Fail shop/policy pods,Fail shop/certs issuers,Ignore shop/lenient pods,".to_owned());
+    assert_eq!(
+        found("single_nodes", &records),
+        ["note single-node/shop/certs", "note single-node/shop/ingress", "problem single-node/shop/policy"]
+    );
+}
+
+#[test]
+fn metadata_that_only_leaving_nodes_have_is_found() {
+    assert_eq!(found("node_metadata", &[]), ["note annotation/team/owner", "note label/disk", "note taint/gpu"]);
+    assert_eq!(found("node_metadata", &["Node||heir|disk=slow,|new||1|1|gpu=yes:NoSchedule,|team/owner,".to_owned()]), [""; 0]);
+}
+
+#[test]
+fn whole_names_and_addresses_in_objects_are_found_without_their_content() {
+    let shell = Shell::new("");
+    fs::create_dir_all(shell.path("steps/phase/step")).unwrap();
+    fs::write(shell.path("steps/phase/step/node-changes"), "leaves|vm-1|10.0.0.1\nleaves|vm-6|fd00::1\nupdated|kube-system/kube-proxy\n")
+        .unwrap();
+    let objects = r#"ConfigMap/a/address {"url":"x\nhttps://10.0.0.1:6443"}
+ConfigMap/a/name {"host":"vm-1.example.org"}
+ConfigMap/a/longer {"a":"10.0.0.11 110.0.0.1 my-vm-1 vm-10 fd00::12"}
+ConfigMap/kube-system/kube-proxy {"a":"10.0.0.1"}
+Endpoints/a/pods [{"ip":"10.0.0.1","targetRef":{}}]
+BGPPeer//reflectors {"nodeSelector":"has(example.org/reflector)"}
+Secret/a/kubeconfig "password https://[fd00::1]:6443""#;
+    let ran = shell.run_with("OBJECTS=$1; references_objects() { echo \"$OBJECTS\"; }; references_check example.org/reflector", &[objects]);
+    let expected = ["note reference/bgppeer/reflectors", "note reference/configmap/a/name"].into_iter();
+    let expected: Vec<&str> = expected.chain(["problem reference/configmap/a/address", "problem reference/secret/a/kubeconfig"]).collect();
+    assert_eq!(names(&ran.says(0, &[]).out), expected);
+    assert!(!ran.out.contains("password"));
+}
+
+#[test]
+fn a_removal_waits_for_what_was_better_before_the_first() {
+    let shell = Shell::new("PLAN_ACCEPTED_FINDINGS=''\nwait_until() { \"${@:3}\"; }\nkube() { if [ \"$1\" = get ]; then cat state; fi; }");
+    let run = |state: &str| {
+        fs::write(shell.path("state"), state).unwrap();
+        shell.run("workloads_wait_no_worse")
+    };
+    run("Deployment/a/web 2 2 -\nDeployment/a/broken 1 0 -\nVolume/l/data 0 0 healthy\nCephCluster/r/ceph 0 0 HEALTH_WARN\n").says(0, &[]);
+    run("Deployment/a/web 3 3 -\nDeployment/a/broken 1 0 -\nDeployment/a/new 1 0 -\nCephCluster/r/ceph 0 0 HEALTH_WARN\n").says(0, &[]);
+    let ran = run("Deployment/a/web 2 1 -\nVolume/l/data 0 0 degraded\nCephCluster/r/ceph 0 0 HEALTH_ERR\n");
+    let expected = ["cephcluster/r/ceph", "deployment/a/web", "volume/l/data"].map(|name| format!("problem degraded/{name}"));
+    assert_eq!(names(&ran.says(97, &["1 of 2 pods ready", "as healthy as before the first removal"]).out), expected);
+}
+
+#[test]
+fn an_accepted_name_covers_whole_parts_only_and_notes_do_not_fail() {
+    let shell = Shell::new("PLAN_ACCEPTED_FINDINGS='budget/shop pinned/a/b'");
+    let ran = shell.run("finding problem budget/shop/web x; finding problem pinned/a/b x; finding note label/a x");
+    assert_eq!((ran.status, ran.err.as_str()), (0, "note: label/a: x\n"));
+    let ran = shell.run("finding problem budget/shopping/web x; echo goes on");
+    assert_eq!((ran.status, ran.out.as_str()), (97, "goes on\n"));
+    shell.run("seq -f 'problem budget/a/%g x' 40 | report_findings").says(97, &["problem: budget: 10 more of this kind"]);
+}
