@@ -46,3 +46,15 @@ fn a_certificate_covers_only_its_names_and_addresses() {
     let hosts = ["api.example", "other.example", "192.0.2.1", "192.0.2.10", "2001:db8::1", "2001:db8::2"];
     assert_eq!(Shell::new("").run_with(&format!("{create}\n{check}"), &hosts).out, "api.example\n192.0.2.1\n2001:db8::1\n");
 }
+
+#[test]
+fn a_server_is_marked_as_down_in_nginx_by_address_and_by_name() {
+    let shell = Shell::new("PLAN_API_PORT=6443\nservice_runs() { true; }\nnginx_check() { true; }\nbalancer_reload() { true; }");
+    shell.program("nginx", "echo \"# configuration file $PWD/api.conf:\"");
+    let text = |mark| {
+        format!("server 127.0.0.2:6443{mark} weight=2;\nserver b.example:6443{mark};\nserver 127.0.0.22:6443;\nserver 127x0.0.2:6443;\n")
+    };
+    std::fs::write(shell.path("api.conf"), text("")).unwrap();
+    assert_eq!(shell.run("nginx_mark_server b down; nginx_mark_server b down; cat api.conf").out, text(" down"));
+    assert_eq!(shell.run("nginx_mark_server b; cat api.conf").out, text(""));
+}

@@ -105,3 +105,36 @@ fn no_line_of_shell_is_too_long_except_in_hooks() {
         assert_eq!(text.lines().find(|line| line.chars().count() > LONGEST_LINE), None, "{path}");
     }
 }
+
+/// A command that only compiles the program which these words give to sed, awk or grep in single quotes.
+fn compilation(words: &[String], definition: &str) -> Option<Command> {
+    let (name, rest) = words.split_first().filter(|(name, _)| ["sed", "awk", "grep"].contains(&name.as_str()))?;
+    let has = |letter| rest.iter().any(|word| word.starts_with('-') && !word.starts_with("--") && word.contains(letter));
+    let takes_value = |option: &str| option == "-d" || name == "awk" && ["-F", "-v"].contains(&option);
+    let plain = words.windows(2).filter(|pair| !pair[1].starts_with('-') && !takes_value(&pair[0])).enumerate();
+    let parts: Vec<&str> = plain.filter(|(at, pair)| *at == 0 || pair[0] == "-e").map(|(_, pair)| pair[1].as_str()).collect();
+    if parts.is_empty() || !parts.iter().all(|part| definition.contains(&format!("'{part}'"))) {
+        return None;
+    }
+    let (mut command, program) = (Command::new(name), parts.join("\n"));
+    if name == "awk" {
+        command.arg(format!("BEGIN {{ exit }} END {{ exit }}\n{program}"));
+    } else {
+        command.args(has('E').then_some("-E")).args(has('F').then_some("-F")).args(["-e", &program]);
+    }
+    Some(command)
+}
+
+/// shellcheck does not read them, and some run only on real clusters.
+#[test]
+fn every_program_for_sed_awk_and_grep_compiles() {
+    let mut count = 0;
+    for (name, function) in functions() {
+        for mut command in function.simple_commands().iter().filter_map(|words| compilation(words, function.definition)) {
+            let output = command.stdin(std::process::Stdio::null()).output().unwrap();
+            assert_eq!(String::from_utf8_lossy(&output.stderr), "", "{name}: {command:?}");
+            count += 1;
+        }
+    }
+    assert!(count > 200, "{count}");
+}
