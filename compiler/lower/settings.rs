@@ -27,6 +27,7 @@ pub fn of(moment: &Moment<'_>) -> IndexMap<String, String> {
         ("PLAN_API_PORT", facts.api_port.to_string()),
         ("PLAN_API_REFUSES_ANONYMOUS", flag(facts.health_check_certificate.is_some())),
         ("PLAN_API_UNIT", String::new()),
+        ("PLAN_CERTIFICATES", "/etc/kubernetes/pki".to_owned()),
         ("PLAN_ACCEPTED_FINDINGS", migration.accepted_findings.keys().cloned().collect::<Vec<_>>().join(" ")),
         ("PLAN_FAILED_MACHINES", failed.collect::<Vec<_>>().join(" ")),
         ("PLAN_KUBECTL_IS_OLD", flag(!facts.takes_a_kubectl_of_today)),

@@ -14,7 +14,7 @@ pub struct Facts<'a> {
     /// How API servers are spoken to: `http` or `https`.
     pub api_scheme: &'static str,
     /// Where API servers answer anonymous requests for their health with 401: a client certificate on every server, without `.crt` and `.key`.
-    pub health_check_certificate: Option<&'static str>,
+    pub health_check_certificate: Option<&'a str>,
     /// Whether a control plane is a node of the cluster as well.
     pub control_planes_are_nodes: bool,
     /// Whether the workstation's kubectl may be of any release of the last years, and not of the cluster's own age.

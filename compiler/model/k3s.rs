@@ -33,9 +33,29 @@ pub struct K3s {
     pub agent_config: ConfigKeys,
     /// Those of one machine, by its name. They stand in place of those of its role.
     pub machine_config: IndexMap<MachineName, ConfigKeys>,
+    pub data_dirs: DataDirs,
+    /// Without `.crt` and `.key`.
+    pub admin_certificate: String,
     pub load_balancer: Option<K3sLoadBalancer>,
     /// Whoever installs servers; none where the plan does it itself.
     pub ocboot: Option<Ocboot>,
+}
+
+/// `data-dir` of each role.
+#[derive(Debug, Clone)]
+pub struct DataDirs {
+    pub server: AbsolutePath,
+    pub agent: AbsolutePath,
+}
+
+impl DataDirs {
+    pub const DEFAULT: &str = "/var/lib/rancher/k3s";
+    /// The directories that k3s creates there.
+    pub const PARTS: [&str; 3] = ["agent", "data", "server"];
+
+    pub fn of(&self, is_server: bool) -> &AbsolutePath {
+        if is_server { &self.server } else { &self.agent }
+    }
 }
 
 /// An address in front of all API servers that the plan does not manage.
@@ -50,8 +70,8 @@ impl K3s {
         Facts {
             api_port: self.https_listen_port,
             api_scheme: "https",
-            // `anonymous-auth=false` (k3s, pkg/daemons/control/server.go; the file: deps/deps.go there).
-            health_check_certificate: Some("/var/lib/rancher/k3s/server/tls/client-admin"),
+            // `anonymous-auth=false` (k3s, pkg/daemons/control/server.go).
+            health_check_certificate: Some(&self.admin_certificate),
             control_planes_are_nodes: true,
             takes_a_kubectl_of_today: true,
             one_api_server_writes: false,

@@ -35,7 +35,7 @@ pub use endpoint::{Endpoint, EndpointChange};
 pub use etcd_process::{EtcdProcess, StaticPod};
 pub use expression::Expression;
 pub use facts::{EtcdRestarts, Facts, PodsOnControlPlanes, RoleTravel, WorkerAccess};
-pub use k3s::{ConfigKeys, Datastore, K3s, K3sLoadBalancer, K3sVersion, Runtime};
+pub use k3s::{ConfigKeys, DataDirs, Datastore, K3s, K3sLoadBalancer, K3sVersion, Runtime};
 pub use kubeadm::{Calico, Front, JoinSettings, KubeVip, Kubeadm, Monitoring};
 pub use kubean::{
     Around, CountsMembers, EtcdDeployment, HookScope, Image, Import, ImportTool, KubeVersion, KubeVersionForm, Kubean, LoadBalancer,

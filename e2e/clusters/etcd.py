@@ -15,7 +15,7 @@ def install_programs(machine: Machine) -> None:
 
 
 def issue_certificates(authority: Machine, machines: Sequence[Machine]) -> None:
-    """One certificate for each machine, for clients and peers alike. The key of the CA stays on `authority`."""
+    """One certificate for each machine, for clients and peers alike. The key of the CA stays on `authority`, in etcd-ca."""
     key = "-newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -days 365"
     authority.run(f"mkdir -p etcd-ca; cd etcd-ca; openssl req -x509 {key} -subj /CN=etcd-ca -keyout ca.key -out ca.crt")
     for machine in machines:

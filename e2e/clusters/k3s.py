@@ -59,15 +59,15 @@ def install(machine: Machine, version: Release, variables: str, arguments: str) 
     machine.run(f"INSTALL_K3S_SKIP_DOWNLOAD=true {variables} sh -s - {arguments}", stdin=version.install_script.read_bytes())
 
 
-def _wait_until_ready(server: Machine, node: Machine) -> None:
+def wait_until_ready(server: Machine, node: Machine) -> None:
     eventually(lambda: server.run(f"k3s kubectl wait --for=condition=Ready node/{node.name} --timeout=10s"))
 
 
-def _finish(first: Machine, url: str, token: str, etcdctl_options: str) -> Cluster:
+def finish(first: Machine, url: str, token: str, etcdctl_options: str, tls: str = TLS) -> Cluster:
     lab = first.lab
     lab.workstation.write("/root/.kube/config", re.sub(r"https://127\.0\.0\.1:\d+", url, first.run("cat /etc/rancher/k3s/k3s.yaml")), "0600")
     deploy_workload(lab)
-    return Cluster(lab, etcdctl_options, [token, *key_lines(first.run(f"cat {TLS}/server-ca.key"))], ["k3s kubectl"])
+    return Cluster(lab, etcdctl_options, [token, *key_lines(first.run(f"cat {tls}/server-ca.key"))], ["k3s kubectl"])
 
 
 def embedded(version: Release, servers: Sequence[Machine], agents: Sequence[Machine], client_of: Machine) -> Cluster:
@@ -76,11 +76,11 @@ def embedded(version: Release, servers: Sequence[Machine], agents: Sequence[Mach
     flags, url = " ".join(f"--disable {name}" for name in DISABLED), f"https://{first.address}:6443"
     for server in servers:
         install(server, version, f"K3S_TOKEN={token}", f"server {'--cluster-init' if server is first else f'--server {url}'} {flags}")
-        _wait_until_ready(first, server)
+        wait_until_ready(first, server)
     for agent in agents:
         install(agent, version, f"K3S_URL={url} K3S_TOKEN={token}", "")
-        _wait_until_ready(first, agent)
-    return _finish(first, f"https://{client_of.address}:6443", token, EMBEDDED_ETCDCTL)
+        wait_until_ready(first, agent)
+    return finish(first, f"https://{client_of.address}:6443", token, EMBEDDED_ETCDCTL)
 
 
 def external(version: Release, datastore: Etcd, flags: str, url: str) -> Cluster:
@@ -89,5 +89,5 @@ def external(version: Release, datastore: Etcd, flags: str, url: str) -> Cluster
     for server in servers:
         disabled = " ".join(f"--disable {name}" for name in DISABLED)
         install(server, version, f"K3S_TOKEN={token} K3S_DATASTORE_ENDPOINT={','.join(datastore.client_urls)}", f"server {disabled} {flags}")
-        _wait_until_ready(servers[0], server)
-    return _finish(servers[0], url, token, datastore.etcdctl_options)
+        wait_until_ready(servers[0], server)
+    return finish(servers[0], url, token, datastore.etcdctl_options)

@@ -60,10 +60,11 @@ def hardened(lab: Lab, release: Release) -> Cluster:
     return cluster
 
 
-def external(lab: Lab, release: Release, spare: Sequence[Machine]) -> Cluster:
-    """Three control planes behind nginx and keepalived, each with an etcd under systemd with TLS, and one worker. `spare` get certificates too."""
+def external(lab: Lab, release: Release) -> Cluster:
+    """Three control planes behind nginx and keepalived, each with an etcd under systemd with TLS, and one worker. control-2 has the CA key."""
     *servers, worker = boot(lab, release, "control-1", "control-2", "control-3", "worker-1")
-    etcd.issue_certificates(lab.workstation, [*servers, *spare])
+    etcd.issue_certificates(lab.workstation, servers)
+    servers[1].write(f"{etcd.PKI}/ca.key", lab.workstation.run("cat etcd-ca/ca.key"), "0600")
     datastore = etcd.Etcd({server.name: server for server in servers}, has_tls=True)
     datastore.start()
     # nginx has no health check, so it lists the other API servers only when they run.

@@ -112,11 +112,11 @@ def old_release(lab: Lab) -> Figures:
 
 
 def external_etcd(lab: Lab) -> Figures:
-    """A control plane and its etcd member, which has TLS, are replaced behind nginx. The API servers that stay are restarted."""
+    """A control plane and its etcd member, which has TLS, are replaced behind nginx. The plan issues the new certificate."""
     # kubeadm 1.34.3 refuses an external etcd before 3.5.24, and Debian's is older.
     version = release(RECENT)
     add_control_plane_machines(lab, version, "nginx", "control-4")
-    migration = Migration(kubeadm.external(lab, version, [lab["control-4"]]))
+    migration = Migration(kubeadm.external(lab, version))
     spec = described(own_spec("kubeadm-external-etcd"), lab, version)
     migration.compile(spec).carry_out()
     return migration.check_end(spec, removed=["control-1"])

@@ -3,7 +3,7 @@
 
 # k3s_secret_settings: on a server. Prints them as a drop-in for config.yaml.
 k3s_secret_settings() {
-  unit_exists k3s || return 0
+  unit_exists "$(k3s_unit)" || return 0
   k3s_running_settings k3s | awk -F = '
     $1 ~ /^(agent-token|etcd-s3-(access-key|secret-key|session-token))$/ { found[$1] = substr($0, length($1) + 2) }
     END { for (key in found) { gsub(/\047/, "\047\047", found[key]); print key ": \047" found[key] "\047" } }' | sort
@@ -26,9 +26,9 @@ k3s_print_token() {
   password=$(sed -n 's/^agent-token=//p' <<< "$settings" | tail -n 1) file=$(sed -n 's/^agent-token-file=//p' <<< "$settings" | tail -n 1)
   if [ -n "$file" ]; then password=$(cat "$file"); fi
   case $password in
-    '') cat /var/lib/rancher/k3s/server/token ;;
+    '') cat "$PLAN_K3S_DATA_DIR/server/token" ;;
     K10*::*) echo "$password" ;;
-    *) echo "$(sed -n 's/^\(K10[0-9a-f]*\)::.*/\1::node:/p' /var/lib/rancher/k3s/server/token)$password" ;;
+    *) echo "$(sed -n 's/^\(K10[0-9a-f]*\)::.*/\1::node:/p' "$PLAN_K3S_DATA_DIR/server/token")$password" ;;
   esac
 }
 
@@ -45,7 +45,7 @@ k3s_assert_kernel_defaults() {
 # k3s_check_etcd_with_input ARGUMENT...: runs etcd_check with the programs in the archive on standard input, and deletes them again.
 k3s_check_etcd_with_input() {
   local status=0 PLAN_ETCD_BIN
-  PLAN_ETCD_BIN=$(mktemp -d /var/lib/rancher/k3s/replank.XXXXXX)
+  PLAN_ETCD_BIN=$(mktemp -d "$PLAN_K3S_DATA_DIR/replank.XXXXXX")
   { tar -C "$PLAN_ETCD_BIN" -xf - && etcd_check "$@"; } <&0 &
   wait "$!" || status=97
   rm -rf -- "$PLAN_ETCD_BIN"

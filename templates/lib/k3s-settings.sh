@@ -5,7 +5,7 @@
 
 # k3s_unit_settings UNIT variables|arguments: splits words as systemd does. `--key=value`, `--key value` and `--key` all become `key=value`.
 k3s_unit_settings() {
-  systemctl cat "$1" | awk -v want="$2" '
+  systemctl cat "$(k3s_unit "$1")" | awk -v want="$2" '
     function split_words(text,   i, c, quote, word, begun) {
       n = 0
       for (i = 1; i <= length(text); i++) {
@@ -43,11 +43,21 @@ k3s_unit_settings() {
     END { read_line(held); printf "%s", found }'
 }
 
+# k3s_environment_files UNIT: those that the install script names, and others that the unit names.
+k3s_environment_files() {
+  local unit
+  unit=$(k3s_unit "$1")
+  {
+    printf '%s\n' "/etc/default/$unit" "/etc/sysconfig/$unit" "/etc/systemd/system/$unit.service.env"
+    systemctl cat "$unit" | sed -n "s/%N/$unit/g; s/%n/$unit.service/g; s/^EnvironmentFile=-\?//p"
+  } | awk '!seen[$0]++'
+}
+
 # k3s_variables UNIT: the install script replaces its own environment file, and drops variables that are not for k3s.
 k3s_variables() {
   local file
   k3s_unit_settings "$1" variables
-  for file in "/etc/default/$1" "/etc/sysconfig/$1" "/etc/systemd/system/$1.service.env"; do
+  for file in $(k3s_environment_files "$1"); do
     if [ -e "$file" ]; then
       awk -v own="${file#*.service.}" '
         { sub(/^[ \t]+/, ""); sub(/[ \t\r]+$/, "") }
@@ -142,7 +152,7 @@ k3s_canonical() {
       if (key == "tls-san" && (value == address || value == name || value ~ /^(localhost|127[.]0[.]0[.]1|::1)$/)) return
       if (key == "advertise-address" && value == address && !("node-external-ip" in all)) return
       if (key == "https-listen-port" && value == 6443) return
-      if (key == "data-dir" && value ~ /^\/var\/lib\/rancher\/k3s\/?$/) return
+      if (key == "data-dir") { sub(/\/+$/, "", value); if (value == "/var/lib/rancher/k3s") return }
       if (key == "disable-selinux" && value == "true") return
       if (key == "no-flannel" && value == "true") { key = "flannel-backend"; value = "none" }
       if (value == "" || value == "false" && key != "tls-san-security" || value == "true" && key == "tls-san-security") return
@@ -154,7 +164,7 @@ k3s_canonical() {
     }
     # In serverConfig or agentConfig, such a key would give the value to all machines of the role.
     function own() {
-      if (key ~ /^(data-dir|with-node-id|container-runtime-endpoint|disable-(apiserver|agent|etcd))$/) return " (no plan supports this setting)"
+      if (key ~ /^(with-node-id|container-runtime-endpoint|disable-(apiserver|agent|etcd))$/) return " (no plan supports this setting)"
       if (key == "node-ip" && !index(all[key], address)) return " (its `address` in the spec is " address ")"
       if (key !~ /^(bind-address|advertise-address|node-(ip|external-ip|internal-dns|external-dns))$/) return ""
       return " (if only this machine has it: `machineConfig`, under " name ")"
@@ -213,11 +223,14 @@ k3s_running_settings() {
   k3s_unit_settings "$1" arguments
 }
 
-# k3s_assert_unit UNIT
-k3s_assert_unit() {
-  local others
-  others=$(existing_paths /etc/systemd/system/k3s*.service)
-  unit_exists "$1" || fail "the unit $1.service" "${others:-none}" 'plans need k3s as its install script sets it up: run that with the same options first'
+# k3s_running_setting UNIT KEY
+k3s_running_setting() { k3s_running_settings "$1" | sed -n "s/^\($2\)=//p" | tail -n 1; }
+
+# k3s_assert_config_is_replaceable UNIT: a unit with another name keeps its variables.
+k3s_assert_config_is_replaceable() {
+  if [ "$(k3s_unit "$1")" != "$1" ] && grep -q '^K3S_CONFIG_FILE=' <<< "$(k3s_variables "$1")"; then
+    fail 'k3s to read /etc/rancher/k3s/config.yaml, which the plan writes' 'K3S_CONFIG_FILE in its unit' 'move the file there, and remove the variable'
+  fi
 }
 
 # k3s_compare_settings UNIT [leaves|joins]: standard input is the file k3s-settings. Of a node that leaves, its own settings do not count; with `joins`,
@@ -232,6 +245,7 @@ k3s_compare_settings() {
   running=$(k3s_canonical "${2:-}" <<< "$settings")
   k3s_assert_join_address "$(sed -n 's/^\(server\|s\)=//p' <<< "$settings" | tail -n 1)" "$(sed -n "s/^$role-joins //p" <<< "$expected")" "$advice"
   if [ "${2:-}" = joins ]; then return; fi
+  if [ -z "${2:-}" ]; then k3s_assert_config_is_replaceable "$1"; fi
   if [ "$1" = k3s ] && grep -qx 'datastore external' <<< "$expected"; then
     k3s_assert_external_etcd "$(sed -n 's/^datastore-endpoint=//p' <<< "$settings" | tail -n 1)"
   fi
@@ -239,7 +253,7 @@ k3s_compare_settings() {
     $1 == "machine" && $2 == name { sub(/^[^ ]* [^ ]* /, ""); print; sub(/=.*/, ""); replaced[$0] = 1; next }
     $1 == role { sub(/^[^ ]* /, ""); key = $0; sub(/=.*/, "", key); if (!(key in replaced)) print }' <<< "$expected" | k3s_canonical "${2:-}")
   if [ "$1" = k3s ]; then running+=$'\n'$(grep '^tls-san=' <<< "$planned" || true); fi
-  assert_same_settings "k3s on $THIS_HOST" "${role}Config" "$running" "$planned" "$file"{,.d/*} "/etc/systemd/system/$1.service"{,.env,.d/*}
+  assert_same_settings "k3s on $THIS_HOST" "${role}Config" "$running" "$planned" "$file"{,.d/*} "$(k3s_unit_file "$1")"{,.env,.d/*}
 }
 
 # k3s_assert_settings NAME UNIT [leaves|joins]: on the workstation.

@@ -1,5 +1,5 @@
 # shellcheck shell=bash
-# Installs, restarts and removes k3s. UNIT is `k3s` on a server, and `k3s-agent` on an agent.
+# Installs, restarts and backs up k3s. UNIT is `k3s` on a server, and `k3s-agent` on an agent.
 
 # k3s_assert_cluster_version: on the workstation.
 k3s_assert_cluster_version() {
@@ -29,61 +29,12 @@ k3s_assert_media() {
 # k3s_assert_absent
 k3s_assert_absent() {
   local found
-  found=$(existing_paths /etc/systemd/system/k3s*.service /usr/local/bin/k3s*-uninstall.sh /var/lib/rancher/k3s/server/{db,token,tls} \
-    /etc/rancher/k3s/config.yaml.d/* /etc/kubernetes/manifests/*)
+  found=$(existing_paths /etc/systemd/system/k3s*.service /usr/local/bin/k3s*-uninstall.sh "$PLAN_K3S_DATA_DIR"/server/{db,token,tls} \
+    /etc/rancher/k3s/config.yaml.d/* /etc/kubernetes/manifests/*; k3s_units | awk '$3 !~ /^\/etc\/systemd\/system\/k3s/ { print $3 }')
   [ -z "$found" ] || soft fail 'no older Kubernetes installation' "$found"
   [ ! -e /etc/rancher/k3s/config.yaml ] || made_by_plan /etc/rancher/k3s/config.yaml ||
     fail 'no /etc/rancher/k3s/config.yaml, which the plan writes' 'one' 'copy its settings into the spec, and remove the file'
 }
-
-# k3s_assert_disks_remount: k3s-killall.sh from before August 2024 unmounts disks with the data of k3s (k3s, install.sh).
-k3s_assert_disks_remount() {
-  local device disk
-  grep -qsE '^ *do_unmount.*(/var/lib/rancher/k3s|K3S_DATA_DIR)' /usr/local/bin/k3s-killall.sh || return 0
-  while read -r device disk _; do
-    if [[ $device != /dev/* || $disk/ != /var/lib/rancher/k3s/* ]]; then continue; fi
-    [ -e "/etc/systemd/system/$(systemd-escape -p --suffix=mount "$disk")" ] || awk -v disk="$disk" '$2 == disk { found = 1 } END { exit !found }' /etc/fstab ||
-      fail "a line in /etc/fstab for $disk, which k3s-killall.sh unmounts" 'none'
-  done < /proc/self/mounts
-}
-
-# k3s_assert_killall_is_safe: k3s-killall.sh stops every unit called k3s*, and removes the network of every container that uses CNI.
-k3s_assert_killall_is_safe() {
-  local unit others
-  for unit in /etc/systemd/system/k3s*.service; do
-    case ${unit##*/} in k3s.service | k3s-agent.service | 'k3s*.service') continue ;; esac
-    if systemctl is-active --quiet "${unit##*/}"; then fail 'no other unit that k3s-killall.sh would stop' "${unit##*/}" 'stop or rename it'; fi
-  done
-  others=$(ps -eo args= | awk '/^[^ ]*containerd-shim/ && !/\/run\/k3s\// && !/-namespace moby/')
-  [ -z "$others" ] || fail 'no other containers whose network k3s-killall.sh would remove' "$others" 'stop or move them first'
-  k3s_assert_disks_remount
-  if [[ $PLAN_ETCD_DATA_DIR != */var/lib/rancher/k3s/* && $(readlink -f "$PLAN_ETCD_DATA_DIR" || true) == /var/lib/rancher/k3s/* ]]; then
-    fail 'the data of etcd outside of /var/lib/rancher/k3s, which is deleted' "$PLAN_ETCD_DATA_DIR linked into it" 'move it first'
-  fi
-}
-
-# k3s_remount: otherwise k3s would start without its data, and data that is deleted now would be back after a reboot.
-k3s_remount() {
-  local disk disks
-  disks=$(awk '$2 ~ /^\/var\/lib\/rancher\/k3s(\/|$)/ && $1 !~ /^#/ && $4 !~ /noauto/ { print $2 }' /etc/fstab 2> /dev/null || true)
-  for disk in $disks; do if ! mountpoint -q "$disk"; then mkdir -p "$disk"; mount "$disk"; fi; done
-  for disk in /etc/systemd/system/var-lib-rancher-k3s*.mount; do if [ -e "$disk" ]; then systemctl start "${disk##*/}"; fi; done
-}
-
-# k3s_remove_docker_containers
-k3s_remove_docker_containers() { docker ps -aq --filter 'name=^k8s_' | xargs -r docker rm -f > /dev/null; }
-
-# k3s_stop UNIT: also stops its containers, which outlive it. The exit status of k3s-killall.sh is that of its last command, which fails without IPv6.
-k3s_stop() {
-  if unit_exists "$1"; then systemctl disable --now "$1"; fi
-  if systemctl is-active --quiet "$1"; then fail "$1 to be stopped" 'it active'; fi
-  if [ -x /usr/local/bin/k3s-killall.sh ]; then /usr/local/bin/k3s-killall.sh > /dev/null || echo 'k3s-killall.sh ended with an error' >&2; fi
-  k3s_remount
-  if [ -n "$PLAN_K3S_DOCKER" ]; then k3s_remove_docker_containers; fi
-}
-
-# k3s_undo_stop UNIT
-k3s_undo_stop() { k3s_remount; systemctl enable "$1"; systemctl start --no-block "$1"; }
 
 # k3s_node_is_registered NAME: on the workstation.
 k3s_node_is_registered() { node_names | grep -xF "$1" > /dev/null; }
@@ -93,29 +44,6 @@ k3s_restore_cordons() {
   wait_until 180 5 k3s_node_is_registered "$1" || fail "$1 to register its node within 3 minutes" 'no Node object'
   if [ -e "$(record_file cordoned)" ] && ! grep -qxF "$1" "$(record_file cordoned)"; then kube cordon "$1"; fi
   node_uncordon
-}
-
-# k3s_uninstall: removes k3s with its data. A disk of its own stays mounted and is emptied, whatever the script of that release does.
-k3s_uninstall() {
-  local script
-  for script in /usr/local/bin/k3s-uninstall.sh /usr/local/bin/k3s-agent-uninstall.sh; do if [ -x "$script" ]; then "$script"; fi; done
-  k3s_remount
-  if [ -d /var/lib/rancher/k3s ]; then find /var/lib/rancher/k3s/ -xdev -depth -mindepth 1 \( ! -type d -o -empty \) -delete; fi
-}
-
-# k3s_clean_up
-k3s_clean_up() {
-  k3s_uninstall
-  rm -f -- "$PLAN_K3S_TOKEN_FILE"
-  if [ -n "$PLAN_K3S_DOCKER" ]; then k3s_remove_docker_containers; fi
-}
-
-# k3s_remove_leftovers: the older k3s may have used docker, whatever the new one does.
-k3s_remove_leftovers() {
-  if [ -d /etc/rancher ]; then backup_paths etc-rancher.tar.gz /etc/rancher; fi
-  k3s_uninstall
-  if docker info > /dev/null 2>&1; then k3s_remove_docker_containers; fi
-  rm -rf -- /etc/rancher/k3s
 }
 
 # k3s_install_binary PATH
@@ -139,11 +67,11 @@ k3s_assert_selinux_like() {
   [ "$theirs $ours" != 'installed missing' ] || fail "the package k3s-selinux on $2, as on $1" 'none' 'install it, and run this step again'
 }
 
-# k3s_load_images ARCHIVE...: with docker, k3s does not read agent/images.
+# k3s_load_images DATA_DIR ARCHIVE...: with docker, k3s does not read agent/images.
 k3s_load_images() {
   local archive target
-  for archive in "$@"; do
-    target=/var/lib/rancher/k3s/agent/images/${archive##*/}
+  for archive in "${@:2}"; do
+    target=$1/agent/images/${archive##*/}
     if [ -n "$PLAN_K3S_DOCKER" ]; then docker load -i "$archive"; elif [ ! "$archive" -ef "$target" ]; then install -D -m 0644 "$archive" "$target"; fi
   done
 }
@@ -198,14 +126,14 @@ k3s_free_node_name() {
 # k3s_create_skip_files PATH...
 k3s_create_skip_files() {
   local file
-  install -d -m 0700 /var/lib/rancher/k3s/server
+  install -d -m 0700 "$PLAN_K3S_DATA_DIR/server"
   for file in "$@"; do install -D -m 0600 /dev/null "$file"; done
 }
 
 # k3s_copy_skip_files SERVER NAME: on the workstation. Without them, the new server would deploy the disabled components.
 k3s_copy_skip_files() {
   local found files
-  found=$(on_machine "$1" find /var/lib/rancher/k3s/server -maxdepth 3 -path '*/manifests/*.skip')
+  found=$(on_machine "$1" find "$PLAN_K3S_DATA_DIR/server" -maxdepth 3 -path '*/manifests/*.skip')
   [ -n "$found" ] || return 0
   mapfile -t files <<< "$found"
   on_machine "$2" k3s_create_skip_files "${files[@]}"
@@ -214,7 +142,7 @@ k3s_copy_skip_files() {
 # k3s_accept_token UNIT: a token may have the hash of the CA before its password. A server with another password does not start.
 k3s_accept_token() {
   local file new=$PLAN_K3S_TOKEN_FILE.new
-  for file in "$PLAN_K3S_TOKEN_FILE" /var/lib/rancher/k3s/server/token; do
+  for file in "$PLAN_K3S_TOKEN_FILE" "$PLAN_K3S_DATA_DIR/server/token"; do
     if [ "$1" = k3s ] && [ -s "$file" ] && [ "$(sed 's/.*://' "$file")" != "$(sed 's/.*://' "$new")" ]; then
       rm -f "$new"
       fail "the token of the cluster in $file" 'another one' 'this server would not start'
@@ -241,7 +169,7 @@ k3s_send_token() {
 }
 
 # k3s_assert_no_etcd_data: with it, k3s neither joins nor uses its datastore endpoint.
-k3s_assert_no_etcd_data() { [ ! -e /var/lib/rancher/k3s/server/db/etcd ] || fail 'no /var/lib/rancher/k3s/server/db/etcd' 'data of an older cluster'; }
+k3s_assert_no_etcd_data() { [ ! -e "$PLAN_K3S_DATA_DIR/server/db/etcd" ] || fail "no $PLAN_K3S_DATA_DIR/server/db/etcd" 'data of an older cluster'; }
 
 # k3s_assert_datastore MEMBERS
 k3s_assert_datastore() {
@@ -251,25 +179,20 @@ k3s_assert_datastore() {
   k3s_assert_no_etcd_data
 }
 
-# k3s_write_unit: runs the install script, which starts nothing. It would write every K3S_* variable of its environment into the unit.
-k3s_write_unit() {
-  assert_files "$PLAN_K3S_TOKEN_FILE"
-  env -i PATH="$PATH" HOME=/root sh -c "set -a; . /etc/rancher/k3s/install.env; set +a; exec sh $PLAN_K3S_INSTALL_SCRIPT"
-  systemctl daemon-reload
-}
-
 # k3s_server_is_ready
 k3s_server_is_ready() { [ "$(/usr/local/bin/k3s kubectl --request-timeout=5s get --raw=/readyz 2> /dev/null || true)" = ok ]; }
 
 # k3s_wait UNIT SECONDS
 k3s_wait() {
-  if [ "$1" != k3s ]; then unit_wait_active "$1" "$2"; return; fi
-  wait_until "$2" 2 k3s_server_is_ready || unit_fail k3s "a ready API server within $2 s" "the unit $(systemctl is-active k3s || true)"
+  local unit
+  unit=$(k3s_unit "$1")
+  if [ "$1" != k3s ]; then unit_wait_active "$unit" "$2"; return; fi
+  wait_until "$2" 2 k3s_server_is_ready || unit_fail "$unit" "a ready API server within $2 s" "the unit $(systemctl is-active "$unit" || true)"
 }
 
 # k3s_start UNIT SECONDS
 k3s_start() {
-  k3s_write_unit
+  k3s_write_unit "$1"
   systemctl restart --no-block "$1"
   k3s_wait "$1" "$2"
 }
@@ -287,25 +210,27 @@ k3s_undo_start() {
   rm -f "/etc/systemd/system/$1.service" "/etc/systemd/system/$1.service.env"
   systemctl daemon-reload
   rm -f "/usr/local/bin/$1-uninstall.sh" /usr/local/bin/k3s-killall.sh /etc/rancher/k3s/k3s.yaml
-  if [ "$1" = k3s ]; then rm -rf -- /var/lib/rancher/k3s/server; fi
+  if [ "$1" = k3s ]; then rm -rf -- "$PLAN_K3S_DATA_DIR/server"; fi
   rm -f /etc/rancher/k3s/config.yaml /etc/rancher/k3s/install.env
 }
 
 # k3s_backup_configuration UNIT
-k3s_backup_configuration() { backup_paths tar.gz "/etc/systemd/system/$1.service" "/etc/systemd/system/$1.service.env" /etc/rancher; }
+k3s_backup_configuration() { backup_paths tar.gz "$(k3s_unit_file "$1")"{,.env} /etc/rancher; }
 
-# k3s_reconfigure: files in config.yaml.d would override config.yaml. Their settings were compared with the spec, and are backed up.
+# k3s_reconfigure UNIT: files in config.yaml.d would override config.yaml. Their settings were compared with the spec, and are backed up.
 k3s_reconfigure() {
   if [ -d /etc/rancher/k3s/config.yaml.d ]; then
     find /etc/rancher/k3s/config.yaml.d -maxdepth 1 ! -type d -iregex '.*\.ya?ml' ! -name replank-secrets.yaml -delete
   fi
-  k3s_write_unit
+  k3s_write_unit "$1"
 }
 
-# k3s_restart UNIT [COMMAND...]: the command releases the virtual IP first.
+# k3s_restart UNIT [COMMAND...]: the command gets the name of the unit, and releases the virtual IP first.
 k3s_restart() {
-  "${@:2}"
-  unit_restart "$1"
+  local unit
+  unit=$(k3s_unit "$1")
+  if [ "$#" -gt 1 ]; then "${@:2}" "$unit"; fi
+  unit_restart "$unit"
   k3s_wait "$1" 300
 }
 
@@ -319,17 +244,17 @@ k3s_restore_configuration() {
   mark_restored "$(backup_file tar.gz)"
 }
 
+# k3s_archive: on a server.
+k3s_archive() { recipe_archive "$PLAN_K3S_DATA_DIR"/server/{token,tls,cred} "$(k3s_unit_file k3s)"{,.env} /etc/rancher; }
+
 # k3s_back_up NAME: on the workstation.
-k3s_back_up() {
-  save_output "$(record_directory)/$1.tar.gz" \
-    on_machine "$1" recipe_archive /var/lib/rancher/k3s/server/{token,tls,cred} /etc/systemd/system/k3s.service{,.env} /etc/rancher
-}
+k3s_back_up() { save_output "$(record_directory)/$1.tar.gz" on_machine "$1" k3s_archive; }
 
 # k3s_assert_backup NAME: on the workstation.
 k3s_assert_backup() {
   local name paths
   paths=$(tar -tzf "$(record_directory)/$1.tar.gz")
-  for name in server/token server/tls/ server/cred/ k3s.service; do
+  for name in server/token server/tls/ server/cred/ '[^/]*[.]service'; do
     grep -q "/$name\$" <<< "$paths" || fail "$name in the backup of $1" 'no such path'
   done
 }

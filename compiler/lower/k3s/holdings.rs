@@ -13,9 +13,7 @@ pub struct Machines<'a> {
     pub k3s: &'a K3s,
 }
 
-/// Everything of a server but the programs and the images, which were there before.
-const SERVER: &[&str] = &["/var/lib/rancher/k3s/server", "/etc/rancher/k3s/config.yaml", "/etc/rancher/k3s/k3s.yaml"];
-const AGENT: &[&str] = &["/etc/rancher/k3s/config.yaml", "/var/lib/rancher/k3s/agent"];
+const CONFIG: &str = "/etc/rancher/k3s/config.yaml";
 /// An administrator's, which an agent has no use for.
 const KUBECONFIG: &str = "/etc/rancher/k3s/k3s.yaml";
 
@@ -24,16 +22,16 @@ impl Holdings for Machines<'_> {
         let etcd = &self.migration.cluster.etcd;
         match (role, self.k3s.datastore) {
             (Role::EtcdMember, Datastore::External) => shared::etcd_member(etcd, machine),
-            (Role::EtcdMember, Datastore::Embedded) => vec![Item::unit(SERVER_SERVICE), Item::path("/var/lib/rancher/k3s/server/db")],
+            (Role::EtcdMember, Datastore::Embedded) => vec![Item::unit(SERVER_SERVICE), self.database()],
             (Role::ControlPlane, datastore) => {
-                let own = SERVER.iter().copied().map(Item::path).chain([Item::unit(SERVER_SERVICE)]);
+                let own = self.server_files().into_iter().chain([Item::unit(SERVER_SERVICE)]);
                 let files = match datastore {
                     Datastore::External => shared::etcd_client(&etcd.tls, machine),
                     Datastore::Embedded => Vec::new(),
                 };
                 own.chain(files).collect()
             }
-            (Role::Node, _) => AGENT.iter().copied().map(Item::path).chain([Item::unit(self.service(machine))]).collect(),
+            (Role::Node, _) => self.agent_files(machine).into_iter().chain([Item::unit(self.service(machine))]).collect(),
             (Role::VirtualIp, _) if self.k3s.ocboot.is_some() => vec![Item::unit(SERVER_SERVICE), Item::path(keepalived_pod::MANIFEST)],
             (Role::VirtualIp, _) => shared::candidate(&self.migration.cluster),
             (Role::LoadBalancer, _) => shared::load_balancer(self.migration.cluster.balancer.as_ref()),
@@ -56,18 +54,20 @@ impl Machines<'_> {
             Action::RemoveNode { machine, .. } | Action::LeaveCluster { machine, .. } => {
                 let data = match self.k3s.datastore {
                     Datastore::External => None,
-                    Datastore::Embedded => Some(Item::path("/var/lib/rancher/k3s/server/db")),
+                    Datastore::Embedded => Some(self.database()),
                 };
                 removal(machine, Part::Run, "stopping k3s", JOINED, scripts::killall().into_iter().chain(data).collect())
             }
             Action::PrepareMachine { machine } => {
-                let k3s =
-                    self.loses_leftovers(machine).then(|| removal(machine, Part::Run, "removing its older k3s", &[], scripts::uninstall()));
+                let k3s = self
+                    .loses_leftovers(machine)
+                    .then(|| removal(machine, Part::Run, "removing its older k3s", &[], scripts::uninstall(&self.k3s.data_dirs)));
                 let etcd = (self.k3s.datastore == Datastore::External).then(|| shared::older_member(self.migration, machine));
                 k3s.into_iter().chain(etcd).flatten().collect()
             }
             Action::CleanUp { machine } => {
-                let items = [scripts::uninstall(), vec![Item::unit("etcd")], shared::candidate(&self.migration.cluster)].concat();
+                let items = [scripts::uninstall(&self.k3s.data_dirs), vec![Item::unit("etcd")], shared::candidate(&self.migration.cluster)]
+                    .concat();
                 removal(machine, Part::Run, "cleaning up", &[], items)
             }
             Action::ReinstallMachine { machine, .. } => removal(machine, Part::Run, "reinstalling it", &[], vec![Item::path("/")]),
@@ -110,6 +110,19 @@ impl Machines<'_> {
         })
     }
 
+    fn database(&self) -> Item {
+        Item::path(format!("{}/server/db", self.k3s.data_dirs.server))
+    }
+
+    /// Everything of a server but the programs and the images, which were there before.
+    fn server_files(&self) -> Vec<Item> {
+        vec![Item::path(format!("{}/server", self.k3s.data_dirs.server)), Item::path(CONFIG), Item::path(KUBECONFIG)]
+    }
+
+    fn agent_files(&self, machine: &MachineName) -> Vec<Item> {
+        vec![Item::path(CONFIG), Item::path(format!("{}/agent", self.k3s.data_dirs.of(self.is_server(machine))))]
+    }
+
     /// A server is never an agent, at neither end.
     fn is_server(&self, machine: &MachineName) -> bool {
         self.migration.source.is_control_plane(machine) || self.migration.becomes_control_plane(machine)
@@ -120,9 +133,9 @@ impl Machines<'_> {
     }
 
     fn installed(&self, machine: &MachineName) -> Vec<Item> {
-        let files = if self.is_server(machine) { SERVER } else { AGENT };
+        let files = if self.is_server(machine) { self.server_files() } else { self.agent_files(machine) };
         let pod = self.k3s.ocboot.as_ref().map(|_| Item::path(keepalived_pod::MANIFEST));
-        files.iter().copied().chain([KUBECONFIG]).map(Item::path).chain(pod).chain(scripts::killall()).collect()
+        files.into_iter().chain([Item::path(KUBECONFIG)]).chain(pod).chain(scripts::killall()).collect()
     }
 
     fn loses_leftovers(&self, machine: &MachineName) -> bool {

@@ -32,9 +32,6 @@ use crate::model::{ConfigKeys, Datastore, JoinAddress, K3s, MachineName, Runtime
 const SERVER_SERVICE: &str = "k3s";
 const AGENT_SERVICE: &str = "k3s-agent";
 
-/// Where k3s keeps the token that every server was started with.
-const SERVER_TOKEN: &str = "/var/lib/rancher/k3s/server/token";
-
 /// One step. `None` for what an installer does, and for what k3s has no part for.
 pub fn lower(moment: &Moment<'_>, k3s: &K3s) -> Option<Sheet> {
     let by_ocboot = || k3s.ocboot.as_ref().and_then(|ocboot| ocboot::lower(moment, k3s, ocboot));
@@ -123,7 +120,11 @@ fn prepare_machine(moment: &Moment<'_>, k3s: &K3s, machine: &MachineName) -> She
         context.insert("registries".into(), json!(registries));
         context.insert("protects_kernel".into(), json!(recipe::is_on(&config_of(moment, k3s, machine), "protect-kernel-defaults")));
         context.insert("own_files".into(), json!(recipe::own_files(k3s, machine)));
-        Sheet::new("k3s/prepare-machine", context).join(recipe::of(k3s).prepare(moment, machine))
+        context.insert("data_dir".into(), json!(k3s.data_dirs.of(migration.becomes_control_plane(machine))));
+        let sheet = Sheet::new("k3s/prepare-machine", context).join(recipe::of(k3s).prepare(moment, machine));
+        let becomes_member = migration.target.is_etcd_member(machine) && !migration.source.is_etcd_member(machine);
+        let is_client = k3s.datastore == Datastore::External && migration.becomes_control_plane(machine) && !becomes_member;
+        if is_client { sheet.join(shared::etcd::prepare_client(moment, machine)) } else { sheet }
     } else {
         Sheet::default()
     }
@@ -250,7 +251,8 @@ pub fn surroundings(k3s: &K3s) -> Map<String, Value> {
         "binary": k3s.binary, "install_script": k3s.install_script, "images": k3s.images,
         "token_file": token_file,
         "token_variable": match &k3s.token { SecretReference::File(_) => None, SecretReference::Environment(name) => Some(name.as_str()) },
-        "server_token": SERVER_TOKEN,
+        "server_token": format!("{}/server/token", k3s.data_dirs.server),
+        "data_dir": k3s.data_dirs.server, "agent_data_dir": k3s.data_dirs.agent,
     });
     [("k3s".to_owned(), value), ("recipe".to_owned(), recipe::of(k3s).value())].into_iter().collect()
 }
@@ -259,6 +261,8 @@ pub fn surroundings(k3s: &K3s) -> Map<String, Value> {
 pub fn settings(k3s: &K3s) -> Settings {
     let own = vec![
         ("PLAN_API_UNIT", SERVER_SERVICE.to_owned()),
+        ("PLAN_CERTIFICATES", format!("{}/server/tls", k3s.data_dirs.server)),
+        ("PLAN_K3S_DATA_DIR", k3s.data_dirs.server.to_string()),
         ("PLAN_K3S_VERSION", k3s.version.value.to_string()),
         ("PLAN_K3S_INSTALL_SCRIPT", k3s.install_script.to_string()),
         ("PLAN_K3S_TOKEN_FILE", node::token_file(k3s).to_string()),

@@ -4,22 +4,35 @@ use std::collections::BTreeSet;
 
 use serde_json::Value;
 
+use super::{AGENT_SERVICE, SERVER_SERVICE};
 use crate::lower::shared::recipe::{Entry, Recipe};
-use crate::model::{ConfigKeys, K3s, MachineName, NodeMetadata};
+use crate::model::{AbsolutePath, ConfigKeys, DataDirs, K3s, MachineName, NodeMetadata};
 
-/// k3s applies the files in the first, and configures containerd from the others (docs.k3s.io/installation/packaged-components, /advanced).
-const OF_SERVERS: &str = "/var/lib/rancher/k3s/server/manifests";
-const OF_NODES: [&str; 2] =
-    ["/var/lib/rancher/k3s/agent/etc/containerd/config.toml.tmpl", "/var/lib/rancher/k3s/agent/etc/containerd/config-v3.toml.tmpl"];
+/// In the data directory. k3s configures containerd from these, and applies the files in `server/manifests` (docs.k3s.io/advanced,
+/// /installation/packaged-components).
+const TEMPLATES: [&str; 2] = ["agent/etc/containerd/config.toml.tmpl", "agent/etc/containerd/config-v3.toml.tmpl"];
+
+/// What a server writes itself, in `server` (k3s, `manifests/` and pkg/daemons/control/deps).
+const GENERATED: &str = "tls cred manifests/ccm.yaml manifests/coredns.yaml manifests/local-storage.yaml manifests/metrics-server \
+                         manifests/rolebindings.yaml manifests/runtimes.yaml manifests/traefik.yaml";
+
+/// What every node writes itself, in `agent` (k3s, pkg/agent/config/config.go).
+const OF_THE_KUBELET: &str = "client-ca.crt server-ca.crt client-kubelet.crt client-kubelet.key serving-kubelet.crt serving-kubelet.key";
 
 pub fn of(k3s: &K3s) -> Recipe {
-    let optional = |path: &str| Entry::Optional(path.to_owned());
-    let of_role = |config| entries(config).into_iter().chain(OF_NODES.map(optional));
-    Recipe {
-        control_plane: of_role(&k3s.server_config).chain([optional(OF_SERVERS)]).collect(),
-        worker: of_role(&k3s.agent_config).collect(),
-        generated: Vec::new(),
-    }
+    let DataDirs { server, agent } = &k3s.data_dirs;
+    // The unit of the install script reads a proxy from the last two.
+    let of_role = |config, directory: &AbsolutePath, unit: &str| {
+        let optional = TEMPLATES.map(|path| format!("{directory}/{path}")).into_iter();
+        let optional = optional.chain(["default", "sysconfig"].map(|place| format!("/etc/{place}/{unit}")));
+        entries(config).into_iter().chain(optional.map(Entry::Optional)).collect::<BTreeSet<_>>()
+    };
+    let mut control_plane = of_role(&k3s.server_config, server, SERVER_SERVICE);
+    control_plane.insert(Entry::Optional(format!("{server}/server/manifests")));
+    let of_nodes =
+        [server, agent].into_iter().flat_map(|directory| OF_THE_KUBELET.split(' ').map(move |name| format!("{directory}/agent/{name}")));
+    let generated: BTreeSet<String> = GENERATED.split(' ').map(|path| format!("{server}/server/{path}")).chain(of_nodes).collect();
+    Recipe { control_plane, worker: of_role(&k3s.agent_config, agent, AGENT_SERVICE), generated: generated.into_iter().collect() }
 }
 
 /// The files that only the settings of this machine name. No other node has them.

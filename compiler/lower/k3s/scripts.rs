@@ -4,6 +4,7 @@
 //! Listed is what any of them takes. Does not know who calls them.
 
 use crate::lower::removal::Item;
+use crate::model::DataDirs;
 
 /// `k3s-killall.sh`: every unit of k3s, its containers and mounts. Scripts until 2024-08 also unmount /var/lib/rancher/k3s where that is a disk of
 /// its own; nothing on it is deleted.
@@ -13,8 +14,10 @@ pub fn killall() -> Vec<Item> {
     units.into_iter().chain(paths).collect()
 }
 
-/// `k3s-uninstall.sh` and `k3s-agent-uninstall.sh`.
-pub fn uninstall() -> Vec<Item> {
+/// `k3s-uninstall.sh` and `k3s-agent-uninstall.sh`, and what `k3s_delete_data` takes from another data directory.
+pub fn uninstall(data: &DataDirs) -> Vec<Item> {
     let paths = ["/etc/rancher/k3s", "/run/flannel", "/var/lib/rancher/k3s", "/var/lib/kubelet", "/usr/local/bin/k3s"].map(Item::path);
-    killall().into_iter().chain(paths).collect()
+    let others = [&data.server, &data.agent].into_iter().filter(|directory| directory.as_str() != DataDirs::DEFAULT);
+    let others = others.flat_map(|directory| DataDirs::PARTS.map(|part| Item::path(format!("{directory}/{part}"))));
+    killall().into_iter().chain(paths).chain(others).collect()
 }

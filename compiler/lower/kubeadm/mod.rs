@@ -268,7 +268,7 @@ pub fn surroundings(moment: &Moment<'_>, kubeadm: &Kubeadm) -> Map<String, Value
         "configuration": CONFIGURATION,
         "certificates": files::directory(kubeadm),
         "files": {
-            "towards_etcd": files::towards_etcd(kubeadm),
+            "not_copied": files::towards_etcd(kubeadm).into_iter().filter(|path| shared::recipe::plain_path(path).is_none()).collect::<Vec<_>>(),
         },
         "labels": kubeadm.labels(), "taints": kubeadm.taints(),
         "patches": kubeadm.join.patches,
@@ -293,6 +293,7 @@ fn is_part_of_an_image_name(text: &str) -> bool {
 pub fn settings(moment: &Moment<'_>, kubeadm: &Kubeadm) -> Settings {
     let etcd = &moment.migration.cluster.etcd;
     let mut settings = vec![
+        ("PLAN_CERTIFICATES", files::directory(kubeadm).to_owned()),
         ("PLAN_KUBEADM_VERSION", kubeadm.version.value.to_string()),
         ("PLAN_KUBEADM_CLUSTER_NAME", kubeadm.configuration.get("clusterName").and_then(Value::as_str).unwrap_or("kubernetes").to_owned()),
         ("PLAN_KUBEADM_ENDPOINT", moment.join_url(&moment.migration.target.join_address.value)),

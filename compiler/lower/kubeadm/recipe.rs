@@ -19,6 +19,8 @@ pub fn of(kubeadm: &Kubeadm, etcd: &EtcdSettings) -> Recipe {
     generated.extend(kubeadm.is_stacked.then(|| files::of_a_stacked_member(kubeadm)).into_iter().flatten());
     let mut control_plane: BTreeSet<Entry> =
         PARTS.into_iter().flat_map(|part| of_component(kubeadm, part)).chain(of_kubelet(true)).collect();
+    // A machine that is an etcd member too may have its own.
+    control_plane.extend(files::towards_etcd(kubeadm).into_iter().filter_map(plain_path).map(Entry::Optional));
     control_plane.retain(|entry| !matches!(entry, Entry::File(path) if generated.contains(path)));
     generated.retain(|_| !control_plane.is_empty());
     Recipe { control_plane, worker: of_kubelet(false), generated }

@@ -90,7 +90,18 @@ fn words(moment: &Moment<'_>, [of_v3, of_v2]: [&'static str; 2]) -> &'static str
 pub fn prepare(moment: &Moment<'_>, machine: &MachineName) -> Sheet {
     let mut context = Map::new();
     context.insert("joiner".into(), moment.member(machine));
-    Sheet::new("etcd/prepare", context)
+    certificates(moment, machine, "member").join(Sheet::new("etcd/prepare", context))
+}
+
+/// What a machine needs whose API server uses its own client certificate.
+pub fn prepare_client(moment: &Moment<'_>, machine: &MachineName) -> Sheet {
+    certificates(moment, machine, "client")
+}
+
+fn certificates(moment: &Moment<'_>, machine: &MachineName, kind: &str) -> Sheet {
+    let files = moment.migration.cluster.etcd.tls.files_of(machine.as_str());
+    let paths = files.map(|files| vec![files.ca, files.certificate, files.key, files.client_certificate, files.client_key]);
+    Sheet::new("etcd/certificates", object(json!({ "certificate_kind": kind, "certificate_files": paths.unwrap_or_default() })))
 }
 
 /// What runs a member whose list names these members, itself among them: the only place that decides between a unit and a pod.

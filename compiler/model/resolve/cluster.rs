@@ -40,7 +40,9 @@ pub(super) fn resolve(context: &mut Context<'_>, machines: &Machines) -> Option<
     }
     let etcd = match &distribution {
         Some(Distribution::Kubeadm(kubeadm)) if kubeadm.moves_members() => kubeadm_stacked::etcd(context, kubeadm),
-        Some(distribution) if embedded::is_embedded(distribution) => embedded::etcd(context),
+        Some(distribution @ Distribution::K3s(k3s)) if embedded::is_embedded(distribution) => {
+            embedded::etcd(context, &k3s.data_dirs.server)
+        }
         None if kubeadm_stacked::is_written(context) => None,
         Some(_) | None => etcd(context, written.etcd.as_ref(), machines),
     };

@@ -32,9 +32,9 @@ pub(super) fn is_written(context: &Context<'_>) -> bool {
 }
 
 /// The etcd that every server of k3s runs (k3s v1.22 to v1.34, `pkg/etcd`): ports, directories and certificates are fixed.
-pub(super) fn etcd(context: &mut Context<'_>) -> Option<EtcdSettings> {
+pub(super) fn etcd(context: &mut Context<'_>, data_dir: &AbsolutePath) -> Option<EtcdSettings> {
     refuse_settings(context, "k3s sets up its embedded etcd", "set flags of the embedded etcd in `serverConfig`, under `etcd-arg`");
-    let file = |name: &str| MachinePath::parse(&format!("/var/lib/rancher/k3s/server/tls/etcd/{name}")).ok();
+    let file = |name: &str| MachinePath::parse(&format!("{data_dir}/server/tls/etcd/{name}")).ok();
     let tls = EtcdTls::Files(TlsFiles {
         ca: file("server-ca.crt")?,
         certificate: file("server-client.crt")?,
@@ -42,7 +42,7 @@ pub(super) fn etcd(context: &mut Context<'_>) -> Option<EtcdSettings> {
         client_certificate: file("client.crt")?,
         client_key: file("client.key")?,
     });
-    settings(context, AbsolutePath::parse("/var/lib/rancher/k3s/server/db/etcd").ok()?, tls, &spec::Etcd::default().binary_directory.0)
+    settings(context, AbsolutePath::parse(&format!("{data_dir}/server/db/etcd")).ok()?, tls, &spec::Etcd::default().binary_directory.0)
 }
 
 pub(super) fn refuse_settings(context: &mut Context<'_>, who: &str, instead: &str) {

@@ -8,7 +8,7 @@ use super::cluster::secret;
 use super::context::{Context, Machines};
 use super::{k3s_config, k3s_version, ocboot};
 use crate::diag::{Code, Diagnostic};
-use crate::model::{AbsolutePath, Datastore, HostName, K3s, K3sLoadBalancer, K3sVersion, Port, Runtime};
+use crate::model::{AbsolutePath, DataDirs, Datastore, HostName, K3s, K3sLoadBalancer, K3sVersion, Port, Runtime};
 use crate::source::Located;
 use crate::spec::v1alpha1 as spec;
 
@@ -36,8 +36,14 @@ pub(super) fn resolve(context: &mut Context<'_>, written: &spec::K3s, machines: 
         Some(written) => Some(ocboot::resolve(context, written, machines)?),
         None => None,
     };
+    let [server, agent] = [("serverConfig", &written.server_config), ("agentConfig", &written.agent_config)]
+        .map(|(field, keys)| data_dir(context, field, keys));
+    let data_dirs = DataDirs { server: server?, agent: agent? };
     let place = context.place(&format!("{K3S}/version"));
     Some(K3s {
+        // k3s, pkg/daemons/control/deps/deps.go.
+        admin_certificate: format!("{}/server/tls/client-admin", data_dirs.server),
+        data_dirs,
         version: Located::new(version?, place),
         datastore: match written.datastore {
             spec::Datastore::External => Datastore::External,
@@ -58,6 +64,12 @@ pub(super) fn resolve(context: &mut Context<'_>, written: &spec::K3s, machines: 
         load_balancer,
         ocboot,
     })
+}
+
+fn data_dir(context: &mut Context<'_>, field: &str, keys: &spec::ConfigKeys) -> Option<AbsolutePath> {
+    let written = keys.get("data-dir").map(|value| value.as_str().map_or_else(|| value.to_string(), str::to_owned));
+    let path = written.as_deref().unwrap_or(DataDirs::DEFAULT);
+    context.parse(&format!("{K3S}/{field}/data-dir"), path.strip_suffix('/').unwrap_or(path), AbsolutePath::parse)
 }
 
 /// In front of the servers: the address of one of them ends with that one.

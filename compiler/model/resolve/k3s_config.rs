@@ -191,6 +191,11 @@ fn check_alone(context: &mut Context<'_>, keys: &Keys<'_>) {
             );
             context.find(diagnostic.help_copy("move it to", "serverConfig:"));
         }
+        if key == "data-dir" {
+            let diagnostic =
+                Diagnostic::at(Code::M207, &context.key(&pointer), "expected one `data-dir` for each role, found one for a machine");
+            context.find(diagnostic.help_copy("move it to", if keys.is_agent { "agentConfig:" } else { "serverConfig:" }));
+        }
         if let Some(machine) = keys.machine.filter(|_| key == "node-ip" || (key == "bind-address" && !keys.is_agent)) {
             k3s_addresses::check(context, machine, key, value, &pointer);
         }

@@ -214,7 +214,7 @@ pub(super) fn instead(key: &str) -> Option<&'static str> {
         }
         "https-listen-port" => "set `cluster.distribution.k3s.httpsListenPort`",
         "docker" | "container-runtime-endpoint" => "set `cluster.distribution.k3s.runtime`",
-        "config" | "data-dir" | "with-node-id" => "remove it: the plan relies on k3s's default",
+        "config" | "with-node-id" => "remove it: the plan relies on k3s's default",
         "vpn-auth" => "use `vpn-auth-file`: the value of `vpn-auth` holds a secret",
         "agent-token" | "etcd-s3-access-key" | "etcd-s3-secret-key" | "etcd-s3-session-token" => {
             "remove it: the value is a secret, which the plan copies from a running server"

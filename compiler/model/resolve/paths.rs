@@ -5,7 +5,7 @@
 use super::context::{Context, Machines};
 use super::topology::Roles;
 use crate::diag::{Code, Diagnostic};
-use crate::model::{Datastore, EtcdProcess, EtcdSettings, EtcdTls, K3s, Leftovers, Machine, Runtime};
+use crate::model::{DataDirs, Datastore, EtcdProcess, EtcdSettings, EtcdTls, K3s, Leftovers, Machine, Runtime};
 
 const ETCD: &str = "/spec/cluster/etcd";
 const MEDIA: &str = "/spec/cluster/distribution/k3s/media";
@@ -13,20 +13,19 @@ const MEDIA: &str = "/spec/cluster/distribution/k3s/media";
 /// What `ProtectHome` and `PrivateTmp` hide from a unit.
 const HIDDEN: &[&str] = &["/home", "/root", "/run/user", "/tmp", "/var/tmp"];
 
-/// Where k3s keeps its data.
-const DATA: &str = "/var/lib/rancher/k3s";
-
 /// What goes away with a k3s that is removed.
-const REMOVED: &[&str] = &[DATA, "/etc/rancher/k3s", "/run/k3s", "/usr/local/bin/k3s"];
+const REMOVED: &[&str] = &[DataDirs::DEFAULT, "/etc/rancher/k3s", "/run/k3s", "/usr/local/bin/k3s"];
 
 /// A path of the spec, and where it stands.
 type Written<'a> = (String, &'a str);
 
 pub(super) fn check(context: &mut Context<'_>, k3s: &K3s, etcd: &EtcdSettings, machines: &Machines, source: &Roles, target: &Roles) {
+    let deleted = deleted_data(&k3s.data_dirs);
+    let removed: Vec<&str> = REMOVED.iter().copied().chain(deleted.iter().map(String::as_str)).collect();
     match k3s.datastore {
         Datastore::External => {
             check_hidden(context, etcd);
-            check_data(context, etcd);
+            check_data(context, etcd, &deleted);
         }
         // Where etcd's files lie is k3s's business, and not written in the spec.
         Datastore::Embedded => {}
@@ -35,13 +34,13 @@ pub(super) fn check(context: &mut Context<'_>, k3s: &K3s, etcd: &EtcdSettings, m
     let helps = helpers(context);
     let is_cleaned = |machine: &&Machine| is_cleaned(machine, source, target) || helps.contains(&machine.name.as_str());
     let cleaned: Vec<&Machine> = machines.values().filter(|machine| machine.leftovers == Leftovers::Remove).filter(is_cleaned).collect();
-    check_removed(context, &media(k3s), cleaned.first().copied());
+    check_removed(context, &media(k3s), &removed, cleaned.first().copied());
     let uses_certificates = |machine: &&&Machine| {
         let lists = [&target.control_plane, &source.etcd, &target.etcd];
         lists.into_iter().flatten().any(|role| role.value == machine.name)
     };
     if k3s.datastore == Datastore::External {
-        check_removed(context, &certificates(etcd), cleaned.iter().find(uses_certificates).copied());
+        check_removed(context, &certificates(etcd), &removed, cleaned.iter().find(uses_certificates).copied());
     }
 }
 
@@ -77,7 +76,7 @@ fn certificates(etcd: &EtcdSettings) -> Vec<Written<'_>> {
 }
 
 /// The directory of the list in which the path lies.
-fn above(path: &str, directories: &[&'static str]) -> Option<&'static str> {
+fn above<'d>(path: &str, directories: &[&'d str]) -> Option<&'d str> {
     let holds = |directory: &&&str| path.strip_prefix(**directory).is_some_and(|rest| rest.is_empty() || rest.starts_with('/'));
     directories.iter().find(holds).copied()
 }
@@ -102,13 +101,19 @@ pub(super) fn check_hidden(context: &mut Context<'_>, etcd: &EtcdSettings) {
     }
 }
 
-fn check_data(context: &mut Context<'_>, etcd: &EtcdSettings) {
-    // Whoever removes etcd deletes its directory, and k3s with it where that lies below.
-    let holds_k3s = DATA.strip_prefix(etcd.data_dir.as_str().trim_end_matches('/')).is_some_and(|rest| rest.starts_with('/'));
-    let label = match above(etcd.data_dir.as_str(), &[DATA]) {
-        Some(directory) => outside(directory, etcd.data_dir.as_str()),
-        None if holds_k3s => format!("expected a directory that does not contain {DATA}, found `{}`", etcd.data_dir),
-        None => return,
+/// The directories with data that are deleted with k3s. Of another `data-dir`, only its own.
+fn deleted_data(data: &DataDirs) -> Vec<String> {
+    let others = [&data.server, &data.agent].into_iter().filter(|directory| directory.as_str() != DataDirs::DEFAULT);
+    let parts = others.flat_map(|directory| DataDirs::PARTS.map(|part| format!("{directory}/{part}")));
+    std::iter::once(DataDirs::DEFAULT.to_owned()).chain(parts).collect()
+}
+
+fn check_data(context: &mut Context<'_>, etcd: &EtcdSettings, deleted: &[String]) {
+    let (own, deleted) = (etcd.data_dir.as_str().trim_end_matches('/'), deleted.iter().map(String::as_str).collect::<Vec<_>>());
+    let label = match (above(own, &deleted), deleted.iter().find(|path| above(path, &[own]).is_some())) {
+        (Some(directory), _) => outside(directory, etcd.data_dir.as_str()),
+        (None, Some(directory)) => format!("expected a directory that does not contain {directory}, found `{}`", etcd.data_dir),
+        (None, None) => return,
     };
     let place = context.place(&format!("{ETCD}/dataDir"));
     let diagnostic = Diagnostic::at(Code::M306, &place, label)
@@ -134,11 +139,11 @@ fn check_archives(context: &mut Context<'_>, k3s: &K3s) {
     }
 }
 
-fn check_removed(context: &mut Context<'_>, files: &[Written<'_>], cleaned: Option<&Machine>) {
+fn check_removed(context: &mut Context<'_>, files: &[Written<'_>], removed: &[&str], cleaned: Option<&Machine>) {
     let Some(machine) = cleaned else { return };
     let leftovers = context.place(&format!("/spec/machines/{}/leftovers", machine.name));
     for (pointer, path) in files {
-        let Some(directory) = above(path, REMOVED) else { continue };
+        let Some(directory) = above(path, removed) else { continue };
         let diagnostic = Diagnostic::at(Code::M211, &context.place(pointer), outside(directory, path))
             .related(leftovers.span, format!("an older k3s is removed from `{}` before it joins", machine.name))
             .why("removing k3s deletes /var/lib/rancher/k3s, /etc/rancher/k3s, /run/k3s and /usr/local/bin/k3s with everything in them.")

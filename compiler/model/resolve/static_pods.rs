@@ -99,6 +99,13 @@ fn no_kubelet(context: &mut Context<'_>, place: &Place, name: &MachineName, foun
 }
 
 fn check_pod(context: &mut Context<'_>, pod: &StaticPod) {
+    let tag =
+        pod.image.as_str().split('@').next().and_then(|image| image.rsplit_once(':')).map_or("", |(_, tag)| tag.trim_start_matches('v'));
+    if ["2.", "3.0.", "3.1.", "3.2.", "3.3."].iter().any(|release| tag.starts_with(release)) {
+        let label = format!("expected etcd 3.4 or later, found `{}`", pod.image.as_str());
+        let why = "the plan reads which members are learners, and etcd has learners from 3.4 on.";
+        impossible(context, &format!("{POD}/image"), label, why, "upgrade etcd first, as a separate change");
+    }
     if !pod.image.is_pinned() {
         let label = format!("expected an image with the tag of a release, or with a digest, found `{}`", pod.image.as_str());
         let why = "new members must run the same etcd release as the others, and this name can mean a different release tomorrow.";

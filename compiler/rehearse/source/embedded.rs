@@ -19,7 +19,7 @@ pub fn bring(stage: &Stage<'_>, first: &str) -> Result<()> {
     }
     certificates::make_authority(stage)?;
     for (file, mode) in [("ca.crt", "0644"), ("ca.key", "0600")] {
-        let destination = format!("/var/lib/rancher/k3s/server/tls/etcd/server-{file}");
+        let destination = format!("{}/server/tls/etcd/server-{file}", k3s::data_dir(stage)?);
         stage.world.install(first, mode, &format!("{DESK}/{file}"), &destination)?;
     }
     Ok(())

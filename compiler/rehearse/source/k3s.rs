@@ -22,6 +22,11 @@ fn k3s<'a>(stage: &Stage<'a>) -> Result<&'a K3sDocument> {
     }
 }
 
+/// Of the servers.
+pub fn data_dir<'a>(stage: &Stage<'a>) -> Result<&'a str> {
+    Ok(k3s(stage)?.server_config.get("data-dir").and_then(Value::as_str).unwrap_or("/var/lib/rancher/k3s").trim_end_matches('/'))
+}
+
 pub fn build(stage: &Stage<'_>, given: &K3sDocument) -> Result<()> {
     let first = stage.plan.topology.source.control_plane.first().map_or("", String::as_str);
     if given.ocboot.is_none() {
@@ -38,8 +43,8 @@ pub fn build(stage: &Stage<'_>, given: &K3sDocument) -> Result<()> {
         (None, DatastoreDocument::Embedded) => embedded::bring(stage, first).and_then(|()| embedded::start_servers(stage, given))?,
     }
     set_up_workstation(stage, &stage.shell(first, "cat /etc/rancher/k3s/k3s.yaml")?, &join_url(stage)?)?;
-    trust(stage, &stage.shell(first, "cat /var/lib/rancher/k3s/server/tls/server-ca.crt")?)?;
-    let token = stage.shell(first, "cat /var/lib/rancher/k3s/server/token")?;
+    trust(stage, &stage.shell(first, &format!("cat {}/server/tls/server-ca.crt", data_dir(stage)?))?)?;
+    let token = stage.shell(first, &format!("cat {}/server/token", data_dir(stage)?))?;
     start_agents(stage, token.trim().rsplit(':').next().unwrap_or_default())?;
     remove_install_scripts(stage, given)?;
     seed(stage)

@@ -44,6 +44,9 @@ fn k3s(k3s: &K3s) -> K3sDocument {
         machine_config,
         load_balancer,
         ocboot,
+        // These follow from `server_config` and `agent_config`.
+        data_dirs: _,
+        admin_certificate: _,
     } = k3s;
     K3sDocument {
         version: version.value.to_string(),

@@ -1,9 +1,12 @@
 //! `run.sh check`: the table of requirements, the findings of the library, and the report.
 
+mod certificates;
 mod network;
+mod own_units;
 mod recipe;
 mod report;
 mod requirements;
+mod upstream;
 mod workloads;
 
 use std::fs;

@@ -89,7 +89,7 @@ fn flags_of_a_running_kubelet_must_be_in_the_spec_unless_kubeadm_sets_them() {
 #[test]
 fn secret_settings_of_k3s_are_copied_as_text_and_agents_get_their_own_token() {
     let shell = Shell::new(
-        "PLAN_K3S_COPIES_SECRETS=yes\nunit_exists() { true; }\nk3s_running_settings() { printf '%s\\n' agent-token=old \"agent-token=it's=new\" etcd-s3-secret-key=s disable=x; }",
+        "PLAN_K3S_COPIES_SECRETS=yes PLAN_K3S_DATA_DIR=none\nunit_exists() { true; }\nk3s_running_settings() { printf '%s\\n' agent-token=old \"agent-token=it's=new\" etcd-s3-secret-key=s disable=x; }",
     );
     assert_eq!(shell.run("k3s_secret_settings").out, "agent-token: 'it''s=new'\netcd-s3-secret-key: 's'\n");
     assert!(shell.run("k3s_print_token k3s-agent 2> /dev/null").out.ends_with("it's=new\n"));

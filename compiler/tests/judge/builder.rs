@@ -229,7 +229,10 @@ fn declared(book: &mut Book, name: &MachineName) -> Machine {
 fn cluster(book: &mut Book) -> Cluster {
     let path = |text: &str| AbsolutePath::parse(text).unwrap();
     let secret = |text: &str| SecretReference::File(path(text));
+    let data_dir = AbsolutePath::parse(DataDirs::DEFAULT).unwrap();
     let k3s = K3s {
+        admin_certificate: format!("{data_dir}/server/tls/client-admin"),
+        data_dirs: DataDirs { server: data_dir.clone(), agent: data_dir },
         version: book.located("/spec/cluster/version", "v1.24.17+k3s1", K3sVersion::parse("v1.24.17+k3s1").unwrap()),
         datastore: Datastore::External,
         runtime: Runtime::Containerd,

@@ -179,7 +179,10 @@ fn a_snapshot_and_the_token_are_kept_first() {
         in_order(&plan.calls("20-back-up/etcd", "run"), &[": k3s_snapshot", "workstation: etcd_fetch_snapshot "]);
         in_order(&plan.part("20-back-up/etcd", "run"), &["k3s etcd-snapshot save", r#"etcd_assert_snapshot "$file""#]);
         let backup = plan.script("20-back-up/control-plane", "run", "workstation", "k3s_back_up");
-        assert!(backup.contains("recipe_archive /var/lib/rancher/k3s/server/{token,"), "{backup}");
+        assert!(
+            backup.contains(r#"recipe_archive "$PLAN_K3S_DATA_DIR"/server/{token,"#) && backup.contains("_DIR=/var/lib/rancher/k3s\n"),
+            "{backup}"
+        );
     }
     // Taken on one that answers.
     let plan = of(DEAD);
@@ -197,11 +200,11 @@ fn nobody_founds_a_cluster_and_nobody_asks_the_first_one() {
     for id in ["45-repoint-control-plane/lzx-ha-env-2", "45-repoint-control-plane/lzx-ha-env-3"] {
         assert!(plan.calls(id, "run").ends_with(": k3s_reconfigure_without_restart\n"), "{id}");
         let run = plan.part(id, "run");
-        in_order(&run, &["  k3s_reconfigure\n", "  k3s_assert_no_flags\n", "--(server|cluster-init|cluster-reset|token)"]);
+        in_order(&run, &["  k3s_reconfigure k3s\n", "  k3s_assert_no_flags\n", "--(server|cluster-init|cluster-reset|token)"]);
         assert!(!run.contains("systemctl restart") && !run.contains("systemctl stop"), "{id}: {run}");
     }
     let joins = plan.script(NEWCOMER, "run", "lzx-test-add-node", "k3s_join_server");
-    assert!(joins.contains("  k3s_write_unit\n  k3s_assert_no_flags\n  systemctl restart"), "{joins}");
+    assert!(joins.contains("  k3s_write_unit k3s\n  k3s_assert_no_flags\n  systemctl restart"), "{joins}");
 }
 
 /// Where the first server grows into three, what it was begun with goes as well, and the others are asked at one that stays.

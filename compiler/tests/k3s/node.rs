@@ -27,7 +27,10 @@ impl Node {
         // Whoever is reached by ssh is this machine, and so is whoever asks.
         node.program("ssh", "for last; do :; done\nexec bash -c \"$last\"");
         node.program("ip", "echo held");
-        node.program("chown", "");
+        // Landlock protects only files: processes, mounts and packet filters of this system stay out of reach in this way.
+        for name in ["chown", "ps", "umount", "iptables-save", "iptables-restore"] {
+            node.program(name, "");
+        }
         // Only a listener of the test responds.
         node.program("timeout", "[[ $* == */dev/tcp/127.0.0.2/* ]] && exec \"${@:2}\"");
         node.program("ping", "exit 1");

@@ -70,6 +70,18 @@ fn a_disk_that_nobody_could_mount_again_stops_the_step() {
 }
 
 #[test]
+fn no_data_is_deleted_while_the_volume_of_a_pod_is_mounted() {
+    let node = Node::new();
+    node.unit("k3s", &[]);
+    node.program("ip", "if [ \"$2\" = addr ]; then echo held; fi");
+    node.write("/var/lib/rancher/k3s/agent/kubelet/pods/0a-1/volumes/v/data", "of a volume");
+    node.write("/proc/self/mounts", &node.here("/dev/sda1 /var/lib/rancher/k3s/agent/kubelet/pods/0a-1/volumes/v ext4 rw 0 0\n"));
+    let said = run(&node, &REPLACE_ONE, ("90-clean-up/node-3", "run"), "k3s_clean_up").unwrap_err();
+    assert!(said.contains("expected no mounted volume of a pod"), "{said}");
+    assert!(node.read("/var/lib/rancher/k3s/agent/kubelet/pods/0a-1/volumes/v/data").is_some());
+}
+
+#[test]
 fn a_script_that_would_hit_others_is_not_run() {
     let step = ("70-remove-nodes/node-3", "preconditions");
     let node = Node::new();

@@ -73,7 +73,7 @@ fn each_machine_is_given_the_paths_that_are_called_after_it() {
         in_order(unit, &[&format!("--cert-file {}.pem", own(name, "member")), &format!("--peer-key-file {}-key.pem", own(name, "member"))]);
         assert!(others.iter().all(|other| !unit.contains(&own(other, "member"))), "{unit}");
         // The library replaces `{machine}` on the machine.
-        let check = plan.script(&format!("10-prepare/{name}"), "preconditions", name, "etcd_assert_certificates");
+        let check = plan.script(&format!("10-prepare/{name}"), "verify", name, "etcd_assert_certificates");
         let machine = Machine::new();
         machine.program("openssl", "echo \"$*\" >> \"$root/asked\"; echo 'does match certificate'");
         for file in ["ca", "member-@", "member-@-key", "node-@", "node-@-key"] {
@@ -92,15 +92,19 @@ fn each_machine_is_given_the_paths_that_are_called_after_it() {
 
 /// kubeadm has one configuration for all control planes.
 #[test]
-fn each_api_server_reads_the_files_of_the_configuration_which_are_looked_for_first() {
+fn each_api_server_reads_the_files_of_the_configuration_which_the_plan_copies() {
     let plan = plan();
     for name in ["m2", "m3"] {
         let documents = plan.documents(&format!("steps/40-add-control-plane/{name}/kubeadm.yaml"));
         assert_eq!(documents[0]["etcd"]["external"]["certFile"], "/etc/ssl/etcd/ssl/node-m1.pem");
         let looked = plan.calls(&format!("10-prepare/{name}"), "preconditions");
-        in_order(&looked, &["assert_files ", " /etc/ssl/etcd/ssl/node-m1.pem", "recipe_assert_compatible m1 "]);
+        in_order(&looked, &["etcd_assert_certificates_possible m1 ", "recipe_assert_compatible m1 "]);
         let copies = plan.script(&format!("40-add-control-plane/{name}"), "run", "workstation", "recipe_copy");
-        assert!(copies.contains("='file:/etc/kubernetes/pki/secrets.yaml optional:/etc/kubernetes/audit/policy.yaml mount:"), "{copies}");
+        let files = [
+            "='file:/etc/kubernetes/pki/secrets.yaml optional:/etc/kubernetes/audit/policy.yaml ",
+            "optional:/etc/ssl/etcd/ssl/node-m1.pem mount:",
+        ];
+        in_order(&copies, &files);
     }
 }
 

@@ -123,6 +123,7 @@ pub fn of(call: &Call, settings: &Settings<'_>) -> Vec<Act> {
         }
         // The interfaces and the rules of the pod network.
         "ip" if plain.starts_with(&["link", "delete"]) => acts.push(Act::EndsPods),
+        "umount" if plain.iter().all(|path| path.starts_with("/run/k3s/")) => acts.push(Act::EndsPods),
         "iptables-restore" | "ip6tables-restore" => acts.push(Act::EndsPods),
         "ip" if plain.iter().any(|word| ["del", "delete", "flush"].contains(word)) => acts.push(Act::Unclear),
         // etcdutl or etcdctl, whichever is installed.

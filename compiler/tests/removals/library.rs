@@ -7,7 +7,7 @@ use std::sync::LazyLock;
 use replank::render::{document, library};
 
 use super::effects::Site;
-use super::expansion::{UNKNOWN, plain};
+use super::expansion::{UNKNOWN, guessed, plain};
 use super::flow::End;
 use super::shell::{Command, List, parse};
 use super::walk::{Fact, Scope, Walk};
@@ -68,6 +68,14 @@ impl<'a> Walk<'a> {
             _ if self.is_answered(words) => {}
             "into_machine" => self.on_machine(&plain(&arguments[0]), true, |walk| walk.run(&arguments[1..], Vec::new())),
             "link_call" if arguments[0] == "workstation" => self.printed_by(|walk| walk.printed = library::call_line(&arguments[1..])),
+            // k3s has the units and the directory of its install script here. `check::own_units` tests the others.
+            "k3s_unit" => self.printed_by(|walk| walk.printed = format!("{}\n", arguments.first().map_or("k3s", String::as_str))),
+            "k3s_unit_file" => self.printed_by(|walk| walk.printed = format!("/etc/systemd/system/{}.service\n", arguments[0])),
+            "k3s_running_setting" if arguments[1].starts_with("data-dir") => {
+                self.printed_by(|walk| walk.printed = "/var/lib/rancher/k3s\n".into())
+            }
+            "k3s_kill_containers" => self.program(&["crictl".into(), "rmp".into()], Vec::new()),
+            "k3s_mounts" => self.printed_by(|walk| walk.printed = guessed("/run/k3s/pod") + "\n"),
             "for_each_machine" => {
                 let rows = self.file(&arguments[0]).unwrap_or_else(|| UNKNOWN.into());
                 for name in rows.lines().filter(|row| !row.starts_with('#')).filter_map(|row| row.split(' ').next()) {

@@ -29,6 +29,7 @@ pub fn of(program: &str, words: &[String], on: &str, settings: &Settings<'_>) ->
         "k3s-killall.sh" => k3s_killall(),
         "k3s-uninstall.sh" => k3s_uninstall("k3s"),
         "k3s-agent-uninstall.sh" => k3s_uninstall("k3s-agent"),
+        "k3s*-uninstall.sh" => [k3s_uninstall("k3s"), k3s_uninstall("k3s-agent")].concat(),
         // The rest of kubeadm makes and asks. k3s' install script writes the unit of which it is told the name, and starts it; kubespray's other
         // playbooks set up what their inventory says; the check of the virtual IP asks an API server.
         "kubeadm" | "install-k3s.sh" | "install.sh" | "check_apiserver.sh" => Vec::new(),

@@ -30,6 +30,14 @@ fn an_unknown_or_surplus_word_runs_nothing() {
 }
 
 #[test]
+fn status_shows_the_overview_and_another_shell_is_refused() {
+    let site = Site::new("status", |_| {});
+    site.run(&["status"]).says(0, &["0 of 3 steps are done"]);
+    let script = site.path("plan/run.sh").display().to_string();
+    ended(site.command("dash", &[&script]).spawn().unwrap()).says(64, &["start it with bash run.sh"]);
+}
+
+#[test]
 fn a_dry_run_lists_the_commands_and_changes_nothing() {
     let site = Site::new("dry", |_| {});
     site.run(&["until", LAST, "--dry-run"])

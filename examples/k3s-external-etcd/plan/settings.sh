@@ -2,14 +2,15 @@
 # The values that the functions in lib/ read. `yes` and the empty string are true and false.
 # shellcheck shell=bash disable=SC2034,SC2209
 
-LIBRARY='backup.sh core.sh etcd-external.sh etcd-process.sh etcd-service.sh etcd.sh findings.sh home.sh host.sh k3s-recipe.sh k3s-settings.sh k3s.sh '\
-'keepalived-hand-over.sh keepalived-settings.sh keepalived.sh kubeconfig.sh kubectl.sh network.sh node.sh recipe.sh references.sh service.sh ssh.sh step.sh '\
-'virtual-ip.sh workload-health.sh workloads.sh workstation.sh'
+LIBRARY='backup.sh core.sh etcd-external.sh etcd-process.sh etcd-service.sh etcd.sh findings.sh home.sh host.sh k3s-recipe.sh k3s-removal.sh '\
+'k3s-settings.sh k3s-unit.sh k3s.sh keepalived-hand-over.sh keepalived-settings.sh keepalived.sh kubeconfig.sh kubectl.sh network.sh node.sh recipe.sh '\
+'references.sh service.sh ssh.sh step.sh virtual-ip.sh workload-health.sh workloads.sh workstation.sh'
 
 PLAN_MIGRATION=uecm-tier-1
 PLAN_CLUSTER=uecm
 PLAN_API_REFUSES_ANONYMOUS=yes
 PLAN_API_UNIT=k3s
+PLAN_CERTIFICATES=/var/lib/rancher/k3s/server/tls
 PLAN_ACCEPTED_FINDINGS=''
 PLAN_FAILED_MACHINES=''
 PLAN_KUBECTL_IS_OLD=''
@@ -41,16 +42,22 @@ PLAN_KEEPALIVED_PASSWORD_VARIABLE=''
 PLAN_BALANCER=''
 PLAN_BALANCER_RUNNER=service
 PLAN_BALANCER_PORT=''
+PLAN_K3S_DATA_DIR=/var/lib/rancher/k3s
 PLAN_K3S_VERSION=v1.24.17+k3s1
 PLAN_K3S_INSTALL_SCRIPT=/opt/k3s/vendor/install-k3s.sh
 PLAN_K3S_TOKEN_FILE=/etc/rancher/k3s/join-token
 PLAN_K3S_DOCKER=yes
 PLAN_K3S_COPIES_SECRETS=yes
-PLAN_RECIPE_CONTROL_PLANE='optional:/var/lib/rancher/k3s/agent/etc/containerd/config-v3.toml.tmpl '\
+PLAN_RECIPE_CONTROL_PLANE='optional:/etc/default/k3s optional:/etc/sysconfig/k3s optional:/var/lib/rancher/k3s/agent/etc/containerd/config-v3.toml.tmpl '\
 'optional:/var/lib/rancher/k3s/agent/etc/containerd/config.toml.tmpl optional:/var/lib/rancher/k3s/server/manifests'
-PLAN_RECIPE_WORKER='optional:/var/lib/rancher/k3s/agent/etc/containerd/config-v3.toml.tmpl '\
-'optional:/var/lib/rancher/k3s/agent/etc/containerd/config.toml.tmpl'
-PLAN_RECIPE_GENERATED=''
+PLAN_RECIPE_WORKER='optional:/etc/default/k3s-agent optional:/etc/sysconfig/k3s-agent '\
+'optional:/var/lib/rancher/k3s/agent/etc/containerd/config-v3.toml.tmpl optional:/var/lib/rancher/k3s/agent/etc/containerd/config.toml.tmpl'
+PLAN_RECIPE_GENERATED='/var/lib/rancher/k3s/agent/client-ca.crt /var/lib/rancher/k3s/agent/client-kubelet.crt /var/lib/rancher/k3s/agent/client-kubelet.key '\
+'/var/lib/rancher/k3s/agent/server-ca.crt /var/lib/rancher/k3s/agent/serving-kubelet.crt /var/lib/rancher/k3s/agent/serving-kubelet.key '\
+'/var/lib/rancher/k3s/server/cred /var/lib/rancher/k3s/server/manifests/ccm.yaml /var/lib/rancher/k3s/server/manifests/coredns.yaml '\
+'/var/lib/rancher/k3s/server/manifests/local-storage.yaml /var/lib/rancher/k3s/server/manifests/metrics-server '\
+'/var/lib/rancher/k3s/server/manifests/rolebindings.yaml /var/lib/rancher/k3s/server/manifests/runtimes.yaml '\
+'/var/lib/rancher/k3s/server/manifests/traefik.yaml /var/lib/rancher/k3s/server/tls'
 
 # Address, ssh login and ssh port of each machine.
 declare -A PLAN_MACHINES=(

@@ -2,11 +2,13 @@
 # The values that the functions in lib/ read. `yes` and the empty string are true and false.
 # shellcheck shell=bash disable=SC2034,SC2209
 
-LIBRARY='backup.sh core.sh etcd.sh fence.sh findings.sh host.sh k3s-embedded.sh k3s-recipe.sh k3s-settings.sh k3s.sh kubectl.sh node-deletion.sh node.sh '\
-'ocboot-server.sh ocboot.sh onecloud.sh recipe.sh references.sh ssh.sh step.sh virtual-ip.sh volume.sh workload-health.sh workloads.sh workstation.sh'
+LIBRARY='backup.sh core.sh etcd.sh fence.sh findings.sh host.sh k3s-embedded.sh k3s-recipe.sh k3s-removal.sh k3s-settings.sh k3s-unit.sh k3s.sh kubectl.sh '\
+'node-deletion.sh node.sh ocboot-server.sh ocboot.sh onecloud.sh recipe.sh references.sh ssh.sh step.sh virtual-ip.sh volume.sh workload-health.sh '\
+'workloads.sh workstation.sh'
 
 PLAN_MIGRATION=replace-dead-server
 PLAN_CLUSTER=cloudpods
+PLAN_CERTIFICATES=/var/lib/rancher/k3s/server/tls
 PLAN_ACCEPTED_FINDINGS=''
 PLAN_KUBECTL_IS_OLD=''
 PLAN_ETCD_BIN=/usr/local/bin
@@ -18,13 +20,19 @@ PLAN_ETCD_CLIENT_CERT=/var/lib/rancher/k3s/server/tls/etcd/client.crt
 PLAN_ETCD_CLIENT_KEY=/var/lib/rancher/k3s/server/tls/etcd/client.key
 PLAN_ETCD_CLIENT=etcd
 PLAN_VIP=192.168.0.66
+PLAN_K3S_DATA_DIR=/var/lib/rancher/k3s
 PLAN_K3S_VERSION=v1.28.5+k3s1
 PLAN_K3S_DOCKER=''
-PLAN_RECIPE_CONTROL_PLANE='optional:/var/lib/rancher/k3s/agent/etc/containerd/config-v3.toml.tmpl '\
+PLAN_RECIPE_CONTROL_PLANE='optional:/etc/default/k3s optional:/etc/sysconfig/k3s optional:/var/lib/rancher/k3s/agent/etc/containerd/config-v3.toml.tmpl '\
 'optional:/var/lib/rancher/k3s/agent/etc/containerd/config.toml.tmpl optional:/var/lib/rancher/k3s/server/manifests'
-PLAN_RECIPE_WORKER='optional:/var/lib/rancher/k3s/agent/etc/containerd/config-v3.toml.tmpl '\
-'optional:/var/lib/rancher/k3s/agent/etc/containerd/config.toml.tmpl'
-PLAN_RECIPE_GENERATED=''
+PLAN_RECIPE_WORKER='optional:/etc/default/k3s-agent optional:/etc/sysconfig/k3s-agent '\
+'optional:/var/lib/rancher/k3s/agent/etc/containerd/config-v3.toml.tmpl optional:/var/lib/rancher/k3s/agent/etc/containerd/config.toml.tmpl'
+PLAN_RECIPE_GENERATED='/var/lib/rancher/k3s/agent/client-ca.crt /var/lib/rancher/k3s/agent/client-kubelet.crt /var/lib/rancher/k3s/agent/client-kubelet.key '\
+'/var/lib/rancher/k3s/agent/server-ca.crt /var/lib/rancher/k3s/agent/serving-kubelet.crt /var/lib/rancher/k3s/agent/serving-kubelet.key '\
+'/var/lib/rancher/k3s/server/cred /var/lib/rancher/k3s/server/manifests/ccm.yaml /var/lib/rancher/k3s/server/manifests/coredns.yaml '\
+'/var/lib/rancher/k3s/server/manifests/local-storage.yaml /var/lib/rancher/k3s/server/manifests/metrics-server '\
+'/var/lib/rancher/k3s/server/manifests/rolebindings.yaml /var/lib/rancher/k3s/server/manifests/runtimes.yaml '\
+'/var/lib/rancher/k3s/server/manifests/traefik.yaml /var/lib/rancher/k3s/server/tls'
 
 # Address, ssh login and ssh port of each machine.
 declare -A PLAN_MACHINES=(

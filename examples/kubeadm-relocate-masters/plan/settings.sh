@@ -2,7 +2,7 @@
 # The values that the functions in lib/ read. `yes` and the empty string are true and false.
 # shellcheck shell=bash disable=SC2034,SC2209
 
-LIBRARY='backup.sh calico.sh core.sh cri.sh etcd-access.sh etcd-external.sh etcd-process.sh etcd-service.sh etcd.sh findings.sh host.sh '\
+LIBRARY='backup.sh calico.sh core.sh cri.sh etcd-certificates.sh etcd-external.sh etcd-process.sh etcd-service.sh etcd.sh findings.sh host.sh '\
 'keepalived-hand-over.sh keepalived-settings.sh keepalived.sh kubeadm-clients.sh kubeadm-cluster.sh kubeadm-control-plane.sh kubeadm-external.sh '\
 'kubeadm-recipe.sh kubeconfig.sh kubectl.sh load-balancer.sh network.sh nginx.sh node.sh recipe.sh references.sh service.sh ssh.sh step.sh virtual-ip.sh '\
 'workload-health.sh workloads.sh workstation.sh'
@@ -12,6 +12,7 @@ PLAN_CLUSTER=test
 PLAN_API_PORT=6443
 PLAN_API_REFUSES_ANONYMOUS=''
 PLAN_API_UNIT=''
+PLAN_CERTIFICATES=/etc/kubernetes/pki
 PLAN_ACCEPTED_FINDINGS=''
 PLAN_FAILED_MACHINES=''
 PLAN_KUBECTL_IS_OLD=''

@@ -8,6 +8,7 @@ LIBRARY='backup.sh core.sh cri.sh findings.sh home.sh host.sh kubeadm-cluster.sh
 PLAN_MIGRATION=new-worker
 PLAN_CLUSTER=shop
 PLAN_API_REFUSES_ANONYMOUS=''
+PLAN_CERTIFICATES=/etc/kubernetes/pki
 PLAN_ACCEPTED_FINDINGS=''
 PLAN_KUBECTL_IS_OLD=''
 PLAN_ETCD_PEER_PORT=2380

@@ -8,6 +8,7 @@ LIBRARY='backup.sh bootstrap.sh core.sh etcd.sh findings.sh host.sh kubean-opera
 PLAN_MIGRATION=centos-to-ubuntu
 PLAN_CLUSTER=centos
 PLAN_API_PORT=6443
+PLAN_CERTIFICATES=/etc/kubernetes/pki
 PLAN_ACCEPTED_FINDINGS=''
 PLAN_KUBECTL_IS_OLD=''
 PLAN_ETCD_BIN=/usr/local/bin

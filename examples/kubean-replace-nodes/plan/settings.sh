@@ -8,6 +8,7 @@ LIBRARY='backup.sh bootstrap.sh core.sh etcd.sh fence.sh findings.sh home.sh hos
 PLAN_MIGRATION=new-racks
 PLAN_CLUSTER=billing
 PLAN_API_PORT=6443
+PLAN_CERTIFICATES=/etc/kubernetes/pki
 PLAN_ACCEPTED_FINDINGS=''
 PLAN_KUBECTL_IS_OLD=''
 PLAN_ETCD_BIN=/usr/local/bin

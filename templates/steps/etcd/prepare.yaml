@@ -24,14 +24,6 @@ preconditions:
     on: "{{ here.name }}"
     call: etcd_pod_assert_kubelet
     timeoutSeconds: 60
-  - when: etcd.tls
-    note: {en: "The certificates are valid, and issued for this machine", zh: "证书有效，且签发给本机"}
-    on: "{{ here.name }}"
-    call: etcd_assert_certificates
-  - when: etcd.tls
-    note: {en: "The CA certificate is the one of the cluster", zh: "CA 证书与集群一致"}
-    on: workstation
-    call: etcd_assert_same_ca {{ etcd.witness.name }} {{ here.name }}
 run:
   - when: remove_leftovers
     note: {en: "Stop and disable an old etcd; its data is renamed, not deleted", zh: "停用旧的 etcd；数据只改名，不删除"}
@@ -52,6 +44,10 @@ run:
     on: "{{ here.name }}"
     call: etcd_create_user
 verify:
+  - when: etcd.tls
+    note: {en: "The certificates are valid, and issued for this machine", zh: "证书有效，且签发给本机"}
+    on: "{{ here.name }}"
+    call: etcd_assert_certificates
   - when: remove_leftovers
     note: {en: "The ports of etcd are free", zh: "etcd 的端口空闲"}
     on: "{{ here.name }}"

@@ -93,8 +93,8 @@ rollback:
     retryEverySeconds: 5
 leaves:
   - "/var/backups/replank/{{ migration }}"
-  - "/var/lib/rancher/k3s/agent"
-  - "/var/lib/rancher/k3s/data"
+  - "{{ k3s.data_dir }}/agent"
+  - "{{ k3s.data_dir }}/data"
   - "/var/lib/kubelet"
   - "/etc/rancher/node"
   - "/usr/local/bin/kubectl"

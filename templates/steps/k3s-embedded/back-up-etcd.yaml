@@ -46,7 +46,7 @@ rollback:
 leaves:
   - "/var/backups/replank/{{ migration }}"
   - "~/replank-backups/{{ migration }}"
-  - "/var/lib/rancher/k3s/server/db/snapshots"
+  - "{{ k3s.data_dir }}/server/db/snapshots"
 trouble:
   - symptom: {en: "A member is not in the spec, or has not started", zh: "某个成员不在 spec 中，或尚未启动"}
     action: {en: "The cluster does not match the spec. Compare `member list` with `source.controlPlane`; a machine that has failed needs `state: failed`.", zh: "集群与 spec 不符。请将 `member list` 与 `source.controlPlane` 对照；已故障的机器需声明 `state: failed`。"}

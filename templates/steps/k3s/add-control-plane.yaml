@@ -45,8 +45,8 @@ rollback:
     timeoutSeconds: 120
     retryEverySeconds: 5
 leaves:
-  - "/var/lib/rancher/k3s/agent"
-  - "/var/lib/rancher/k3s/data"
+  - "{{ k3s.data_dir }}/agent"
+  - "{{ k3s.data_dir }}/data"
   - "/var/lib/kubelet"
   - "/etc/rancher/node"
   - "/usr/local/bin/kubectl"

@@ -29,7 +29,7 @@ rollback:
     timeoutSeconds: 120
     retryEverySeconds: 5
 leaves:
-  - "/var/lib/rancher/k3s"
+  - "{{ k3s.agent_data_dir }}"
   - "/var/lib/kubelet"
   - "/etc/rancher/node"
   - "/usr/local/bin/kubectl"

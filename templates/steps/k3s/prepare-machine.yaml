@@ -44,7 +44,7 @@ run:
   - when: k3s.images
     note: {en: "Load the container images", zh: "导入镜像"}
     on: "{{ here.name }}"
-    call: k3s_load_images {{ k3s.images | join(' ') }}
+    call: k3s_load_images {{ data_dir }} {{ k3s.images | join(' ') }}
     timeoutSeconds: 1800
   - when: registries
     note: {en: "Copy the registry configuration of {{ model.name }}, unless this machine has one; it may contain passwords, and is not shown", zh: "复制 {{ model.name }} 的镜像仓库配置（本机已有则保留）；其中可能含有密码，不会显示"}
@@ -59,7 +59,7 @@ verify:
 leaves:
   - "/usr/local/bin/k3s"
   - "/etc/rancher/k3s"
-  - "{% if k3s.images and not k3s.docker %}/var/lib/rancher/k3s/agent/images{% endif %}"
+  - "{% if k3s.images and not k3s.docker %}{{ data_dir }}/agent/images{% endif %}"
 trouble:
   - when: "!remove_leftovers"
     symptom: {en: "`expected no older Kubernetes installation`", zh: "`expected no older Kubernetes installation`（机器上有旧的安装）"}

@@ -35,10 +35,10 @@ run:
   - include: load-balancer/take-out
   - note: {en: "Install the configuration", zh: "安装配置"}
     on: "{{ here.name }}"
-    call: k3s_reconfigure
+    call: k3s_reconfigure {{ service }}
   - note: {en: "Restart k3s, and wait until its API server is ready", zh: "重启 k3s，并等待其 API server 就绪"}
     on: "{{ here.name }}"
-    call: k3s_restart {{ service }}{% if certificate_address %} keepalived_pause {{ service }}{% endif %}
+    call: k3s_restart {{ service }}{% if certificate_address %} keepalived_pause{% endif %}
     timeoutSeconds: 600
   - include: load-balancer/put-back
   - when: certificate_address
@@ -69,7 +69,7 @@ rollback:
   - include: load-balancer/take-out
   - note: {en: "Restore the previous configuration and restart", zh: "恢复原有配置并重启"}
     on: "{{ here.name }}"
-    call: k3s_restore_configuration k3s_restart {{ service }}{% if certificate_address %} keepalived_pause {{ service }}{% endif %}
+    call: k3s_restore_configuration k3s_restart {{ service }}{% if certificate_address %} keepalived_pause{% endif %}
     timeoutSeconds: 600
   - include: load-balancer/put-back
   - when: certificate_address

@@ -24,7 +24,7 @@ run:
   - ship: install.env
   - note: {en: "Install the configuration", zh: "安装配置"}
     on: "{{ here.name }}"
-    call: k3s_reconfigure
+    call: k3s_reconfigure {{ service }}
   - note: {en: "Restart the agent", zh: "重启 agent"}
     on: "{{ here.name }}"
     call: k3s_restart {{ service }}
@@ -34,8 +34,8 @@ verify:
 rollback:
   - note: {en: "Restore the previous configuration and restart the agent", zh: "恢复原有配置并重启 agent"}
     on: "{{ here.name }}"
-    call: k3s_restore_configuration unit_restart {{ service }}
-    timeoutSeconds: 180
+    call: k3s_restore_configuration k3s_restart {{ service }}
+    timeoutSeconds: 450
   - include: node/restarted
 leaves:
   - "{{ k3s.install_script }}"

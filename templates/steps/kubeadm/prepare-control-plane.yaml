@@ -7,10 +7,10 @@ preconditions:
     on: "{{ here.name }}"
     call: control_plane_assert_possible
     timeoutSeconds: 60
-  - when: kubeadm.files.towards_etcd
+  - when: kubeadm.files.not_copied
     note: {en: "The client certificate for etcd exists", zh: "访问 etcd 的客户端证书已就位"}
     on: "{{ here.name }}"
-    call: assert_files {{ kubeadm.files.towards_etcd | map('quoted') | join(' ') }}
+    call: assert_files {{ kubeadm.files.not_copied | map('quoted') | join(' ') }}
   - note: {en: "/etc/fstab is valid, and the file system for the data of etcd is mounted again after a reboot", zh: "/etc/fstab 有效，etcd 数据所在的文件系统在重启后会自动挂载"}
     on: "{{ here.name }}"
     call: control_plane_assert_mounts
@@ -21,7 +21,7 @@ run:
     call: control_plane_pull_images {{ (kubeadm.image_repository or '') | quoted }}{% if kubeadm.etcd_image %} '{{ kubeadm.etcd_image.repository or '' }}' '{{ kubeadm.etcd_image.tag or '' }}'{% endif %}
     timeoutSeconds: 1800
 trouble:
-  - when: kubeadm.files.towards_etcd
+  - when: kubeadm.files.not_copied
     symptom: {en: "A file is missing that the API server needs for etcd (`expected the file …`)", zh: "缺少 API server 访问 etcd 所需的文件（`expected the file …`）"}
     action: {en: "kubeadm uses the same paths on every control plane, but does not copy these files. Copy them from {{ api.machine.name }} to the same paths on {{ here.name }}, owned by root and with the same mode (`tar -cpf -` on {{ api.machine.name }}, `tar -xpf -` on {{ here.name }}), and run this step again.", zh: "kubeadm 让所有控制平面节点使用相同的路径，但不会复制这些文件。请将它们从 {{ api.machine.name }} 复制到 {{ here.name }} 的相同路径，属主为 root 且权限一致（在 {{ api.machine.name }} 上执行 `tar -cpf -`，在 {{ here.name }} 上执行 `tar -xpf -`），再重新执行本步骤。"}
   - symptom: {en: "/etc/fstab has a wrong line, or does not list the file system for the data of etcd", zh: "/etc/fstab 中有错误的行，或未列出 etcd 数据所在的文件系统"}

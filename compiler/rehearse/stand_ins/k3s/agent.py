@@ -5,6 +5,7 @@ them in k3s-agent-load-balancer.json, and tries the configured address last.
 """
 
 import json
+import os
 import ssl
 import time
 import urllib.parse
@@ -15,7 +16,7 @@ from cluster.machine import log, read, url, write
 from k3s.nodes import node, notify_ready, own_password
 from k3s.settings import Values, fatal, token
 
-KNOWN = "/var/lib/rancher/k3s/agent/etc/k3s-agent-load-balancer.json"
+KNOWN = f"{os.environ['K3S_DATA_DIR']}/agent/etc/k3s-agent-load-balancer.json"
 
 
 def admitted(servers: list[str], values: Values) -> Api:

@@ -10,7 +10,7 @@ import yaml
 from cluster import signing
 from cluster.machine import url
 
-DATA = "/var/lib/rancher/k3s/server"
+DATA = f"{os.environ['K3S_DATA_DIR']}/server"
 TLS, DB = f"{DATA}/tls/etcd", f"{DATA}/db/etcd"
 AUTHORITIES = [f"{name}.{kind}" for name in ("server-ca", "peer-ca") for kind in ("crt", "key")]
 

@@ -24,7 +24,7 @@ from cluster.machine import aside, log, place, read, url, wait_until, write
 from k3s import etcd, nodes
 from k3s.settings import Values, fatal, full_token, token
 
-DATA = "/var/lib/rancher/k3s/server"
+DATA = f"{os.environ['K3S_DATA_DIR']}/server"
 KUBECONFIG, SERVING = "/etc/rancher/k3s/k3s.yaml", f"{DATA}/tls/serving"
 # A real server needs 8 s and more from its start to its first answer; a plan must not live on being served at once.
 STARTUP_SECONDS = 2

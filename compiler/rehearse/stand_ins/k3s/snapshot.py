@@ -15,7 +15,7 @@ from k3s.etcd_files import DATA, client_files
 from k3s.settings import fatal, flags
 
 PLACE = f"{DATA}/db/snapshots"
-KNOWN = {"name", "server", "etcd-server"}
+KNOWN = {"name", "data-dir", "server", "etcd-server"}
 
 
 def save(arguments):

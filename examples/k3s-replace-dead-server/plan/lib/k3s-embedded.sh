@@ -4,7 +4,7 @@
 # k3s_assert_not_member NAME MEMBERS: without etcdctl, it reads the members from the peer port (etcd, server/etcdserver/api/etcdhttp/peer.go). That
 # offers HTTP/2 and serves only HTTP/1.1; a curl without HTTP/2 may not know the option.
 k3s_assert_not_member() {
-  local list http1='' tls=/var/lib/rancher/k3s/server/tls/etcd
+  local list http1='' tls=$PLAN_K3S_DATA_DIR/server/tls/etcd
   if [ -x "$PLAN_ETCD_BIN/etcdctl" ]; then etcd_assert_not_member "$@"; return; fi
   case $(curl --version) in *HTTP2*) http1=--http1.1 ;; esac
   list=$(curl --globoff ${http1:+"$http1"} --silent --show-error --fail --noproxy '*' --max-time 10 --cacert "$tls/peer-ca.crt" \
@@ -23,13 +23,13 @@ k3s_assert_can_join() {
 # k3s_assert_no_flags: flags in the unit override config.yaml.
 k3s_assert_no_flags() {
   local flags
-  flags=$(systemctl cat k3s | grep -oE -e '--(server|cluster-init|cluster-reset|token)([^a-z-]|$)' || true)
-  [ -z "$flags" ] || fail 'no flags in k3s.service' "$flags"
+  flags=$(systemctl cat "$(k3s_unit)" | grep -v '^ *#' | grep -oE -e '--(server|cluster-init|cluster-reset|token)([^a-z-]|$)' || true)
+  [ -z "$flags" ] || fail 'no flags in the unit of k3s' "$flags"
 }
 
 # k3s_join_server
 k3s_join_server() {
-  k3s_write_unit
+  k3s_write_unit k3s
   k3s_assert_no_flags
   systemctl restart --no-block k3s
   k3s_wait k3s 600
@@ -45,28 +45,30 @@ k3s_assert_etcd_label() {
 # k3s_reconfigure_without_restart
 k3s_reconfigure_without_restart() {
   local before
-  before=$(unit_property k3s ExecMainStartTimestampMonotonic)
-  k3s_reconfigure
-  if unit_started_since k3s "$before"; then fail 'k3s to keep running' 'a restart'; fi
+  before=$(unit_property "$(k3s_unit)" ExecMainStartTimestampMonotonic)
+  k3s_reconfigure k3s
+  if unit_started_since "$(k3s_unit)" "$before"; then fail 'k3s to keep running' 'a restart'; fi
   k3s_assert_no_flags
 }
 
 # k3s_prevent_restart: k3s exits when its member is removed. systemd would start it again, and it would join as a new member.
 k3s_prevent_restart() {
-  unit_exists k3s || return 0
-  install -d -m 0755 /run/systemd/system/k3s.service.d
-  printf '[Service]\nRestart=no\n' > /run/systemd/system/k3s.service.d/replank.conf
+  local unit
+  unit=$(k3s_unit)
+  unit_exists "$unit" || return 0
+  install -d -m 0755 "/run/systemd/system/$unit.service.d"
+  printf '[Service]\nRestart=no\n' > "/run/systemd/system/$unit.service.d/replank.conf"
   systemctl daemon-reload
-  systemctl disable k3s
+  systemctl disable "$unit"
 }
 
 # k3s_allow_restart
-k3s_allow_restart() { rm -f /run/systemd/system/k3s.service.d/replank.conf; systemctl daemon-reload; }
+k3s_allow_restart() { rm -f "/run/systemd/system/$(k3s_unit).service.d/replank.conf"; systemctl daemon-reload; }
 
 # k3s_stop_server: stops a server whose member is removed, and deletes its etcd data.
 k3s_stop_server() {
   k3s_stop k3s
-  rm -rf -- /var/lib/rancher/k3s/server/db/etcd
+  rm -rf -- "$PLAN_K3S_DATA_DIR/server/db/etcd"
   k3s_allow_restart
 }
 
@@ -89,9 +91,10 @@ k3s_unzip() { unzip -p "$1"; }
 k3s_snapshot() {
   local directory newest file
   file=$(backup_directory)/etcd-latest.db
-  /usr/local/bin/k3s etcd-snapshot save "$@" --name "$PLAN_MIGRATION" > /dev/null || fail 'k3s to take a snapshot' 'the error above'
-  directory=$(k3s_running_settings k3s | sed -n 's/^etcd-snapshot-dir=//p' | tail -n 1)
-  directory=${directory:-/var/lib/rancher/k3s/server/db/snapshots}
+  /usr/local/bin/k3s etcd-snapshot save "$@" --data-dir "$PLAN_K3S_DATA_DIR" --name "$PLAN_MIGRATION" > /dev/null ||
+    fail 'k3s to take a snapshot' 'the error above'
+  directory=$(k3s_running_setting k3s etcd-snapshot-dir)
+  directory=${directory:-$PLAN_K3S_DATA_DIR/server/db/snapshots}
   newest=$(find "$directory/" -maxdepth 1 -type f -name "$PLAN_MIGRATION-*" ! -name '*.part' -printf '%T@ %p\n' |
     sort -n | tail -n 1 | cut -d ' ' -f 2-)
   case $newest in

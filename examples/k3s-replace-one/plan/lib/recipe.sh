@@ -8,14 +8,14 @@ recipe_entries() { if [ "$1" = worker ]; then echo "$PLAN_RECIPE_WORKER"; else e
 
 # recipe_is_generated PATH: logs, files of the system, and those that kubeadm or k3s write themselves.
 recipe_is_generated() {
+  local entry
   case $1 in
-    /proc/* | /sys/* | /dev/* | /run/* | /var/run/* | /var/log/* | *.log | /etc/hosts | /etc/hostname | /etc/resolv.conf | /etc/machine-id) ;;
-    */ca-certificates.crt | */ca-bundle.crt | /etc/kubernetes/admin.conf | /etc/kubernetes/kubelet.conf | /var/lib/kubelet/pki/*) ;;
-    /etc/kubernetes/scheduler.conf | /etc/kubernetes/controller-manager.conf | /var/lib/rancher/k3s/agent/*.crt | /var/lib/rancher/k3s/agent/*.key) ;;
-    /var/lib/rancher/k3s/server/tls/* | /var/lib/rancher/k3s/server/cred/* | */manifests/metrics-server/* | */manifests/ccm.yaml) ;;
-    */manifests/coredns.yaml | */manifests/local-storage.yaml | */manifests/rolebindings.yaml | */manifests/runtimes.yaml | */manifests/traefik.yaml) ;;
-    *) [[ " $PLAN_RECIPE_GENERATED " == *" $1 "* ]] ;;
+    /proc/* | /sys/* | /dev/* | /run/* | /var/run/* | /var/log/* | *.log | /etc/hosts | /etc/hostname | /etc/resolv.conf | /etc/machine-id) return ;;
+    */ca-certificates.crt | */ca-bundle.crt | /etc/kubernetes/admin.conf | /etc/kubernetes/kubelet.conf | /var/lib/kubelet/pki/*) return ;;
+    /etc/kubernetes/scheduler.conf | /etc/kubernetes/controller-manager.conf) return ;;
   esac
+  for entry in $PLAN_RECIPE_GENERATED; do if [[ $1 == "$entry" || $1 == "$entry"/* ]]; then return 0; fi; done
+  return 1
 }
 
 # recipe_references FILE ROLE: prints the paths in a file as they are on this machine, such as the policy that an admission configuration names.
@@ -84,7 +84,7 @@ recipe_incoming() { echo "$(backup_directory)/incoming"; }
 # recipe_place PATH: puts the file that has arrived there, unless one exists. A copy gets the SELinux label of its directory.
 recipe_place() {
   (umask 022; mkdir -p "${1%/*}/")
-  cp -n --preserve=mode "$(recipe_incoming)" "$1"
+  [ -e "$1" ] || cp -n --preserve=mode "$(recipe_incoming)" "$1"
   rm -f "$(recipe_incoming)"
 }
 

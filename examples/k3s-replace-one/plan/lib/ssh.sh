@@ -26,6 +26,16 @@ link_definitions() {
     }'
 }
 
+# print_words WORD...: as a line of shell. `printf %q` would write escapes that depend on the locale.
+print_words() {
+  local word line='' quote=\'\"\'\"\'
+  for word in "$@"; do
+    if [[ -z $word || $word == *[![:alnum:]_@%+=:,./-]* ]]; then word=\'${word//\'/$quote}\'; fi
+    line+=" $word"
+  done
+  printf '%s\n' "${line# }"
+}
+
 # link_call MACHINE COMMAND...: prints a script that runs the command on the machine, or on the `workstation`, without any other file.
 link_call() {
   local on=$1 name start=strict_mode
@@ -36,9 +46,8 @@ link_call() {
     if [ -n "${PLAN_MACHINES[$name]:-}" ]; then printf "PLAN_MACHINES[%s]='%s'\n" "$name" "${PLAN_MACHINES[$name]}"; fi
   done
   link_definitions "$start $*"
-  printf '%s\n%q' "$start" "$1"
-  if [ "$#" -gt 1 ]; then printf ' %q' "${@:2}"; fi
-  echo
+  echo "$start"
+  print_words "$@"
 }
 
 # ssh_to NAME COMMAND: never prompts, and never waits indefinitely. All connections to a machine share one socket in the directory that run.sh

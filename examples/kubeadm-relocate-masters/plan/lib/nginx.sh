@@ -31,7 +31,7 @@ nginx_upstreams() {
 nginx_mark_server() {
   local host entry file files
   if ! service_runs nginx; then echo 'nginx does not run here'; return; fi
-  host=$(machine_host "$1" | sed 's/[][.]/\\&/g')
+  host=$(machine_host "$1" | sed 's/[].[]/\\&/g')
   entry="server[[:space:]]+($host|${1//./[.]}([.][^:[:space:]]+)?):$PLAN_API_PORT"
   files=$(nginx -T 2> /dev/null | sed -n 's/^# configuration file \(.*\):$/\1/p' | xargs -r -d '\n' grep -lE "${entry}[[:space:];]" || true)
   if [ -z "$files" ]; then echo "nginx lists $1 neither by address nor by name"; return; fi

@@ -50,6 +50,7 @@ etcd_assert_voters() {
     awk -F ', ' -v expected="$(etcd_urls "$1" "$PLAN_ETCD_PEER_PORT")" -v ignored=",$(etcd_urls "${2:-}" "$PLAN_ETCD_PEER_PORT")," '
       BEGIN { split(expected, list, ","); for (i in list) missing[list[i]] = 1 }
       !($4 in missing) { if (!index(ignored, "," $4 ",")) print "the unknown member " $1 " at " $4; next }
+      $2 == "started" && NF == 5 { if (!is_old++) print "a member list without learners: plans need etcd and etcdctl 3.4 or later"; $6 = "false" }
       $2 != "started" || $6 != "false" { print "the " ($2 != "started" ? "unstarted member " : "learner ") $1 " at " $4 }
       { delete missing[$4] }
       END { for (url in missing) print "no member at " url }')

@@ -1,6 +1,6 @@
 # shellcheck shell=bash
 # Moves the virtual IP from the candidates that leave to those that stay, and back. Connections through it are closed first: afterwards the old holder
-# cannot close them, and clients wait for 45 seconds. They belong to the load balancer, or else to PLAN_API_UNIT if the API server is a unit.
+# cannot close them, and clients wait for 45 seconds. They belong to the load balancer, or else to the unit that "${PLAN_API_UNIT}_unit" prints.
 
 # handover_assert_ready
 handover_assert_ready() {
@@ -28,13 +28,15 @@ handover_release() {
     wait_until 10 0.01 handover_has_no_connections || true
     if [ "$pid" -gt 1 ]; then kill -TERM "$pid" || true; fi
   elif [ -n "$PLAN_API_UNIT" ]; then
-    systemctl stop "$PLAN_API_UNIT"
+    systemctl stop "$("${PLAN_API_UNIT}_unit")"
   fi
   "${PLAN_KEEPALIVED_RUNNER}_stop" keepalived
 }
 
 # handover_start_api_unit: also after an interruption between its stop and this.
-handover_start_api_unit() { if [ -z "$PLAN_BALANCER" ] && [ -n "$PLAN_API_UNIT" ]; then systemctl start --no-block "$PLAN_API_UNIT"; fi; }
+handover_start_api_unit() {
+  if [ -z "$PLAN_BALANCER" ] && [ -n "$PLAN_API_UNIT" ]; then systemctl start --no-block "$("${PLAN_API_UNIT}_unit")"; fi
+}
 
 # handover_stop_holder [COMMAND...]: the command retires the load balancer. Without one, it is started again.
 handover_stop_holder() {
@@ -51,8 +53,10 @@ handover_assert_done() {
     assert_ports_free "$PLAN_BALANCER_PORT"
   elif [ -n "$PLAN_BALANCER" ]; then
     "${PLAN_BALANCER_RUNNER}_runs" "$PLAN_BALANCER" || fail "$PLAN_BALANCER to run" 'it stopped'
+  elif [ -n "$PLAN_API_UNIT" ]; then
+    service_runs "$("${PLAN_API_UNIT}_unit")" || fail "$PLAN_API_UNIT to run" 'it stopped'
   else
-    service_runs "${PLAN_API_UNIT:-kubelet}" || fail "${PLAN_API_UNIT:-kubelet} to run" 'it stopped'
+    service_runs kubelet || fail 'kubelet to run' 'it stopped'
   fi
 }
 

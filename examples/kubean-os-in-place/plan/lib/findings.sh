@@ -30,7 +30,7 @@ check_programs() {
 check_certificates() {
   local file severity
   command -v openssl > /dev/null || return 0
-  for file in /etc/kubernetes/{pki,pki/etcd,ssl}/*.crt /var/lib/kubelet/pki/kubelet-client-current.pem /var/lib/rancher/k3s/server/tls/{,etcd/}*.crt; do
+  for file in "$PLAN_CERTIFICATES"/{,etcd/}*.crt /etc/kubernetes/ssl/*.crt /var/lib/kubelet/pki/kubelet-client-current.pem; do
     if [ ! -s "$file" ] || openssl x509 -noout -checkend 2592000 -in "$file" > /dev/null 2>&1; then continue; fi
     if openssl x509 -noout -checkend 172800 -in "$file" > /dev/null 2>&1; then severity=note; else severity=problem; fi
     finding "$severity" "certificate/$THIS_HOST$file" \

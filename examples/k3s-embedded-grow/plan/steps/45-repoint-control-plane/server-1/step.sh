@@ -22,9 +22,9 @@ run on=workstation within=120 note='Copy config.yaml to server-1' \
 run on=workstation within=120 note='Copy install.env to server-1' \
   -- install_file install.env server-1 /etc/rancher/k3s/install.env root:root 0600
 run on=server-1 within=120 note='Install the configuration' \
-  -- k3s_reconfigure
+  -- k3s_reconfigure k3s
 run on=server-1 within=600 note='Restart k3s, and wait until its API server is ready' \
-  -- k3s_restart k3s keepalived_pause k3s
+  -- k3s_restart k3s keepalived_pause
 run on=server-1 within=60 note='Start keepalived again, if this step stopped it' \
   -- keepalived_resume
 
@@ -38,7 +38,7 @@ verify on=server-1 within=60 every=5 note='Its certificate includes the virtual 
   -- api_assert_certificate_covers 10.30.0.100 6443
 
 rollback on=server-1 within=600 note='Restore the previous configuration and restart' \
-  -- k3s_restore_configuration k3s_restart k3s keepalived_pause k3s
+  -- k3s_restore_configuration k3s_restart k3s keepalived_pause
 rollback on=server-1 within=60 note='Start keepalived again, if this step stopped it' \
   -- keepalived_resume
 }

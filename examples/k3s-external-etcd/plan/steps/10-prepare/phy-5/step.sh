@@ -41,7 +41,7 @@ run on=phy-5 within=120 note='Install the k3s binary' \
 run on=workstation within=60 note='The SELinux policy of k3s is installed on phy-5, if vm-1 has it' \
   -- k3s_assert_selinux_like vm-1 phy-5
 run on=phy-5 within=1800 note='Load the container images' \
-  -- k3s_load_images /opt/k3s/vendor/k3s-airgap-images-amd64.tar /opt/k3s/image/k3s-ecology-customized-airgap-images.tar \
+  -- k3s_load_images /var/lib/rancher/k3s /opt/k3s/vendor/k3s-airgap-images-amd64.tar /opt/k3s/image/k3s-ecology-customized-airgap-images.tar \
   /opt/k3s/image/k3s-ecology-vendor-airgap-images.tar
 run on=workstation within=600 note='Copy those files (their content is not shown)' \
   -- recipe_copy vm-1 phy-5 worker

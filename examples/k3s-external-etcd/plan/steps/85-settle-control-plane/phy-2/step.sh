@@ -22,9 +22,9 @@ run on=workstation within=120 note='Copy config.yaml to phy-2' \
 run on=workstation within=120 note='Copy install.env to phy-2' \
   -- install_file install.env phy-2 /etc/rancher/k3s/install.env root:root 0600
 run on=phy-2 within=120 note='Install the configuration' \
-  -- k3s_reconfigure
+  -- k3s_reconfigure k3s
 run on=phy-2 within=600 note='Restart k3s, and wait until its API server is ready' \
-  -- k3s_restart k3s keepalived_pause k3s
+  -- k3s_restart k3s keepalived_pause
 run on=phy-2 within=60 note='Start keepalived again, if this step stopped it' \
   -- keepalived_resume
 
@@ -36,7 +36,7 @@ verify on=phy-2 within=60 every=5 note='Its certificate includes the virtual IP'
   -- api_assert_certificate_covers 10.20.0.100 10443
 
 rollback on=phy-2 within=600 note='Restore the previous configuration and restart' \
-  -- k3s_restore_configuration k3s_restart k3s keepalived_pause k3s
+  -- k3s_restore_configuration k3s_restart k3s keepalived_pause
 rollback on=phy-2 within=60 note='Start keepalived again, if this step stopped it' \
   -- keepalived_resume
 }

@@ -11,6 +11,8 @@ check on=workstation within=120 note='Its ports can be reached from node-1, and 
 
 precondition on=workstation within=30 note='The clocks of node-4 and the workstation differ by at most 2 s' \
   -- assert_clock node-4
+precondition on=workstation within=120 note='node-4 has valid certificates for etcd, or a member has the CA key to issue them' \
+  -- etcd_assert_certificates_possible node-1,node-2,node-3 node-4 member
 precondition on=node-1 within=120 every=5 note='node-4 is not an etcd member' \
   -- etcd_assert_not_member node-4 node-1,node-2,node-3
 precondition on=node-4 within=120 note='No etcd runs here, and the data directory is empty' \
@@ -19,10 +21,6 @@ precondition on=node-1 within=120 note='The etcd program that will be copied is 
   -- etcd_service_assert_program
 precondition on=workstation within=120 note='No other service on node-4 uses the program that will be replaced' \
   -- etcd_service_assert_program_unused node-1 node-4
-precondition on=node-4 within=120 note='The certificates are valid, and issued for this machine' \
-  -- etcd_assert_certificates
-precondition on=workstation within=120 note='The CA certificate is the one of the cluster' \
-  -- etcd_assert_same_ca node-1 node-4
 precondition on=node-4 within=120 note='keepalived is installed, recent enough and not in use' \
   -- keepalived_assert_unused
 precondition on=node-4 within=120 note='Its address is on the interface eth0, and curl is installed' \
@@ -40,6 +38,8 @@ run on=workstation within=120 note='Copy hosts to node-4' \
   -- install_file hosts node-4 /etc/hosts.replank root:root 0644
 run on=node-4 within=120 note='Write the names of the machines to /etc/hosts, as one block that can be replaced' \
   -- hosts_write_block /etc/hosts.replank
+run on=workstation within=120 note='Issue the etcd certificates that node-4 lacks; no key leaves its machine' \
+  -- etcd_issue_certificates node-1,node-2,node-3 node-4 member
 run on=workstation within=300 note='Copy the cluster'\''s own etcd and etcdctl' \
   -- etcd_copy_programs node-1 node-4 etcd etcdctl
 run on=node-4 within=120 note='Create the user that runs etcd, and check that it can read the keys' \
@@ -55,12 +55,14 @@ run on=node-4 within=120 note='Install the k3s binary' \
 run on=workstation within=60 note='The SELinux policy of k3s is installed on node-4, if node-1 has it' \
   -- k3s_assert_selinux_like node-1 node-4
 run on=node-4 within=1800 note='Load the container images' \
-  -- k3s_load_images /opt/k3s/vendor/k3s-airgap-images-amd64.tar.zst
+  -- k3s_load_images /var/lib/rancher/k3s /opt/k3s/vendor/k3s-airgap-images-amd64.tar.zst
 run on=workstation within=120 note='Copy the registry configuration of node-1, unless this machine has one; it may contain passwords, and is not shown' \
   -- k3s_copy_registries node-1 node-4 /etc/rancher/k3s/registries.yaml
 
 verify on=node-4 within=120 note='Its name resolves to its address' \
   -- assert_resolves node-4 192.168.40.14
+verify on=node-4 within=120 note='The certificates are valid, and issued for this machine' \
+  -- etcd_assert_certificates
 verify on=workstation within=120 every=5 note='The installed version of etcd is that of the cluster' \
   -- etcd_assert_same_version node-1 node-4 3.4.0 etcd --version
 verify on=workstation within=60 every=5 note='The cluster runs the same k3s release' \

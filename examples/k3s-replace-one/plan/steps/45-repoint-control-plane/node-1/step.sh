@@ -22,9 +22,9 @@ run on=workstation within=120 note='Copy config.yaml to node-1' \
 run on=workstation within=120 note='Copy install.env to node-1' \
   -- install_file install.env node-1 /etc/rancher/k3s/install.env root:root 0600
 run on=node-1 within=120 note='Install the configuration' \
-  -- k3s_reconfigure
+  -- k3s_reconfigure k3s
 run on=node-1 within=600 note='Restart k3s, and wait until its API server is ready' \
-  -- k3s_restart k3s keepalived_pause k3s
+  -- k3s_restart k3s keepalived_pause
 run on=node-1 within=60 note='Start keepalived again, if this step stopped it' \
   -- keepalived_resume
 
@@ -36,7 +36,7 @@ verify on=node-1 within=60 every=5 note='Its certificate includes the virtual IP
   -- api_assert_certificate_covers 192.168.40.10 6443
 
 rollback on=node-1 within=600 note='Restore the previous configuration and restart' \
-  -- k3s_restore_configuration k3s_restart k3s keepalived_pause k3s
+  -- k3s_restore_configuration k3s_restart k3s keepalived_pause
 rollback on=node-1 within=60 note='Start keepalived again, if this step stopped it' \
   -- keepalived_resume
 }
