@@ -65,11 +65,7 @@ impl Machines<'_> {
                 let etcd = (self.k3s.datastore == Datastore::External).then(|| shared::older_member(self.migration, machine));
                 k3s.into_iter().chain(etcd).flatten().collect()
             }
-            Action::CleanUp { machine } => {
-                let items = [scripts::uninstall(&self.k3s.data_dirs), vec![Item::unit("etcd")], shared::candidate(&self.migration.cluster)]
-                    .concat();
-                removal(machine, Part::Run, "cleaning up", &[], items)
-            }
+            Action::CleanUp { machine } => removal(machine, Part::Run, "cleaning up", &[], self.everything()),
             Action::ReinstallMachine { machine, .. } => removal(machine, Part::Run, "reinstalling it", &[], vec![Item::path("/")]),
             // Units and configuration are written anew, after they were compared and kept.
             Action::RepointControlPlane { .. } | Action::RepointWorker { .. } | Action::DescribeServer { .. } => Vec::new(),
@@ -108,6 +104,11 @@ impl Machines<'_> {
             | Action::RollDns { .. }
             | Action::RepointBootstrap { .. } => return None,
         })
+    }
+
+    /// What any role of the cluster can have left on a machine.
+    fn everything(&self) -> Vec<Item> {
+        [scripts::uninstall(&self.k3s.data_dirs), vec![Item::unit("etcd")], shared::candidate(&self.migration.cluster)].concat()
     }
 
     fn database(&self) -> Item {

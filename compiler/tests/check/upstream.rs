@@ -13,7 +13,7 @@ use crate::library::Shell;
 fn refusal(name: &str, from: &str, to: &str) -> String {
     let spec = fs::read_to_string(root().join("examples").join(name).join("migration.yaml")).unwrap();
     assert!(spec.contains(from), "{from}");
-    format!("{:?}", compile(&SourceFile::new("migration.yaml", &spec.replacen(from, to, 1)), &[]).err().expect("a refusal"))
+    format!("{:?}", compile(&SourceFile::new("migration.yaml", spec.replacen(from, to, 1)), &[]).expect_err("a refusal"))
 }
 
 #[test]
