@@ -16,7 +16,7 @@ from api_server.kinds import served
 from api_server.messages import Answer, Refused, Request
 from api_server.routes import EVENTS, WITNESS, Routes
 from api_server.server import certified, listen
-from api_server.storage import Conflict
+from api_server.storage import Conflict, Unreachable
 from cluster import controllers, kubeconfig, signing, static_pods
 from cluster.api import Api
 from cluster.kubelet import Kubelet
@@ -134,6 +134,14 @@ def serve(release: str, values: Values, store: Etcd, not_before: float) -> None:
     aside(Published(store, address, port).keep)
 
 
+def own_refusal(store: Etcd, name: str) -> Optional[str]:
+    """A member that is removed meanwhile stops responding. The thread that follows it ends the server, with the reason."""
+    try:
+        return nodes.refused(store, name, nodes.own_password())
+    except Unreachable as error:
+        return f"waiting for etcd: {error}"
+
+
 def run(release: str, values: Values) -> None:
     not_before = time.monotonic() - time.process_time() + STARTUP_SECONDS
     store, member = open_datastore(values)
@@ -142,7 +150,7 @@ def run(release: str, values: Values) -> None:
     aside(controllers.work, controllers.Controllers(api), "k3s", lambda: nodes.release(api, store))
     if member:
         aside(nodes.promote, store)
-    while refusal := nodes.refused(store, values["node-name"], nodes.own_password()):
+    while refusal := own_refusal(store, values["node-name"]):
         log(refusal)
         time.sleep(1)
     if api.find("Node", None, values["node-name"]) is None:
