@@ -23,5 +23,4 @@ pub mod rehearse;
 
 pub mod cli;
 pub mod continuation;
-pub mod import;
 pub mod pipeline;

@@ -19,12 +19,11 @@ mod pages;
 mod pattern;
 mod phases;
 pub mod requirements;
-pub mod starter;
 mod step_template;
 pub mod timetable;
 mod words;
 mod written;
-pub mod yaml;
+mod yaml;
 
 use std::collections::BTreeMap;
 

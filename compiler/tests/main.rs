@@ -28,7 +28,6 @@ mod front;
 mod getting_started;
 mod hostile;
 mod house;
-mod import;
 mod injection;
 mod judge;
 mod k3s;

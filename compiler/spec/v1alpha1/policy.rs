@@ -125,23 +125,14 @@ pub struct HookAt {
     pub after: Option<String>,
 }
 
-/// One text for both languages of the runbook, or a mapping with `en` and `zh`.
-#[derive(Debug, Clone, Serialize, Deserialize, JsonSchema)]
-#[serde(untagged)]
-pub enum HookTitle {
-    Text(word::Prose),
-    Translated(Translations),
-}
-
-/// A title by language. Where one is missing, the runbook shows the other.
+/// The title of a step in both languages of the runbook.
 #[derive(Debug, Clone, Serialize, Deserialize, JsonSchema)]
 #[serde(deny_unknown_fields, rename_all = "camelCase")]
-#[schemars(extend("minProperties" = 1))]
-pub struct Translations {
+pub struct HookTitle {
     /// The title in English.
-    pub en: Option<word::Prose>,
+    pub en: word::Prose,
     /// The title in Chinese.
-    pub zh: Option<word::Prose>,
+    pub zh: word::Prose,
 }
 
 /// A command of your own. It is copied into the plan unchanged.

@@ -68,7 +68,6 @@ impl Story {
             acceptances: Vec::new(),
             hooks: Vec::new(),
             schedule: Schedule::default(),
-            access: replank::model::Access::default(),
         };
         Self { migration, text: book.0 }
     }

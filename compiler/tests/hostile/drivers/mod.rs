@@ -6,7 +6,6 @@
 mod answer;
 mod choices;
 mod directory;
-pub mod import;
 mod mutate;
 pub mod plan_directory;
 pub mod record;

@@ -1,3 +1,0 @@
-disable+: [servicelb]
-write-kubeconfig-mode: "0644"
-node-label: [rack=b]

@@ -1,0 +1,16 @@
+# After kubeadm-remove-worker.yaml: worker-2 comes back. The scenario sets the version.
+apiVersion: replank/v1
+kind: Migration
+metadata: {name: replace-worker, title: Replace worker-1 by worker-2 and worker-3}
+spec:
+  cluster:
+    name: shop
+    distribution:
+      kubeadm: {version: v1.34.3, controlPlaneEndpoint: "10.40.0.11:6443"}
+  machines:
+    control-1: {address: 10.40.0.11, ssh: {user: ops, address: control-1.mgmt.example}}
+    worker-1: {address: 10.40.0.21, ssh: {user: ops, address: worker-1.mgmt.example}}
+    worker-2: {address: 10.40.0.22, ssh: {user: ops, address: worker-2.mgmt.example}}
+    worker-3: {address: 10.40.0.23, ssh: {user: ops, address: worker-3.mgmt.example}}
+  source: {controlPlane: [control-1], workers: [worker-1]}
+  target: {controlPlane: [control-1], workers: [worker-2, worker-3]}
