@@ -23,4 +23,5 @@ pub mod rehearse;
 
 pub mod cli;
 pub mod continuation;
+pub mod import;
 pub mod pipeline;

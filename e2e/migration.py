@@ -14,11 +14,13 @@ import yaml
 
 from . import checks, writes
 from .clusters.cluster import Cluster
-from .lab.machines import Failure, eventually, execute, in_parallel, require
+from .lab.machines import Failure, eventually, execute, in_parallel, require, require_equal
 from .lab.programs import REPOSITORY
 
 REPLANK = Path(os.environ.get("REPLANK_E2E_BINARY", REPOSITORY / "target/debug/replank"))
 Spec = dict[str, Any]
+# Of keepalived, and of the bucket for snapshots.
+SECRETS = ["auth_pass", "s3cret", "key-of-the-bucket"]
 
 
 def load(path: Path) -> Spec:
@@ -54,10 +56,26 @@ class Migration:
     def __post_init__(self) -> None:
         writes.start(self.cluster.lab, self.cluster.client_kubeconfig)
 
+    def imported(self, edits: str, options: str = "") -> Spec:
+        """The draft of `replank import` with these edits, from what collect.sh saves with these options."""
+        lab = self.cluster.lab
+        directory = lab.results / f"cluster-{len(list(lab.results.glob('cluster-*')))}"
+        (lab.results / "collect.sh").write_text(execute(REPLANK, "collect"))
+        print(lab.workstation.run(f"cd /plans; bash -l collect.sh {directory.name} {options} 2>&1 | sed 's/^/  /'"), end="", flush=True)
+        draft = execute(REPLANK, "import", directory, *edits.split())
+        saved = draft + "".join(path.read_text() for path in directory.rglob("*") if path.is_file())
+        require_equal("secrets in the collected files or the draft", [secret for secret in [*self.cluster.key_lines, *SECRETS] if secret in saved], [])
+        spec = dict(yaml.safe_load(draft))
+        (lab.results / f"{spec['metadata']['name']}.yaml").write_text(draft)
+        return spec
+
     def compile(self, spec: Spec) -> Plan:
+        """A draft that the scenario has not changed is compiled as `replank import` has written it."""
         directory = self.cluster.lab.results / spec["metadata"]["name"]
-        directory.with_suffix(".yaml").write_text(yaml.safe_dump(spec, sort_keys=False, allow_unicode=True))
-        execute(REPLANK, "compile", directory.with_suffix(".yaml"), "-o", directory)
+        file = directory.with_suffix(".yaml")
+        if not file.exists() or load(file) != spec:
+            file.write_text(yaml.safe_dump(spec, sort_keys=False, allow_unicode=True))
+        execute(REPLANK, "compile", file, "-o", directory)
         return Plan(self, spec, directory)
 
     def lose_power(self, name: str) -> None:

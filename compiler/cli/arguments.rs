@@ -7,6 +7,7 @@ use std::path::PathBuf;
 use clap::{Args, Parser, Subcommand, ValueEnum};
 use clap_complete::Shell;
 
+use super::start_arguments::{COLLECT_HELP, IMPORT_HELP, INIT_HELP, ImportArguments, InitArguments};
 use crate::diag::render;
 
 const EXIT_CODES: &str = "\
@@ -14,7 +15,7 @@ Exit codes:
    0  done
    1  an I/O error (files, permissions), or writing would overwrite files that replank did not write
    2  diff --exit-code: there are differences
-   3  the spec is wrong; for diff, either of them
+   3  the spec is wrong; for diff, either of them; for import, a file cannot be read as one of a cluster
    4  the spec is valid, but there is no safe plan under its policy; for diff, of either
    5  verify, page, rehearse: the plan is stale or was edited; diff: there is no plan to compare; continue: the plan is of another spec
    6  rehearse: the plan failed its rehearsal
@@ -39,6 +40,15 @@ pub struct Arguments {
 
 #[derive(Debug, Subcommand)]
 pub enum Command {
+    /// Print a read-only script that saves what a spec needs from a running cluster
+    #[command(after_help = COLLECT_HELP)]
+    Collect,
+    /// Draft a spec from the files of a cluster
+    #[command(after_help = IMPORT_HELP)]
+    Import(ImportArguments),
+    /// Write a small spec to edit, and its schema
+    #[command(after_help = INIT_HELP)]
+    Init(InitArguments),
     /// Compile a spec into a plan, and show what changed since the last one
     #[command(after_help = "\
 Examples:
@@ -152,6 +162,7 @@ impl Command {
             Self::Continue(arguments) => &arguments.diagnostics,
             #[cfg(feature = "rehearse")]
             Self::Rehearse(_) => return render::Format::Human,
+            Self::Collect | Self::Import(_) | Self::Init(_) => return render::Format::Human,
             Self::Page(_) | Self::Diff(_) | Self::Explain(_) | Self::Schema(_) | Self::Completions(_) | Self::Man(_) => {
                 return render::Format::Human;
             }
@@ -220,7 +231,7 @@ pub struct DiffArguments {
     #[arg(long, value_enum, value_name = "FORMAT", default_value_t = DiffFormat::Text)]
     pub format: DiffFormat,
     /// The maximum size of the comment with `--format markdown`; the most important changes are always included
-    #[arg(long, value_name = "BYTES", default_value_t = crate::diff::show::markdown::BUDGET, value_parser = budget)]
+    #[arg(long, value_name = "BYTES", default_value_t = crate::diff::show::markdown::BUDGET, value_parser = super::diff::budget)]
     pub budget: usize,
     /// Exit with 2 if there are differences
     #[arg(long)]
@@ -314,8 +325,8 @@ pub enum Extent {
 
 #[derive(Debug, Args)]
 pub struct ExplainArguments {
-    /// The code or the name of a diagnostic, in upper or lower case
-    pub code: String,
+    /// The code or the name of a diagnostic, or the name of a risk, in upper or lower case. Without it, all are listed
+    pub code: Option<String>,
     /// The language of the page; a page without a Chinese version is shown in English
     #[arg(long, value_enum, value_name = "LANGUAGE", default_value_t = Lang::En)]
     pub lang: Lang,
@@ -381,12 +392,4 @@ pub enum Subject {
     Diff,
     #[cfg(feature = "rehearse")]
     Rehearsal,
-}
-
-/// In less, not even what a reviewer must not miss has its place.
-fn budget(typed: &str) -> Result<usize, String> {
-    match typed.parse() {
-        Ok(bytes) if bytes >= 8_000 => Ok(bytes),
-        Ok(_) | Err(_) => Err("expected a number of bytes, 8000 or more".to_owned()),
-    }
 }

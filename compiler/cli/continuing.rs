@@ -14,7 +14,7 @@ use crate::write::{self, Condition};
 
 use super::arguments::ContinueArguments;
 use super::verify::quoted;
-use super::{Exit, Output, compile, input, progress, report};
+use super::{Exit, Output, compile, input, progress, report, save};
 
 pub fn run(arguments: &ContinueArguments, output: &Output) -> Exit {
     let file = match input::read(&arguments.spec, output) {
@@ -72,37 +72,16 @@ fn read_plan(directory: &Path, output: &Output) -> Result<PlanDocument, Exit> {
 }
 
 fn deliver(continuation: &Continuation, arguments: &ContinueArguments, output: &Output) -> Exit {
-    match &arguments.output {
-        None => output.text(continuation.spec.text()),
-        Some(path) => {
-            if let Err(exit) = save(continuation.spec.text(), path, arguments.force, output) {
-                return exit;
-            }
-        }
+    if let Err(exit) = save::print_or_save(continuation.spec.text(), arguments.output.as_deref(), arguments.force, output) {
+        return exit;
     }
     remarks(continuation, arguments, output);
     Exit::Done
 }
 
-/// A spec is edited by hand after it is written, so even a file of an earlier call is not replaced without `--force`.
-fn save(spec: &str, path: &Path, force: bool, output: &Output) -> Result<(), Exit> {
-    let folder = path.parent().filter(|folder| !folder.as_os_str().is_empty()).unwrap_or(Path::new("."));
-    let Some(name) = path.file_name().and_then(|name| name.to_str()) else {
-        output.error(&format!("`{}` is not the name of a file", path.display()));
-        return Err(Exit::Usage);
-    };
-    if !force && write::would_lose_content(path, spec) {
-        output.error(&format!("`{}` exists with other content: choose another name, or add `--force` to replace it", path.display()));
-        return Err(Exit::Machine);
-    }
-    write::put_file(folder, name, spec).map_err(|error| compile::failure(&error, output))?;
-    output.notice(&format!("written: {}", path.display()));
-    Ok(())
-}
-
 /// What the new spec cannot say and a person can do, in the order in which it is done.
 fn remarks(continuation: &Continuation, arguments: &ContinueArguments, output: &Output) {
-    let plan = arguments.plan.display();
+    let runner = quoted(&arguments.plan.join("run.sh").display().to_string());
     if !continuation.cordoned.is_empty() {
         let nodes: Vec<_> = continuation.cordoned.iter().map(|name| name.as_str()).collect();
         output.notice(&format!(
@@ -112,8 +91,8 @@ fn remarks(continuation: &Continuation, arguments: &ContinueArguments, output: &
     }
     if !continuation.clean_up.is_empty() {
         output.notice(&format!(
-            "machines have left the cluster and were not cleaned up, and the new plan does not know them; carry out these steps of `{plan}` before you begin the new plan:\n  {}",
-            continuation.clean_up.join("\n  ")
+            "machines have left the cluster and were not cleaned up, and the new plan does not know them; run.sh skips no step, so before you begin the new plan, print the commands of these steps, and run each where it belongs:\n  {}",
+            continuation.clean_up.iter().map(|step| format!("bash {runner} show {step}")).collect::<Vec<_>>().join("\n  ")
         ));
     }
     if !continuation.hooks.is_empty() {

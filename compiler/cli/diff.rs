@@ -29,3 +29,11 @@ fn shown(found: &DiffDocument, arguments: &DiffArguments) -> String {
         DiffFormat::Json => serde_json::to_string_pretty(found).unwrap_or_default(),
     }
 }
+
+/// A smaller comment has no room for what a reviewer must see.
+pub fn budget(typed: &str) -> Result<usize, String> {
+    match typed.parse() {
+        Ok(bytes) if bytes >= 8_000 => Ok(bytes),
+        Ok(_) | Err(_) => Err("expected a number of bytes, 8000 or more".to_owned()),
+    }
+}

@@ -8,7 +8,7 @@ use std::fs::File;
 use std::io::{self, Read};
 use std::path::Path;
 
-use crate::source::{STANDARD_INPUT, SourceFile};
+use crate::source::{self, NotText, STANDARD_INPUT, SourceFile};
 
 use super::{Exit, Output};
 
@@ -24,15 +24,10 @@ pub fn read(path: &Path, output: &Output) -> Result<SourceFile, Exit> {
         output.error(&format!("cannot read `{name}`: {error}"));
         Exit::Machine
     })?;
-    match String::from_utf8(bytes) {
-        Ok(text) => Ok(SourceFile::new(name, text)),
-        Err(error) => {
-            let valid = error.utf8_error().valid_up_to();
-            let line = error.as_bytes().iter().take(valid).filter(|byte| **byte == b'\n').count() + 1;
-            output.error(&format!("`{name}` is not UTF-8 text: line {line}, byte {} of the file", valid + 1));
-            Err(Exit::Spec)
-        }
-    }
+    source::decode(bytes).map(|text| SourceFile::new(&name, text)).map_err(|NotText { encoding, line, byte }| {
+        output.error(&format!("`{name}` is not {encoding} text: line {line}, byte {byte} of the file; save it as UTF-8"));
+        Exit::Spec
+    })
 }
 
 fn from_file(file: File) -> io::Result<Vec<u8>> {

@@ -13,6 +13,7 @@ mod diff;
 mod directory;
 mod exit;
 mod explain;
+mod import;
 mod input;
 mod output;
 mod page;
@@ -21,9 +22,12 @@ mod progress;
 #[cfg(feature = "rehearse")]
 mod rehearse;
 mod report;
+mod save;
 mod schema;
 mod several;
 mod side;
+mod start;
+mod start_arguments;
 mod verify;
 
 use std::ffi::OsString;
@@ -50,6 +54,9 @@ fn run(words: &[OsString]) -> Exit {
     };
     let output = Output::new(arguments.color, arguments.command.format(), crash::command(words));
     let exit = match arguments.command {
+        Command::Collect => start::collect(&output),
+        Command::Import(arguments) => import::run(&arguments, &output),
+        Command::Init(arguments) => start::init(&arguments, &output),
         Command::Compile(arguments) => compile::run(&arguments, &output),
         Command::Check(arguments) => check::run(&arguments, &output),
         Command::Page(arguments) => page::run(&arguments, &output),

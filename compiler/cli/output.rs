@@ -11,6 +11,8 @@
 use std::cell::RefCell;
 use std::io::{self, IsTerminal, Write};
 
+use clap::error::ContextKind;
+
 use crate::diag::Findings;
 use crate::diag::render::{Format, Notice, Report, Style, Weight, annotation};
 use crate::source::SourceFile;
@@ -131,6 +133,10 @@ impl Output {
 
 /// Help and version are results; everything else is wrong usage.
 pub fn usage(error: &clap::Error) -> Exit {
+    if let Some(advice) = error.get(ContextKind::InvalidSubcommand).and_then(|typed| other_command(&typed.to_string())) {
+        say(&advice);
+        return Exit::Usage;
+    }
     let printed = error.print().and_then(|()| io::stdout().flush());
     match printed {
         _ if error.use_stderr() => Exit::Usage,
@@ -140,6 +146,17 @@ pub fn usage(error: &clap::Error) -> Exit {
         }
         Ok(()) | Err(_) => Exit::Done,
     }
+}
+
+/// For the commands that similar tools have.
+fn other_command(typed: &str) -> Option<String> {
+    let advice = match typed {
+        "plan" | "build" | "generate" | "render" => "`replank compile SPEC -o plan` writes a plan",
+        "validate" | "lint" => "`replank check SPEC` checks a spec",
+        "apply" | "run" | "migrate" => "replank changes no cluster: `bash run.sh next` in the plan directory runs the next step",
+        _ => return None,
+    };
+    Some(format!("error: there is no command `{typed}`; {advice}"))
 }
 
 const LOST: &str = "cannot write to standard output";

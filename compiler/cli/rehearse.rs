@@ -15,6 +15,10 @@ use super::arguments::{Extent as Word, RehearseArguments, Through};
 use super::{Exit, Output, compile, directory, report};
 
 pub fn run(arguments: &RehearseArguments, output: &Output) -> Exit {
+    if !cfg!(target_os = "linux") {
+        output.error("a rehearsal needs the network namespaces of Linux: copy the plan directory to a Linux machine, and run it there");
+        return Exit::Machine;
+    }
     let plan = match directory::read(&arguments.directory, output) {
         Ok(plan) => plan.document,
         Err(exit) => return exit,

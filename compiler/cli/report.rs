@@ -81,7 +81,7 @@ pub fn verdict(plan: &Plan, ledger: &Ledger) -> String {
         Some((first, [])) => format!("at {first}"),
         Some((first, rest)) => format!("at {first} and {}", counted(rest.len(), "more step")),
     };
-    let accepted = counted(ledger.accepted.len(), "accepted risk");
+    let accepted = counted(ledger.accepted_entries(), "accepted risk");
     let steps = counted(plan.steps.len(), "step");
     let tolerance =
         if ledger.lowest_etcd_tolerance < 0 { "0, and no quorum for a time".to_owned() } else { ledger.lowest_etcd_tolerance.to_string() };

@@ -57,6 +57,7 @@ codes! {
     S111 Error "merge-key" "merge keys are not part of YAML 1.2",
     S112 Error "key-not-text" "a key is not text",
     S113 Error "duplicate-key" "a key is given twice",
+    S114 Error "open-question" "a question of the draft is not answered",
     // The document does not have the form of a migration.
     S201 Error "unknown-key" "a key is not known here",
     S202 Error "missing-key" "a key is missing",

@@ -122,3 +122,10 @@ pub struct AcceptedRisk {
     /// Index into `Migration::acceptances`.
     pub acceptance: usize,
 }
+
+impl Ledger {
+    /// How many entries of `accept` are used. One may cover many steps.
+    pub fn accepted_entries(&self) -> usize {
+        self.accepted.iter().map(|risk| risk.acceptance).collect::<std::collections::BTreeSet<_>>().len()
+    }
+}

@@ -30,6 +30,9 @@ pub fn of(moment: &Moment<'_>) -> IndexMap<String, String> {
         ("PLAN_CERTIFICATES", "/etc/kubernetes/pki".to_owned()),
         ("PLAN_ACCEPTED_FINDINGS", migration.accepted_findings.keys().cloned().collect::<Vec<_>>().join(" ")),
         ("PLAN_FAILED_MACHINES", failed.collect::<Vec<_>>().join(" ")),
+        ("PLAN_SSH_OPTIONS", migration.access.ssh_options()),
+        ("PLAN_KUBECONFIG", optional(migration.access.kubeconfig.as_ref())),
+        ("PLAN_KUBE_CONTEXT", optional(migration.access.context.as_ref())),
         ("PLAN_KUBECTL_IS_OLD", flag(!facts.takes_a_kubectl_of_today)),
     ];
     // These may replace a value of the others.

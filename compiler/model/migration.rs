@@ -35,6 +35,7 @@ pub struct Migration {
     pub accepted_findings: BTreeMap<String, String>,
     pub hooks: Vec<Hook>,
     pub schedule: Schedule,
+    pub access: super::Access,
 }
 
 /// The `apiVersion` of the spec. Both versions have the same keys.

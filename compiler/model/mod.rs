@@ -3,6 +3,7 @@
 //! Responsible for: types that cannot hold nonsense, and resolving the spec into them (`resolve`).
 //! Does not know: steps, tools, or files. `resolve/` alone imports `spec`.
 
+mod access;
 mod address;
 mod balancer;
 mod cluster;
@@ -28,6 +29,7 @@ mod storage;
 mod systemd;
 mod topology;
 
+pub use access::Access;
 pub use address::{Cidr, Host, Port};
 pub use balancer::{Balancer, BalancerConfiguration, BalancerProgram};
 pub use cluster::{Cluster, Distribution, EtcdApi, EtcdSettings, EtcdTls, TlsFiles, VirtualIp};
@@ -51,7 +53,7 @@ pub use ocboot::{Database, HostName, ImageRepository, Ocboot, OcbootRelease, Run
 pub use operating_system::{Family, OperatingSystem};
 pub use playbook::PLAYBOOKS;
 pub use policy::{EtcdJoin, Order, Policy};
-pub use resolve::resolve;
+pub use resolve::{is_free_etcd_flag, k3s_keys, resolve};
 pub use schedule::{ChangeWindow, Schedule, Seconds};
 pub use storage::{Application, Data, Operator, Owner, Volume};
 pub use systemd::{Component, Dns, Flannel, Setting, SettingForm, Systemd};

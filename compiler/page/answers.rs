@@ -45,7 +45,7 @@ pub fn of(table: &Timetable<'_>) -> Value {
         "with_risk_text": steps(table, |step| step.words.risk.is_some()),
         "gap": plan.steps.iter().filter_map(|step| step.after.virtual_ip.as_ref()?.predicted_gap_milliseconds).max(),
         "hooks": steps(table, |step| step.verb() == "hook.run"),
-        "risk_count": verdict.accepted_risks.len(),
+        "risk_count": verdict.accepted_entries.unwrap_or(verdict.accepted_risks.len()),
         "risks": risks(table),
     })
 }

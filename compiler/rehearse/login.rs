@@ -61,7 +61,9 @@ pub fn open(stage: &mut Stage<'_>) -> Result<Login> {
 }
 
 fn way(stage: &mut Stage<'_>) -> Result<Login> {
-    if !stage.world.run(WORKSTATION, PROGRAMS, A_WHILE)?.succeeded() {
+    // A rehearsal has neither the jump host nor the key of the spec.
+    let has_options = stage.plan.setting(crate::render::library::SSH_OPTIONS).is_some();
+    if has_options || !stage.world.run(WORKSTATION, PROGRAMS, A_WHILE)?.succeeded() {
         // The stand-in knows neither sftp nor the protocol of scp.
         stage.world.exported.insert("ANSIBLE_SSH_TRANSFER_METHOD".to_owned(), "piped".to_owned());
         return Ok(Login::StandIn);

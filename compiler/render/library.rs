@@ -31,6 +31,13 @@ pub const STEP: &str = "PLAN_STEP";
 /// The setting with the API server that a step uses.
 pub const API_SERVER: &str = "PLAN_API_SERVER";
 
+/// The setting with the options for every ssh connection.
+pub const SSH_OPTIONS: &str = "PLAN_SSH_OPTIONS";
+
+/// The settings with the kubeconfig and the context that the spec names.
+pub const KUBECONFIG: &str = "PLAN_KUBECONFIG";
+pub const KUBE_CONTEXT: &str = "PLAN_KUBE_CONTEXT";
+
 pub struct Function {
     /// The name of its file in `lib/`.
     pub file: &'static str,
@@ -151,7 +158,7 @@ impl Linked {
     /// Adds everything that a call needs. `settings` are those of the plan.
     pub fn add(&mut self, on: &str, call: &[String], settings: &IndexMap<String, String>) {
         let mut next = self.functions.len();
-        let start = start(on);
+        let start = start(on, |name| settings.get(name).map(String::as_str));
         for word in words(&start).chain(call.iter().flat_map(|argument| words(argument))) {
             self.add_function(word);
         }
@@ -206,7 +213,7 @@ impl Linked {
                 format!("{name}={}", quoted(value))
             });
         }
-        let (definitions, end) = (self.functions.iter().map(|function| function.definition), [start(on), call_line(call)]);
+        let (definitions, end) = (self.functions.iter().map(|function| function.definition), [start(on, &value), call_line(call)]);
         Ok(lines.iter().map(String::as_str).chain(definitions).chain(end.iter().map(String::as_str)).collect::<Vec<_>>().join("\n"))
     }
 }
@@ -222,6 +229,18 @@ pub fn call_line(call: &[String]) -> String {
 }
 
 /// The lines before every call.
-fn start(on: &str) -> String {
-    if on == WORKSTATION { "strict_mode".to_owned() } else { format!("strict_mode\nassert_host {}", quoted(on)) }
+fn start<'v>(on: &str, setting: impl Fn(&str) -> Option<&'v str>) -> String {
+    if on != WORKSTATION {
+        format!(
+            "strict_mode
+assert_host {}",
+            quoted(on)
+        )
+    } else if [KUBECONFIG, KUBE_CONTEXT].into_iter().any(|name| setting(name).is_some_and(|value| !value.is_empty())) {
+        "strict_mode
+kubeconfig_select"
+            .to_owned()
+    } else {
+        "strict_mode".to_owned()
+    }
 }

@@ -19,11 +19,12 @@ mod pages;
 mod pattern;
 mod phases;
 pub mod requirements;
+pub mod starter;
 mod step_template;
 pub mod timetable;
 mod words;
 mod written;
-mod yaml;
+pub mod yaml;
 
 use std::collections::BTreeMap;
 

@@ -5,6 +5,8 @@
 
 mod file;
 mod place;
+mod saved;
 
 pub use file::{LineColumn, STANDARD_INPUT, SourceFile};
 pub use place::{Located, Place, Span};
+pub use saved::{NotText, decode, decode_lossy, is_code_fence, is_prompt};

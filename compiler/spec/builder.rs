@@ -201,6 +201,12 @@ impl<'source> Builder<'source> {
         let text = self.source.text().get(span.start..span.end).unwrap_or("").lines().next().unwrap_or("");
         let simple = !text.is_empty() && text.len() <= 40 && text.bytes().all(|byte| byte.is_ascii_alphanumeric() || byte == b'.');
         let diagnostic = Diagnostic::new(Code::S112, span, "expected a key that is text");
+        if text == "true" {
+            // YAML 1.1 reads `on` as a Boolean.
+            return diagnostic
+                .help_copy("this was probably the key `on` of a hook, before a program rewrote the file; write", "\"on\":")
+                .into();
+        }
         if simple { diagnostic.help_copy("quote the key", format!("\"{text}\":")) } else { diagnostic }.into()
     }
 

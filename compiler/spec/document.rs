@@ -5,7 +5,7 @@
 use serde::Deserialize;
 
 use super::tree::{Content, Node};
-use super::{schema, v1alpha1, yaml};
+use super::{questions, schema, v1alpha1, yaml};
 use crate::diag::{Code, Diagnostic, Findings, suggest};
 use crate::source::{Place, SourceFile, Span};
 
@@ -26,10 +26,13 @@ const ALPHA_VERSION: &str = "replank/v1alpha1";
 pub fn read(source: &SourceFile) -> Result<Document, Findings> {
     let (root, mut findings) = yaml::read(source)?;
     check_version(&root, &mut findings);
+    questions::check(&root, &mut findings);
     if !findings.has_errors() {
         schema::check(&root, &mut findings);
         if says_nothing_of_itself(&root) {
             findings = findings.only(|finding| finding.code == Code::S202 && finding.pointer.as_deref() == Some(""));
+        } else if describes_etcd_alone(&root) {
+            findings = findings.only(|finding| finding.code == Code::S202 && finding.pointer.as_deref() == Some("/spec/cluster"));
         }
     }
     if findings.has_errors() {
@@ -52,6 +55,12 @@ pub fn read(source: &SourceFile) -> Result<Document, Findings> {
 /// A document of something else: what it has besides is not wrong in a migration, but no migration at all.
 fn says_nothing_of_itself(root: &Node) -> bool {
     root.find("/apiVersion").is_none() && root.find("/kind").is_none()
+}
+
+/// Every other finding would ask for a part of Kubernetes.
+fn describes_etcd_alone(root: &Node) -> bool {
+    let has = |pointer| root.find(pointer).is_some();
+    has("/spec/cluster/etcd") && !has("/spec/cluster/distribution") && !has("/spec/source/controlPlane")
 }
 
 /// Another version has another form: judging it by this one would only bury the reader.

@@ -3,7 +3,7 @@
 //! Does not know YAML's structure.
 
 use crate::diag::{Code, Diagnostic, Findings};
-use crate::source::{SourceFile, Span};
+use crate::source::{SourceFile, Span, is_code_fence, is_prompt};
 
 /// A spec of 10,000 machines has less than 1 MiB; beyond this limit it is not a spec.
 const LARGEST: usize = 8 * 1024 * 1024;
@@ -29,6 +29,19 @@ pub(super) fn readable(source: &SourceFile) -> Result<(&str, usize), Findings> {
         findings.push(Diagnostic::new(Code::S103, span, label).help("remove the character; an editor that shows control characters helps"));
     }
     if findings.is_empty() { Ok((body, skipped)) } else { Err(findings) }
+}
+
+/// A code fence or a prompt as the first or the last line. The YAML reader would report a later line, or an unexpected character.
+pub(super) fn pasted_line(body: &str, base: usize) -> Option<Diagnostic> {
+    let (start, end) = (body.len() - body.trim_start_matches(['\r', '\n']).len(), body.trim_end().len());
+    let last = body.get(..end)?.rfind('\n').map_or(0, |newline| newline + 1);
+    [start, last].into_iter().find_map(|at| {
+        let line = body.get(at..)?.lines().next()?;
+        let found =
+            if is_code_fence(line) { "a code fence of Markdown" } else { Some("the prompt of a shell").filter(|_| is_prompt(line))? };
+        let diagnostic = Diagnostic::new(Code::S101, Span::new(base + at, base + at + line.len()), format!("expected YAML, found {found}"));
+        Some(diagnostic.help("remove this line, and any like it at the other end of the file"))
+    })
 }
 
 /// What YAML 1.2 calls not printable. A second byte order mark inside the text is refused as well: nobody can see it.

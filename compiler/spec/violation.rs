@@ -21,6 +21,10 @@ pub(super) struct Subject<'a> {
 
 const LONGEST_QUOTE: usize = 60;
 
+/// As `kubectl get nodes -o name` prints a name.
+const NODE_PREFIX: &str = "node/";
+const WITHOUT_NODE_PREFIX: &str = "write the name without `node/`";
+
 /// A file without any key of a spec is another file: one finding says so, and not one for each of its keys.
 pub(super) fn is_no_spec(root: &Node, findings: &mut Findings) -> bool {
     const KEYS: [&str; 4] = ["apiVersion", "kind", "metadata", "spec"];
@@ -135,6 +139,8 @@ pub(super) fn wrong_form(subject: &Subject<'_>, findings: &mut Findings) {
     };
     findings.push(if let Some(advice) = advice {
         diagnostic.help(advice)
+    } else if matches!(&*subject.node.content, Content::Text(text) if text.starts_with(NODE_PREFIX)) {
+        diagnostic.help(WITHOUT_NODE_PREFIX)
     } else if form_of(subject.node) == Some(SecretForm::Credentials) {
         diagnostic
             .why(NO_LONGER_SECRET)
@@ -166,7 +172,7 @@ pub(super) fn wrong_key(subject: &Subject<'_>, name: &str, schema: &'static Valu
     let span = entries.get(name).map_or(subject.key.span, |entry| entry.key);
     let place = Place::new(format!("{}/{}", subject.place.pointer, escape(name)), span);
     let diagnostic = Diagnostic::at(Code::S205, &place, format!("{}, found `{}`", expected_form(schema), quote(name)));
-    findings.push(advised(diagnostic, schema));
+    findings.push(if name.starts_with(NODE_PREFIX) { diagnostic.help(WITHOUT_NODE_PREFIX) } else { advised(diagnostic, schema) });
 }
 
 pub(super) fn out_of_range(subject: &Subject<'_>, findings: &mut Findings) {
@@ -187,7 +193,8 @@ pub(super) fn empty_list(subject: &Subject<'_>, findings: &mut Findings) {
 
 pub(super) fn not_exactly_one(subject: &Subject<'_>, findings: &mut Findings) {
     let Content::Map(entries) = &*subject.node.content else { return };
-    let label = format!("expected exactly one of {}, found {}", listed(keys(subject.schema, "properties")), entries.len());
+    let amount = if subject.schema.get("maxProperties").is_some() { "exactly" } else { "at least" };
+    let label = format!("expected {amount} one of {}, found {}", listed(keys(subject.schema, "properties")), entries.len());
     let written = listed(entries.keys().map(String::as_str).take(8));
     let label = if entries.is_empty() { label } else { format!("{label}: {written}") };
     findings.push(Diagnostic::at(Code::S207, subject.place, label));
@@ -273,6 +280,6 @@ fn lower_first(sentence: &str) -> String {
     if abbreviation { sentence.to_owned() } else { format!("{first}{}", rest.as_str()) }
 }
 
-fn escape(key: &str) -> String {
+pub(super) fn escape(key: &str) -> String {
     key.replace('~', "~0").replace('/', "~1")
 }

@@ -18,6 +18,9 @@ use crate::source::{SourceFile, Span};
 /// Reads the one document of a spec. Findings that do not end the reading (duplicate keys, tags) are collected first.
 pub(super) fn read(source: &SourceFile) -> Result<(Node, Findings), Findings> {
     let (body, base) = text::readable(source)?;
+    if let Some(diagnostic) = text::pasted_line(body, base) {
+        return Err(Findings::from(diagnostic).without_secrets(source));
+    }
     let offsets = CharacterOffsets::new(body, base);
     let mut builder = Builder::new(source);
     let mut parser = Parser::new_from_str(body);

@@ -28,6 +28,7 @@ mod front;
 mod getting_started;
 mod hostile;
 mod house;
+mod import;
 mod injection;
 mod judge;
 mod k3s;

@@ -15,15 +15,22 @@ fn block(page: &str, begins: &str) -> String {
 }
 
 #[test]
-fn the_first_command_ends_as_the_readme_says() {
-    let folder = tempfile::tempdir().unwrap();
-    let plan = folder.path().join("plan");
-    let mut command = Command::new(env!("CARGO_BIN_EXE_replank"));
-    command.current_dir(env!("CARGO_MANIFEST_DIR")).args(["compile", "examples/k3s-external-etcd/migration.yaml", "-o"]).arg(&plan);
-    let said = String::from_utf8(command.output().unwrap().stdout).unwrap().replace(plan.to_str().unwrap(), "/tmp/plan");
-    let lines = said.lines().count();
-    assert!(lines >= 4, "{said}");
-    assert!(read("README.md").contains(said.trim()), "README.md shows other output than\n{said}");
+fn the_spec_of_the_readme_compiles_as_the_readme_shows() {
+    let (folder, readme) = (tempfile::tempdir().unwrap(), read("README.md"));
+    std::fs::write(folder.path().join("migration.yaml"), block(&readme, "yaml").trim_start_matches("yaml")).unwrap();
+    let compiled = crate::cli::replank_in(folder.path(), &["compile", "migration.yaml", "-o", "plan"]);
+    assert!(compiled.out.lines().count() >= 4 && readme.contains(&compiled.out), "README.md shows other output than {compiled:?}");
+}
+
+#[test]
+fn both_readmes_have_the_same_blocks_links_and_structure() {
+    let [english, chinese] = ["README.md", "README.zh.md"].map(|path| {
+        let page = read(path);
+        let blocks: Vec<String> = page.split("```").skip(1).step_by(2).map(str::to_owned).collect();
+        let links: Vec<String> = page.split("](").skip(2).filter_map(|rest| rest.split(')').next()).map(str::to_owned).collect();
+        (blocks, links, ["## ", "* ", "| "].map(|start| page.lines().filter(|line| line.starts_with(start)).count()))
+    });
+    assert_eq!(english, chinese);
 }
 
 #[test]
@@ -40,10 +47,8 @@ fn the_refusal_reads_as_the_pages_say() {
     let output = child.wait_with_output().unwrap();
     assert_eq!(output.status.code(), Some(4));
     let said = String::from_utf8(output.stderr).unwrap();
-    for page in ["docs/safety-model.md", "README.zh.md"] {
-        let shown = block(&read(page), "error[V202]");
-        assert!(said.contains(&shown), "{page} shows\n{shown}\nthe program says\n{said}");
-    }
+    let shown = block(&read("docs/safety-model.md"), "error[V202]");
+    assert!(said.contains(&shown), "docs/safety-model.md shows\n{shown}\nthe program says\n{said}");
 }
 
 #[test]

@@ -41,7 +41,7 @@ pub(super) struct Entry {
 /// What a file is besides its content.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
 pub(super) struct Standing {
-    mode: u32,
+    mode: rustix::fs::RawMode,
     owner: (u32, u32),
     has_one_name: bool,
 }

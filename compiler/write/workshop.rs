@@ -11,7 +11,7 @@ use std::io;
 use std::os::unix::fs::{MetadataExt, OpenOptionsExt};
 use std::path::{Path, PathBuf};
 
-use rustix::fs::{CWD, OFlags, RenameFlags, renameat_with, syncfs};
+use rustix::fs::{CWD, OFlags, RenameFlags, renameat_with};
 use rustix::io::Errno;
 
 use super::WriteError;
@@ -59,8 +59,16 @@ impl Workshop {
 
     /// One sync for all files: a sync of each would be ten times slower. After it, a power cut cannot leave a plan in place whose
     /// files are empty.
+    #[cfg(target_os = "linux")]
     pub fn sync(&self) -> Result<(), WriteError> {
-        syncfs(&self.marker).map_err(|error| WriteError::io("sync the file system of", &self.place.sibling)(error.into()))
+        rustix::fs::syncfs(&self.marker).map_err(|error| WriteError::io("sync the file system of", &self.place.sibling)(error.into()))
+    }
+
+    /// Other systems have no syncfs. On macOS, `sync_all` also flushes the cache of the disk, with what `sync` has sent there (fcntl(2), F_FULLFSYNC).
+    #[cfg(not(target_os = "linux"))]
+    pub fn sync(&self) -> Result<(), WriteError> {
+        rustix::fs::sync();
+        self.marker.sync_all().map_err(WriteError::io("sync the file system of", &self.place.sibling))
     }
 
     /// The number of the file system that it lies on.

@@ -105,14 +105,10 @@ def prepare_k3s(lab: Lab) -> tuple[Migration, Spec]:
         not_in_the_spec = {"etcd-s3-secret-key": "key-of-the-bucket", "data-dir": "/var/lib/rancher/k3s"}
         server.write("/etc/rancher/k3s/config.yaml", yaml.safe_dump({**of_servers, **not_in_the_spec}))
     agent.write("/etc/rancher/k3s/config.yaml", yaml.safe_dump(of_agents))
-    migration, spec = Migration(k3s.embedded(version, servers, [agent], servers[0])), k3s_plans.getting_started_spec(version)
-    spec["spec"]["cluster"]["distribution"]["k3s"]["serverConfig"] |= of_servers
-    spec["spec"]["cluster"]["distribution"]["k3s"]["agentConfig"] = yaml.safe_load(yaml.safe_dump(of_agents))
-    spec["spec"]["machines"]["agent-2"] = {"address": new_agent.address}
-    spec["spec"]["target"]["workers"] = ["agent-1", "agent-2"]
-    for name, machine in spec["spec"]["machines"].items():
-        machine["ssh"] = {"user": "ops"}
-        lab[name].write("/etc/sudoers.d/path", 'Defaults secure_path="/sbin:/bin:/usr/sbin:/usr/bin"\n', "0440")
+    migration = Migration(k3s.embedded(version, servers, [agent], servers[0]))
+    for machine in (*servers, new, agent, new_agent):
+        machine.write("/etc/sudoers.d/path", 'Defaults secure_path="/sbin:/bin:/usr/sbin:/usr/bin"\n', "0440")
+    spec = k3s_plans.with_risk_of_release(migration.imported("--replace server-3=server-4:10.0.0.14 --add agent-2:10.0.0.22", "--user ops"))
     for machine in (new, new_agent):
         k3s_plans.provide_media(machine, version)
         _start_firewall(migration.compile(spec), machine)

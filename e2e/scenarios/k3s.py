@@ -19,7 +19,13 @@ def described(spec: Spec, version: k3s.Release) -> Spec:
     settings = spec["spec"]["cluster"]["distribution"]["k3s"]
     settings["version"] = version.version
     settings["serverConfig"] = {"disable": k3s.DISABLED}
-    if settings["datastore"] == "embedded" and re.match(r"v1\.(22\.[0-5]|23\.[01])\+", version.version):
+    return with_risk_of_release(spec)
+
+
+def with_risk_of_release(spec: Spec) -> Spec:
+    """Adds the entry that `replank check` asks for with some releases."""
+    settings = spec["spec"]["cluster"]["distribution"]["k3s"]
+    if settings["datastore"] == "embedded" and re.match(r"v1\.(22\.[0-5]|23\.[01])\+", settings["version"]):
         spec["spec"]["accept"] = [{"risk": "etcd-revives-members", "at": "20-back-up/etcd", "reason": "A test cluster with this release."}]
     return spec
 
@@ -59,10 +65,9 @@ def embedded_replace(lab: Lab) -> Figures:
 
 def dead_server(lab: Lab) -> Figures:
     """The server through which all others have joined loses power, and is replaced."""
-    migration, spec = _getting_started(lab, client_of="server-2")
-    spec["spec"]["machines"]["server-1"]["state"] = "failed"
-    spec["spec"]["target"]["controlPlane"] = ["server-2", "server-3", "server-4"]
+    migration, _ = _getting_started(lab, client_of="server-2")
     migration.lose_power("server-1")
+    spec = with_risk_of_release(migration.imported("--failed server-1 --replace server-1=server-4:10.0.0.14"))
     plan = migration.compile(spec)
     plan.confirm_power_off("server-1")
     plan.carry_out()

@@ -7,10 +7,11 @@ import yaml
 from .. import checks
 from ..clusters import endpoint, kubeadm
 from ..clusters.kubeadm_image import Release, release
-from ..lab.machines import Lab, require
-from ..migration import Figures, Migration, Spec, example_spec, own_spec
+from ..lab.machines import Lab, require, require_equal
+from ..migration import Figures, Migration, Spec, example_spec
 
 NEWEST, RECENT, OLDEST = "1.34.3", "1.31.4", "1.21.2"
+REPLACE_CONTROL_1 = "--replace control-1=control-4:10.40.0.14"
 
 
 def described(spec: Spec, lab: Lab, version: Release) -> Spec:
@@ -28,11 +29,12 @@ def add_control_plane_machines(lab: Lab, version: Release, balancer: str, *names
 
 
 def stacked_replace(lab: Lab) -> Figures:
-    """examples/kubeadm-stacked-replace."""
+    """The three commands of the README, on the cluster of examples/kubeadm-stacked-replace."""
     version = release(NEWEST)
     migration = Migration(kubeadm.stacked(lab, version))
     add_control_plane_machines(lab, version, "haproxy", "control-4")
-    spec = described(example_spec("kubeadm-stacked-replace"), lab, version)
+    spec = migration.imported(REPLACE_CONTROL_1)
+    require_equal("the target", checks.Topology.of(spec, "target"), checks.Topology.of(example_spec("kubeadm-stacked-replace"), "target"))
     migration.compile(spec).carry_out()
     return migration.check_end(spec, removed=["control-1"])
 
@@ -44,6 +46,7 @@ def harden(lab: Lab) -> None:
         machine.write("/etc/sudoers.d/path", 'Defaults secure_path="/sbin:/bin:/usr/sbin:/usr/bin"\n', "0440")
         machine.run("mv /usr/bin/{kubeadm,kubectl,crictl} /usr/local/bin/")
         lab.workstation.run(f"echo '{machine.address} {machine.name}.mgmt.example' >> /etc/hosts")
+    lab.workstation.run("printf 'Host control-? worker-?\\n  HostName %%h.mgmt.example\\n' >> /root/.ssh/config")
     lab["control-1"].run("sed -i 's|server: .*|server: https://127.0.0.1:1|' /root/.kube/config")
 
 
@@ -55,9 +58,9 @@ def workers(lab: Lab) -> Figures:
     broken.run("mv /opt/cni/bin /opt/cni/elsewhere")
     harden(lab)
     require("web-" in lab.kubectl("get pods --field-selector spec.nodeName=worker-2"), "no pod with the pod network has run on worker-2")
-    migration.compile(described(own_spec("kubeadm-remove-worker"), lab, version)).carry_out()
+    migration.compile(migration.imported("--remove worker-2", "--user ops")).carry_out()
     checks.check_removed(migration.cluster, lab["worker-2"])
-    spec = described(own_spec("kubeadm-replace-worker"), lab, version)
+    spec = migration.imported("--replace worker-1=worker-2:10.40.0.22 --add worker-3:10.40.0.23", "--user ops")
     plan = migration.compile(spec)
     plan.run_sh("check")
     plan.expect_stop(f"until {plan.steps[-1]} --yes", "no pod with the pod network starts on worker-3")
@@ -72,31 +75,46 @@ def dead_control_plane(lab: Lab) -> Figures:
     version = release(RECENT)
     migration = Migration(kubeadm.stacked(lab, version))
     add_control_plane_machines(lab, version, "haproxy", "control-4")
-    spec = described(example_spec("kubeadm-stacked-replace"), lab, version)
-    spec["spec"]["machines"]["control-1"]["state"] = "failed"
-    spec["spec"]["cluster"]["virtualIp"]["sourcePriorities"] = {"control-1": 101, "control-2": 100, "control-3": 100}
     migration.lose_power("control-1")
+    spec = migration.imported(f"--failed control-1 {REPLACE_CONTROL_1}")
     plan = migration.compile(spec)
     plan.confirm_power_off("control-1")
     plan.carry_out()
     return migration.check_end(spec, removed=[])
 
 
-def _grow(lab: Lab, version: Release) -> tuple[Migration, Spec]:
-    migration = Migration(kubeadm.single(lab, version, ["worker-1"], {}))
-    add_control_plane_machines(lab, version, "haproxy", "control-2", "control-3")
-    endpoint.install_packages(lab["control-1"], "haproxy", "keepalived")
-    for name in ("control-1", "control-2", "control-3"):
-        lab[name].write("/etc/keepalived/vrrp-password", "s3cret42\n", "0600")
-    return migration, described(own_spec("kubeadm-one-to-three"), lab, version)
+def _restrict_access(lab: Lab) -> str:
+    """Only control-1 accepts ssh from the workstation, and neither key nor kubeconfig nor context is the default. Returns the options of collect.sh."""
+    lab.workstation.write("/etc/profile.d/kubeconfig.sh", "export KUBECONFIG=/dev/null\n")
+    lab.workstation.run("""
+        mv .ssh/id_ed25519 .ssh/shop; printf 'Host 10.40.0.11\\n  IdentityFile ~/.ssh/shop\\n' >> .ssh/config
+        iptables -A OUTPUT -p tcp --dport 22 ! -d 10.40.0.11 -j REJECT
+        cp .kube/config clusters.yaml; export KUBECONFIG=clusters.yaml
+        kubectl config rename-context "$(kubectl config current-context)" admin@shop
+        kubectl config set-context other --cluster other --user other; kubectl config use-context other""")
+    return "--jump root@10.40.0.11 --identity-file /root/.ssh/shop --kubeconfig /root/clusters.yaml --context admin@shop"
 
 
 def one_to_three(lab: Lab) -> Figures:
-    """One control plane without an endpoint grows to three behind a new virtual IP. Ansible carries the plan out."""
-    migration, spec = _grow(lab, release(RECENT))
+    """One control plane without an endpoint grows to three behind a new virtual IP. Ansible carries the plan out, through a jump host."""
+    version = release(RECENT)
+    migration = Migration(kubeadm.single(lab, version, ["worker-1"], {}))
+    add_control_plane_machines(lab, version, "haproxy", "control-2", "control-3")
+    endpoint.install_packages(lab["control-1"], "haproxy", "keepalived")
+    control_planes, password = ["control-1", "control-2", "control-3"], "/etc/keepalived/vrrp-password"
+    for name in control_planes:
+        lab[name].write(password, "s3cret42\n", "0600")
+    spec = migration.imported("--add control-plane=control-2:10.40.0.12 --add control-plane=control-3:10.40.0.13", _restrict_access(lab))
+    # No file of the cluster has the new endpoint.
+    cluster = spec["spec"]["cluster"]
+    cluster["distribution"]["kubeadm"]["target"] = {"controlPlaneEndpoint": "10.40.0.100:8443"}
+    cluster["loadBalancer"] = {"program": "haproxy", "port": 8443}
+    cluster["virtualIp"] = {"address": "10.40.0.100/24", "interface": "eth0", "routerId": 52, "password": {"file": password}}
+    spec["spec"]["target"]["virtualIp"] = control_planes
     plan = migration.compile(spec)
     plan.run_sh("check")
     plan.carry_out_with_ansible()
+    lab.workstation.run("grep -q 'server: https://10.40.0.100:8443' clusters.yaml; grep -q 'current-context: other' clusters.yaml")
     return migration.check_end(spec, removed=[])
 
 
@@ -117,7 +135,7 @@ def external_etcd(lab: Lab) -> Figures:
     version = release(RECENT)
     add_control_plane_machines(lab, version, "nginx", "control-4")
     migration = Migration(kubeadm.external(lab, version))
-    spec = described(own_spec("kubeadm-external-etcd"), lab, version)
+    spec = migration.imported(REPLACE_CONTROL_1)
     migration.compile(spec).carry_out()
     return migration.check_end(spec, removed=["control-1"])
 

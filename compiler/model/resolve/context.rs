@@ -88,11 +88,22 @@ impl<'a> Context<'a> {
         }
         let diagnostic =
             Diagnostic::at(Code::M101, &place, format!("expected a machine of `spec.machines`, found `{}`", name.escape_debug()));
+        let place_is_join_address = place.pointer.ends_with("/joinAddress");
         let names = machines.keys().map(MachineName::as_str);
-        let near = if self.looked_at > MOST_LOOKED_AT { None } else { suggest::nearest(name, names) };
+        let host = name.rsplit("://").next().unwrap_or(name).trim_end_matches('/');
+        let address = host.parse().ok().or_else(|| host.parse::<std::net::SocketAddr>().ok().map(|socket| socket.ip()));
+        let near = match address {
+            _ if self.looked_at > MOST_LOOKED_AT => None,
+            Some(address) => machines.values().find(|machine| machine.address == address).map(|machine| machine.name.as_str()),
+            None => suggest::nearest(host.split(':').next().unwrap_or(host), names),
+        };
         self.looked_at += machines.len();
         self.find(match near {
+            Some(near) if address.is_some() => diagnostic.help_copy("write the name of the machine with this address", near),
             Some(near) => diagnostic.help_copy("did you mean", near),
+            None if address.is_some() && place_is_join_address => {
+                diagnostic.help("no machine has this address: write `virtualIp` for that of keepalived, or describe it as `loadBalancer`")
+            }
             None => diagnostic.help("declare it under `spec.machines`"),
         });
         None

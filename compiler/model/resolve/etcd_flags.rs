@@ -18,9 +18,7 @@ pub(super) fn resolve(
     let mut flags = IndexMap::new();
     for (name, value) in written {
         let pointer = format!("{FLAGS}/{}", name.0);
-        // Where a member tells of itself besides is free: nobody who speaks to it as a member or a client goes there.
-        let is_beside = matches!(name.0.as_str(), "listen-metrics-urls" | "listen-client-http-urls");
-        if let Some(advice) = instead(&name.0).filter(|_| !is_beside) {
+        if let Some(advice) = instead(&name.0).filter(|_| !is_free_etcd_flag(&name.0)) {
             let label = format!("expected a flag that the plan does not set itself, found `{}`", name.0);
             context.find(Diagnostic::at(Code::M304, &context.key(&pointer), label).help(advice));
             continue;
@@ -31,6 +29,11 @@ pub(super) fn resolve(
     }
     flags.sort_unstable_keys();
     flags
+}
+
+/// Whether `etcd.flags` may have it. Neither members nor API servers use the addresses for metrics and for plain HTTP clients.
+pub fn is_free_etcd_flag(flag: &str) -> bool {
+    instead(flag).is_none() || matches!(flag, "listen-metrics-urls" | "listen-client-http-urls")
 }
 
 /// What to do instead of setting a flag that is not free.

@@ -49,8 +49,7 @@ fn hook(context: &mut Context<'_>, pointer: &str, written: &spec::Hook, machines
             HookPlace::Machine(machine.value)
         })
     };
-    let title_en = context.line(&format!("{pointer}/title/en"), &written.title.en.0);
-    let title_zh = context.line(&format!("{pointer}/title/zh"), &written.title.zh.0);
+    let [title_en, title_zh] = titles(context, pointer, &written.title);
     let mut commands = |field: &str, commands: &[spec::Command]| -> Vec<HookCommand> {
         let at = |index: usize| format!("{pointer}/{field}/{index}");
         commands.iter().enumerate().map(|(index, written)| command(context, &at(index), written)).collect()
@@ -106,4 +105,14 @@ pub(super) fn command(context: &mut Context<'_>, pointer: &str, written: &spec::
         timeout_seconds: written.timeout_seconds,
         retry_every_seconds: written.retry_every_seconds,
     }
+}
+
+/// In English and in Chinese. One text stands for both.
+fn titles(context: &mut Context<'_>, hook: &str, written: &spec::HookTitle) -> [String; 2] {
+    let mut line = |key: &str, text: Option<&spec::word::Prose>| text.map(|text| context.line(&format!("{hook}/title{key}"), &text.0));
+    let (en, zh) = match written {
+        spec::HookTitle::Text(text) => (line("", Some(text)), None),
+        spec::HookTitle::Translated(texts) => (line("/en", texts.en.as_ref()), line("/zh", texts.zh.as_ref())),
+    };
+    [en.clone().or_else(|| zh.clone()), zh.or(en)].map(Option::unwrap_or_default)
 }

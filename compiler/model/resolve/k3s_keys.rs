@@ -165,6 +165,24 @@ pub(super) const OF_ALL_SERVERS: &[&str] = &[
     "supervisor-metrics",
 ];
 
+/// Also under a former name.
+pub fn is_known(key: &str) -> bool {
+    SERVER.contains(&key) || BOTH.contains(&key) || renamed(key).is_some() || instead(key).is_some()
+}
+
+pub fn is_of_servers(key: &str) -> bool {
+    SERVER.contains(&key)
+}
+
+pub fn is_of_one_machine(key: &str) -> bool {
+    OF_ONE_MACHINE.contains(&key) || key == "node-ip"
+}
+
+/// Whether `machineConfig` refuses the key.
+pub fn is_of_whole_role(key: &str) -> bool {
+    OF_ALL_SERVERS.contains(&key) || key == "data-dir"
+}
+
 /// Since when a key is known, where a line of k3s that a plan takes is older than the key. Agents got `enable-pprof` and `bind-address` later than
 /// servers (k3s pull request 10019).
 ///
@@ -191,7 +209,7 @@ pub(super) fn since(key: &str, is_agent: bool) -> Option<Since> {
 }
 
 /// What a key is called today that older releases had under another name (k3s, pkg/cli/cmds; docs.k3s.io/cli, "Deprecated").
-pub(super) fn renamed(key: &str) -> Option<&'static str> {
+pub fn renamed(key: &str) -> Option<&'static str> {
     let name = match key {
         "no-deploy" => "disable",
         "kube-controller-arg" => "kube-controller-manager-arg",

@@ -50,7 +50,7 @@ pub(super) fn check(context: &mut Context<'_>, cluster: &Cluster, kubeadm: &Kube
         )
         .why("kubeadm lets no control plane join without an endpoint, and clients of a single API server lose the API with it.")
         .help_copy("let the plan give the cluster one first, under `kubeadm`: a DNS name, a load balancer or a virtual IP", NEW_ENDPOINT);
-        return context.find(diagnostic.help("a machine that stays cannot get another address: give it the old one back, or replace it"));
+        return context.find(diagnostic);
     }
     match &kubeadm.front {
         Front::ApiServer => {}

@@ -71,7 +71,7 @@ fn wrong_variable(context: &Context<'_>, name: &str, value: &Value, pointer: &st
                 .help(advice),
         );
     }
-    if let Some(default) = relied_upon(name).filter(|default| *value != *default) {
+    if let Some(default) = relied_upon(name).filter(|default| *value != *default && !is_default_template(name, value)) {
         let label = format!("expected `{name}` to be {default}, found another value");
         let diagnostic = Diagnostic::at(Code::M617, &place, label).why("the plan's own commands rely on kubespray's default.");
         return Some(diagnostic.help("remove the variable; clusters that were deployed with another value are not supported yet"));
@@ -121,6 +121,12 @@ fn relied_upon(name: &str) -> Option<Value> {
         _ => return None,
     };
     Some(Value::from(default))
+}
+
+/// The defaults as kubespray's sample inventory has them. The variables that they name are checked themselves.
+fn is_default_template(name: &str, value: &Value) -> bool {
+    let template = value.as_str().unwrap_or_default().replace(' ', "");
+    matches!((name, template.as_str()), ("kube_cert_dir", "{{kube_config_dir}}/ssl") | ("etcd_cert_dir", "{{etcd_config_dir}}/ssl"))
 }
 
 /// What is said of a variable that holds a secret: one that its key names, or one that shows by its form.

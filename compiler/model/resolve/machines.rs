@@ -41,8 +41,10 @@ fn machine(context: &mut Context<'_>, name: &str, written: &spec::Machine) -> Op
     if !address.is_unspecified() || written.address.0.parse::<IpAddr>().is_ok() {
         check_usable(context, &context.place(&at), address);
     }
-    let user = context.parse(&format!("{pointer}/ssh/user"), &written.ssh.user.0, UserName::parse);
-    let port = Port::new(u64::from(written.ssh.port)).ok();
+    let defaults = &context.document.migration.spec.ssh;
+    let user = written.ssh.user.as_ref().or(defaults.user.as_ref()).map_or("root", |user| &user.0);
+    let user = context.parse(&format!("{pointer}/ssh/user"), user, UserName::parse);
+    let port = Port::new(u64::from(written.ssh.port.or(defaults.port).unwrap_or(22))).ok();
     let reached = match &written.ssh.address {
         None => Some(SshAddress::Address(address)),
         Some(written) => context.parse_address(&format!("{pointer}/ssh/address"), &written.0, SshAddress::parse),

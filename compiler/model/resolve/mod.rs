@@ -3,6 +3,7 @@
 //! The only folder of `model` that knows `spec`. Each file resolves one part and words its own findings; all parts are
 //! looked at in one run. Does not judge safety.
 
+mod access;
 mod balancer;
 mod changes;
 mod cluster;
@@ -14,7 +15,7 @@ mod hooks;
 mod k3s;
 mod k3s_addresses;
 mod k3s_config;
-mod k3s_keys;
+pub mod k3s_keys;
 mod k3s_version;
 mod kubeadm;
 mod kubeadm_arguments;
@@ -47,6 +48,8 @@ mod systemd;
 mod systemd_units;
 mod topology;
 mod virtual_ip;
+
+pub use etcd_flags::is_free_etcd_flag;
 
 use context::Context;
 
@@ -131,5 +134,6 @@ fn resolve_parts(context: &mut Context<'_>) -> Option<Migration> {
         accepted_findings,
         hooks,
         schedule,
+        access: access::resolve(context),
     })
 }

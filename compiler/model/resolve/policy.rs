@@ -72,16 +72,26 @@ pub(super) fn acceptances(context: &mut Context<'_>) -> Vec<Acceptance> {
         acceptances.push(Acceptance {
             risk: Located::new(written.risk.0.clone(), context.place(&format!("{pointer}/risk"))),
             at: AcceptanceScope(written.at.0.clone()),
-            reason: context.line(&format!("{pointer}/reason"), &written.reason.0),
+            reason: reason(context, &format!("{pointer}/reason"), &written.reason.0),
             place: context.place(&pointer),
         });
     }
     acceptances
 }
 
+/// The entry that a refusal prints has dots in the place of the reason. Saved specs of v1alpha1 may have them, and must still compile.
+fn reason(context: &mut Context<'_>, pointer: &str, text: &str) -> String {
+    let is_v1 = context.document.migration.api_version == spec::ApiVersion::V1;
+    if is_v1 && text.chars().all(|character| matches!(character, '.' | '…' | ' ')) {
+        let diagnostic = Diagnostic::at(Code::S205, &context.place(pointer), "expected a reason, found only dots");
+        context.find(diagnostic.help("write why the risk is acceptable: reviewers read it in the plan"));
+    }
+    context.line(pointer, text)
+}
+
 pub(super) fn accepted_findings(context: &mut Context<'_>) -> std::collections::BTreeMap<String, String> {
     let written = context.document.migration.spec.accept_findings.iter().enumerate();
     written
-        .map(|(index, each)| (each.name.0.clone(), context.line(&format!("/spec/acceptFindings/{index}/reason"), &each.reason.0)))
+        .map(|(index, each)| (each.name.0.clone(), reason(context, &format!("/spec/acceptFindings/{index}/reason"), &each.reason.0)))
         .collect()
 }

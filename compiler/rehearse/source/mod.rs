@@ -27,6 +27,7 @@ use std::time::Duration;
 use serde_json::json;
 
 use crate::render::document::{DatastoreDocument, DistributionDocument, SecretDocument, TopologyDocument};
+use crate::render::library::{KUBE_CONTEXT, KUBECONFIG};
 
 use super::finding::{Result, Stop};
 use super::stage::{DATABASE_PASSWORD, Stage, TOKEN, VRRP_PASSWORD};
@@ -51,7 +52,23 @@ pub fn build(stage: &mut Stage<'_>) -> Result<()> {
     keepalived::wait(stage)?;
     failed::end(stage)?;
     wait_for_nodes(stage)?;
-    if kubectl::is_real(stage.plan) { stage.shell(WORKSTATION, FORMATTED).map(|_| ()) } else { Ok(()) }
+    if kubectl::is_real(stage.plan) {
+        stage.shell(WORKSTATION, FORMATTED)?;
+    }
+    provide_chosen_kubeconfig(stage)
+}
+
+/// The file and the context that the spec names. The observers of the rehearsal keep using the same file at its usual path.
+fn provide_chosen_kubeconfig(stage: &Stage<'_>) -> Result<()> {
+    const RENAME: &str = r#"old=$(kubectl config current-context); [ "$old" = "$1" ] || kubectl config rename-context "$old" "$1""#;
+    const LINK: &str =
+        r#"file=${1/#\~/$HOME}; [ "$file" -ef /root/.kube/config ] || { mkdir -p "${file%/*}/"; ln -sf /root/.kube/config "$file"; }"#;
+    for (setting, script) in [(KUBE_CONTEXT, RENAME), (KUBECONFIG, LINK)] {
+        if let Some(value) = stage.plan.setting(setting) {
+            stage.shell(WORKSTATION, &format!("set -- {}\n{script}", crate::render::filters::quoted(value)))?;
+        }
+    }
+    Ok(())
 }
 
 /// The operator's kubeconfig as kubectl itself writes it, so that a change that is rolled back leaves the same bytes.

@@ -142,6 +142,7 @@ fn verdict(ledger: &Ledger) -> VerdictDocument {
                 reason: risk.reason.clone(),
             })
             .collect(),
+        accepted_entries: Some(ledger.accepted_entries()).filter(|entries| *entries != ledger.accepted.len()),
     }
 }
 

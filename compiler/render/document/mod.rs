@@ -102,6 +102,11 @@ pub struct PlanDocument {
 }
 
 impl PlanDocument {
+    /// A value of `settings`, unless it is empty.
+    pub fn setting(&self, name: &str) -> Option<&str> {
+        self.settings.get(name).map(String::as_str).filter(|value| !value.is_empty())
+    }
+
     pub fn change_window(&self) -> Option<&ChangeWindowDocument> {
         self.schedule.as_ref()?.change_window.as_ref()
     }
@@ -143,6 +148,9 @@ pub struct VerdictDocument {
     pub accepted: Vec<String>,
     /// The same with their arithmetic and the reason that the spec gives.
     pub accepted_risks: Vec<AcceptedRiskDocument>,
+    /// How many entries of `accept` these come from, if one of them covers several steps. Since 1.13.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub accepted_entries: Option<usize>,
 }
 
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]

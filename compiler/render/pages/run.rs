@@ -39,6 +39,8 @@ const CHECKS: &str = "steps/checks";
 /// Lists the programs that the first step looks for on each machine.
 const PROGRAMS: &str = "steps/programs";
 
+const KUBE_CONTEXT: &str = "kube-context.yaml";
+
 const SETTINGS: &str = "settings.sh";
 
 /// How the file with the commands of a step is called.
@@ -66,6 +68,7 @@ pub fn render(
 ) -> Result<BTreeMap<String, String>, RenderError> {
     let head = Context::new(&json!({
         "generator": plan.generator, "migration": plan.migration, "title": plan.title,
+        "ssh_options": plan.setting(library::SSH_OPTIONS).unwrap_or_default(),
     }));
     let script = |section: &Section| step_script::render(engine, plan, said.get(section.range()).unwrap_or_default(), &head);
     let scripts = sections.par_iter().map(script).collect::<Result<Vec<_>, RenderError>>()?;
@@ -83,6 +86,10 @@ pub fn render(
     let advance = Context::new(advance);
     files.insert(CHECKS.to_owned(), engine.render("run/checks.j2", &advance)?);
     files.insert(PROGRAMS.to_owned(), engine.render("run/programs.j2", &advance)?);
+    if let Some(context) = plan.setting(library::KUBE_CONTEXT) {
+        let config = yaml::write(&json!({ "apiVersion": "v1", "kind": "Config", "current-context": context }))?;
+        files.insert(KUBE_CONTEXT.to_owned(), engine.render("run/kube-context.yaml.j2", &head)? + &config);
+    }
     files.insert(INVENTORY.to_owned(), inventory(engine, plan, &head)?);
     Ok(files)
 }
@@ -111,9 +118,12 @@ fn inventory(engine: &Engine, plan: &PlanDocument, head: &Context) -> Result<Str
     for (name, machine) in &plan.machines {
         let address = machine.ssh.address.as_ref().unwrap_or(&machine.address);
         let becomes_root = machine.ssh.user != "root";
-        let host = json!({
+        let mut host = json!({
             "ansible_host": address, "ansible_user": machine.ssh.user, "ansible_port": machine.ssh.port, "ansible_become": becomes_root,
         });
+        if let (Some(host), Some(options)) = (host.as_object_mut(), plan.setting(library::SSH_OPTIONS)) {
+            host.insert("ansible_ssh_common_args".into(), options.into());
+        }
         hosts.insert(name.clone(), host);
     }
     let text = engine.render("run/inventory.yml.j2", head)?;

@@ -10,6 +10,7 @@ use crate::render::RenderError;
 use crate::render::document::{PlanDocument, StepDocument};
 use crate::render::engine::{Context, Engine};
 use crate::render::library::{self, Linked};
+use crate::render::requirements::WORKSTATION;
 
 /// The runner names its lock after this setting. Plans before format 1.12 have no settings.
 const MIGRATION: &str = "PLAN_MIGRATION";
@@ -74,6 +75,11 @@ fn link(plan: &PlanDocument, step: &StepDocument) -> Linked {
     for (on, call) in step.commands().filter_map(|command| Some((&command.on, command.call.as_ref()?))) {
         linked.add(on, call, &plan.settings);
         linked.add(on, &["link_call".to_owned()], &plan.settings);
+    }
+    // The runner selects the kubeconfig for the commands of a hook.
+    let is_chosen = [library::KUBECONFIG, library::KUBE_CONTEXT].into_iter().any(|name| plan.setting(name).is_some());
+    if is_chosen && step.commands().any(|command| command.on == WORKSTATION) {
+        linked.add(WORKSTATION, &[], &plan.settings);
     }
     linked
 }

@@ -2,6 +2,7 @@
 //!
 //! Knows forms (a port is a number, a path is absolute) and no meaning: which machine exists is `model`'s business.
 
+mod access;
 mod cluster;
 mod flag;
 mod k3s;
@@ -19,6 +20,7 @@ use indexmap::IndexMap;
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
+pub use access::{Kubeconfig, SshDefaults};
 pub use cluster::{Cluster, CopiedPod, Distribution, Etcd, EtcdApi, EtcdRuns, NoTls, Runs, Secret, Tls, TlsFiles, VirtualIp};
 pub use flag::FlagValue;
 pub use k3s::{ConfigKeys, Datastore, K3s, K3sLoadBalancer, Media, Runtime};
@@ -27,7 +29,7 @@ pub use kubeadm::{
 };
 pub use kubean::{Around, EtcdDeployment, HookMoment, HookScope, Import, ImportTool, Kubean, LoadBalancer, Offline, PlaybookHook};
 pub use ocboot::{Database, Network, Ocboot, Stack};
-pub use policy::{Accept, AcceptFinding, Command, EtcdJoin, EtcdPolicy, Hook, HookAt, HookTitle, Order, Policy};
+pub use policy::{Accept, AcceptFinding, Command, EtcdJoin, EtcdPolicy, Hook, HookAt, HookTitle, Order, Policy, Translations};
 pub use schedule::{ChangeWindow, Schedule};
 pub use storage::{Application, Data, Operated, Operator, Owner, Volume};
 pub use systemd::{Component, Dns, Flannel, Setting, Systemd};
@@ -80,6 +82,12 @@ pub struct Metadata {
 pub struct Spec {
     /// Settings of the cluster that are the same before and after the migration.
     pub cluster: Cluster,
+    /// How the workstation logs in to all machines.
+    #[serde(default)]
+    pub ssh: SshDefaults,
+    /// The kubeconfig and the context that the plan uses on the workstation.
+    #[serde(default)]
+    pub kubeconfig: Kubeconfig,
     /// Every machine of the migration with its address: those that stay, those that leave and those that join.
     #[schemars(schema_with = "by_machine::<Machine>")]
     pub machines: IndexMap<word::MachineName, Machine>,
@@ -87,8 +95,8 @@ pub struct Spec {
     pub source: End,
     /// The roles of the machines after the migration.
     pub target: End,
-    /// Machines that join for the time of the migration and leave at its end. Only with `kubean`, and with k3s where `datastore` is
-    /// `embedded`.
+    /// Machines that join for the time of the migration and leave at its end. Only with `kubean`, with kubeadm's stacked etcd, and
+    /// with k3s where `datastore` is `embedded`.
     pub temporary: Option<Temporary>,
     /// Whether an earlier plan was carried out in part. Control planes, members of etcd and load balancers may then still be configured for
     /// the machines of an earlier moment, so the plan configures them again, also where it would change nothing. `replank continue` writes

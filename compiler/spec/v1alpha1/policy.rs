@@ -125,14 +125,23 @@ pub struct HookAt {
     pub after: Option<String>,
 }
 
-/// The title of a step in both languages of the runbook.
+/// One text for both languages of the runbook, or a mapping with `en` and `zh`.
+#[derive(Debug, Clone, Serialize, Deserialize, JsonSchema)]
+#[serde(untagged)]
+pub enum HookTitle {
+    Text(word::Prose),
+    Translated(Translations),
+}
+
+/// A title by language. Where one is missing, the runbook shows the other.
 #[derive(Debug, Clone, Serialize, Deserialize, JsonSchema)]
 #[serde(deny_unknown_fields, rename_all = "camelCase")]
-pub struct HookTitle {
+#[schemars(extend("minProperties" = 1))]
+pub struct Translations {
     /// The title in English.
-    pub en: word::Prose,
+    pub en: Option<word::Prose>,
     /// The title in Chinese.
-    pub zh: word::Prose,
+    pub zh: Option<word::Prose>,
 }
 
 /// A command of your own. It is copied into the plan unchanged.

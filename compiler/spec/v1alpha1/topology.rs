@@ -15,7 +15,7 @@ use super::{FlagValue, word};
 pub struct Machine {
     /// The address at which the other machines reach it. It must not change during the migration.
     pub address: word::Address,
-    /// How the workstation logs in.
+    /// How the workstation logs in, where it differs from `spec.ssh`.
     #[serde(default)]
     pub ssh: Ssh,
     /// What the plan does with an older installation of Kubernetes or etcd that it finds on a machine that joins. `remove` is not
@@ -81,23 +81,21 @@ pub enum State {
 }
 
 /// How the workstation logs in to a machine.
-#[derive(Debug, Clone, Serialize, Deserialize, JsonSchema)]
+#[derive(Debug, Clone, Default, Serialize, Deserialize, JsonSchema)]
 #[serde(deny_unknown_fields, rename_all = "camelCase", default)]
+#[schemars(extend("x-instead" = super::access::other_names()))]
 pub struct Ssh {
-    /// The user to log in as.
-    pub user: word::UserName,
-    /// The port on which sshd listens.
+    /// The user to log in as. Default: that of `spec.ssh`, or `root`.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub user: Option<word::UserName>,
+    /// The port on which sshd listens. Default: that of `spec.ssh`, or 22.
     #[schemars(range(min = 1, max = 65535))]
-    pub port: u16,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub port: Option<u16>,
     /// The address or DNS name for ssh alone, where the workstation does not reach `address`: a management network or a forwarded port.
     /// Default: `address` of the machine.
+    #[serde(skip_serializing_if = "Option::is_none")]
     pub address: Option<word::SshAddress>,
-}
-
-impl Default for Ssh {
-    fn default() -> Self {
-        Self { user: word::UserName("root".into()), port: 22, address: None }
-    }
 }
 
 /// What the plan does with an older installation.
@@ -129,9 +127,13 @@ fn capacity() -> u32 {
     110
 }
 
+const CONTROL_PLANE: &str = "write `controlPlane`: the machines that run an API server";
+const WORKERS: &str = "write `workers`: the nodes that run no API server";
+
 /// The roles of the machines, before or after the migration. A machine can have several roles.
 #[derive(Debug, Clone, Serialize, Deserialize, JsonSchema)]
 #[serde(deny_unknown_fields, rename_all = "camelCase")]
+#[schemars(extend("x-instead" = {"servers": CONTROL_PLANE, "masters": CONTROL_PLANE, "agents": WORKERS, "nodes": WORKERS}))]
 pub struct End {
     /// The machines that run an API server; with k3s, its servers.
     #[schemars(length(min = 1))]

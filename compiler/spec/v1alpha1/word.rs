@@ -68,6 +68,12 @@ words! {
     AbsolutePath 1024 "^(/(?!\\.{1,2}(/|$))[A-Za-z0-9._+][A-Za-z0-9._+-]*)+$" "expected an absolute path of letters, digits, `.`, `_`, `-`, `+` and `/`, without `..` and without a trailing slash";
     /// An absolute path, with or without `{machine}`.
     MachinePath 1024 "^(/(?!\\.{1,2}(/|$))([A-Za-z0-9._+]|\\{machine\\})([A-Za-z0-9._+-]|\\{machine\\})*)+$" "expected an absolute path of letters, digits, `.`, `_`, `-`, `+` and `/`, without `..` and without a trailing slash; `{machine}` may stand for the machine's name";
+    /// An absolute path, or one in the home directory.
+    WorkstationPath 1024 "^~?(/[A-Za-z0-9._+@][A-Za-z0-9._+@-]*)+$" "expected a path that begins with `/` or `~/`, of letters, digits, `.`, `_`, `-`, `+`, `@` and `/`";
+    /// Jump hosts, separated by commas.
+    JumpHosts 512 "^[A-Za-z0-9_][A-Za-z0-9._@:-]*(,[A-Za-z0-9_][A-Za-z0-9._@:-]*)*$" "expected a jump host such as ops@bastion.example.org:2222; give an IPv6 address a name in ~/.ssh/config";
+    /// The name of a context in a kubeconfig.
+    ContextName 253 "^[A-Za-z0-9][A-Za-z0-9._@:/+=-]*$" "expected the name of a context, as `kubectl config get-contexts` prints it, without blanks";
     /// An IPv4 or IPv6 address.
     Address 45 "^[0-9A-Fa-f:.]+$" "expected an IPv4 or IPv6 address, such as 10.20.0.11";
     /// An address with its prefix length.

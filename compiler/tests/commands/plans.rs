@@ -51,7 +51,8 @@ fn others() -> Vec<(&'static str, Tree)> {
         ("binaries v1.19", of(systemd::at_release("v1.19.16").files)),
         ("binaries whose etcd moves", of(systemd::small_moves::only_etcd().files)),
         ("k3s behind a load balancer", tree(&BEHIND.replace("lb.example.org", "192.0.2.50"))),
-        ("a node with labels", tree(include_str!("../injection/stacked.yaml"))),
+        // Every branch of a function runs here, so `kubeconfig_select` would choose no valid file. `import::access` tests it.
+        ("a node with labels", tree(&include_str!("../injection/stacked.yaml").replace("  kubeconfig: {file", "  # {file"))),
         ("a server of ocboot that leaves", tree(&leaves.text())),
         ("kubeadm, a worker that joins", removals::plan("kubeadm v1.27", "nothing → worker")),
     ];

@@ -53,6 +53,7 @@ fn texts() -> Vec<Case> {
         edit("S111", &[("  target:\n", "  target:\n    <<: {workers: []}\n")]),
         edit("S112", &[("old-1: {address", "1: {address")]),
         edit("S113", &[("      interface: eth0", "      routerId: 50\n      interface: eth0")]),
+        edit("S114", &[("      interface: eth0", "      interface: \"??? The network interface that carries the address.\"")]),
     ]
 }
 

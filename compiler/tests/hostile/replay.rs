@@ -5,7 +5,7 @@ use std::panic::{AssertUnwindSafe, catch_unwind};
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
-use super::drivers::{plan_directory, record, spec_structure, spec_text};
+use super::drivers::{import, plan_directory, record, spec_structure, spec_text};
 
 /// The files of a target: what reaches much, and what once broke something.
 fn found(target: &str) -> Vec<PathBuf> {
@@ -31,6 +31,15 @@ fn replay(target: &str, drive: impl Fn(&[u8])) {
 #[test]
 fn texts_are_answered() {
     replay("spec_text", spec_text::run);
+}
+
+#[test]
+fn files_to_import_that_were_cut_off_are_answered() {
+    for (path, text) in crate::house::files("compiler/tests/import/files") {
+        for length in (0..text.len()).step_by(text.len() / 8 + 1) {
+            import::run(&[path.as_bytes(), b"\n", &text.as_bytes()[..length]].concat());
+        }
+    }
 }
 
 #[test]

@@ -20,6 +20,7 @@ const ROOMS: &[(&str, &[&str])] = &[
     ("repository", &[]),
     ("write", &["diag", "render"]),
     ("rehearse", &["render"]),
+    ("import", &["source", "diag", "spec", "model", "render"]),
     ("pipeline", ALL),
     ("continuation", ALL),
     ("cli", ALL),
@@ -42,6 +43,7 @@ const ALL: &[&str] = &[
     "rehearse",
     "pipeline",
     "continuation",
+    "import",
 ];
 
 const BACKENDS: &[&str] = &["k3s", "kubean", "kubeadm", "systemd"];
@@ -59,7 +61,7 @@ const PACKAGES: &[(&str, &[&str])] = &[
     ("minijinja", &["render/"]),
     ("rayon", &["render/", "cli/several.rs"]),
     ("rustix", &["write/"]),
-    ("saphyr_parser", &["spec/yaml.rs"]),
+    ("saphyr_parser", &["spec/yaml.rs", "import/yaml.rs"]),
     ("schemars", &["spec/", "render/document", "diff/document.rs", "diag/render/json.rs", "rehearse/"]),
     ("serde", ANYWHERE),
     ("serde_json", ANYWHERE),

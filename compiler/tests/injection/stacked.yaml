@@ -21,4 +21,8 @@ spec:
     work-1: {address: 10.20.0.31}
   source: {controlPlane: [old-1], workers: [work-1]}
   target: {controlPlane: [new-1], workers: [work-1]}
+  ssh: {user: ops, port: 2222, identityFile: /root/.ssh/shop, proxyJump: ops@bastion.example.org}
+  kubeconfig: {file: /root/shop.yaml, context: shop}
+  hooks:
+    - {id: note, at: {after: prepare}, "on": workstation, title: Note the time, run: [{shell: date}]}
   acceptFindings: [{name: host-path/monitoring, reason: They only read logs.}]

@@ -68,6 +68,7 @@ impl Story {
             acceptances: Vec::new(),
             hooks: Vec::new(),
             schedule: Schedule::default(),
+            access: replank::model::Access::default(),
         };
         Self { migration, text: book.0 }
     }

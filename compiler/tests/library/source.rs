@@ -56,7 +56,9 @@ fn every_function_that_is_named_exists_and_every_function_is_used() {
     let templates = files("templates");
     let is_in_a_name = |next: char| next.is_ascii_alphanumeric() || next == '_';
     let mut used = BTreeSet::new();
-    for (path, text) in templates.iter().filter(|(path, _)| path.starts_with("templates/lib/") || path.starts_with("templates/steps/")) {
+    for (path, text) in templates.iter().filter(|(path, _)| {
+        path.starts_with("templates/lib/") || path.starts_with("templates/steps/") || path.ends_with("start/collect.sh")
+    }) {
         for line in text.lines().filter(|line| !line.trim_start().starts_with('#')) {
             used.extend(line[defined_name(line).map_or(0, str::len)..].split(|next| !is_in_a_name(next)));
             let starts = line.split([';', '(', '|']).chain(line.split("&& ").skip(1)).chain(line.split("call: ").skip(1));

@@ -37,7 +37,10 @@ fn counts_agree(browser: &mut Browser, plan: &PlanDocument) {
     browser.says("#rollback", &[&format!("? {without_rollback} of {} steps", plan.steps.len())]);
     assert_eq!(browser.text("#safety").contains('✓'), plan.verdict.survives_any_one_host);
     assert_eq!(browser.text("#tolerance b").parse().unwrap_or(-1), plan.verdict.lowest_etcd_tolerance);
-    assert_eq!(browser.text("#accepted b").parse().unwrap_or(0), plan.verdict.accepted_risks.len());
+    assert_eq!(
+        browser.text("#accepted b").parse().unwrap_or(0),
+        plan.verdict.accepted_entries.unwrap_or(plan.verdict.accepted_risks.len())
+    );
     assert_eq!(browser.value("$$('a').map(a => a.getAttribute('href')).filter(target => $$(target).length != 1)"), json!([]));
 }
 

@@ -11,6 +11,10 @@ use super::words::{Words, cell};
 /// Blocks that occur in several parts of a spec stand at the end, under a name of their own.
 const SHARED: &[(&str, &str)] = &[("Secret", "References to secrets"), ("Command", "Commands")];
 
+/// The keys whose sections come before the others, in this order.
+const FIRST: &[&str] =
+    &["The file", "metadata", "spec", "machines", "source", "ssh", "kubeconfig", "cluster", "kubeadm", "k3s", "kubean", "systemd"];
+
 /// A block of the spec with every place at which it may stand: `*` is a name or an item of a list.
 pub struct Section<'s> {
     pub schema: &'s Value,
@@ -26,6 +30,11 @@ pub fn text(head: &str) -> String {
     for (name, section) in &mut sections {
         section.title = title(name, &section.places);
     }
+    // What every spec has comes first, then the distributions by how common they are.
+    let rank = |title: &str| {
+        FIRST.iter().position(|first| title.trim_start_matches('`').split(['`', '.']).next() == Some(first)).unwrap_or(FIRST.len())
+    };
+    sections.sort_by_cached_key(|_, section| rank(&section.title));
     for (name, _) in SHARED {
         let shared = sections.shift_remove(*name).unwrap();
         sections.insert((*name).to_owned(), shared);

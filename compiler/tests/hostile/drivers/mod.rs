@@ -6,6 +6,7 @@
 mod answer;
 mod choices;
 mod directory;
+pub mod import;
 mod mutate;
 pub mod plan_directory;
 pub mod record;

@@ -6,9 +6,10 @@ kubeconfig_server() { kubectl config view "$@" --minify -o jsonpath='{.clusters[
 
 # kubeconfig_set_server URL [OPTION]: changes the address in the current context.
 kubeconfig_set_server() {
-  local cluster
+  local cluster files=${KUBECONFIG:-}
   cluster=$(kubectl config view "${@:2}" --minify -o jsonpath='{.clusters[0].name}')
-  kubectl config set-cluster "$cluster" --server="$1" "${@:2}"
+  # kubectl locks every file of the list, and the plan directory may be read-only.
+  KUBECONFIG=${files#*/kube-context.yaml:} kubectl config set-cluster "$cluster" --server="$1" "${@:2}"
 }
 
 # kubeconfig_repoint_files URL FILE...: changes the address in those that exist.

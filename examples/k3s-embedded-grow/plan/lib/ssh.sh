@@ -40,7 +40,7 @@ print_words() {
 link_call() {
   local on=$1 name start=strict_mode
   shift
-  if [ "$on" != workstation ]; then start+=$'\n'"assert_host $on"; fi
+  if [ "$on" != workstation ]; then start+=$'\n'"assert_host $on"; elif kubeconfig_is_chosen; then start+=$'\n'kubeconfig_select; fi
   echo 'declare -A PLAN_MACHINES=()'
   for name in $(tr -cs 'A-Za-z0-9.-' '\n' <<< "$on $*"); do
     if [ -n "${PLAN_MACHINES[$name]:-}" ]; then printf "PLAN_MACHINES[%s]='%s'\n" "$name" "${PLAN_MACHINES[$name]}"; fi
@@ -53,7 +53,8 @@ link_call() {
 # ssh_to NAME COMMAND: never prompts, and never waits indefinitely. All connections to a machine share one socket in the directory that run.sh
 # provides (ssh_config(5), ControlMaster).
 ssh_to() {
-  local login port options=(-o BatchMode=yes -o ConnectTimeout=10 -o ServerAliveInterval=15)
+  local login port options
+  read -r -a options <<< "-o BatchMode=yes -o ConnectTimeout=10 -o ServerAliveInterval=15 ${PLAN_SSH_OPTIONS:-}"
   read -r _ login port <<< "${PLAN_MACHINES[$1]}"
   if [ -n "${REPLANK_SSH_SOCKETS:-}" ]; then
     options+=(-o ControlMaster=auto -o ControlPersist=600 -o "ControlPath=$REPLANK_SSH_SOCKETS/$(cksum <<< "$1" | cut -d ' ' -f 1)")

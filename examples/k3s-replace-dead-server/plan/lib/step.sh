@@ -99,6 +99,7 @@ step_execute() {
     guard=$!
   fi
   if [ "$on" != workstation ]; then export PATH="$PATH:/usr/local/sbin:/usr/local/bin:/usr/sbin:/sbin"; fi
+  if [ "$on" = workstation ] && [ -z "${call[0]:-}" ] && [ -n "${PLAN_KUBECONFIG:-}${PLAN_KUBE_CONTEXT:-}" ]; then kubeconfig_select; fi
   SECONDS=0
   while :; do
     step_try

@@ -90,5 +90,18 @@ assert_host() {
   holds_address "$THIS_ADDRESS" || fail "to run on $THIS_HOST ($THIS_ADDRESS)" 'a machine without that address'
 }
 
+# kubeconfig_is_chosen: succeeds if the spec names a kubeconfig or a context.
+kubeconfig_is_chosen() { [ -n "${PLAN_KUBECONFIG:-}${PLAN_KUBE_CONTEXT:-}" ]; }
+
+# kubeconfig_select: then comes before every command on the workstation. kubectl ignores a missing file in the list.
+kubeconfig_select() {
+  export KUBECONFIG=${PLAN_KUBECONFIG:-${KUBECONFIG:-$HOME/.kube/config}}
+  if [[ $KUBECONFIG == \~/* ]]; then KUBECONFIG=$HOME${KUBECONFIG#\~}; fi
+  if [ -n "$PLAN_KUBECONFIG" ] && [ ! -r "$KUBECONFIG" ]; then fail "the kubeconfig $KUBECONFIG" 'none' 'correct kubeconfig.file in the spec'; fi
+  [ -n "$PLAN_KUBE_CONTEXT" ] || return 0
+  KUBECONFIG=$PWD/kube-context.yaml:$KUBECONFIG
+  [ -f "${KUBECONFIG%%:*}" ] || fail 'kube-context.yaml of the plan in the current directory' "none in $PWD" 'use the plan directory, at a path without a colon'
+}
+
 # nothing_to_undo: the rollback of a step that does not change the cluster.
 nothing_to_undo() { echo 'this step did not change the cluster'; }

@@ -1,0 +1,159 @@
+//! The settings with which a k3s process runs, in the form of the spec. `k3s_canonical` in `templates/lib/k3s-settings.sh` has the same rules.
+
+use indexmap::IndexMap;
+use serde_json::Value;
+
+use super::Cluster;
+use super::machines::{Id, Machine};
+use super::outline::{as_text, is_template};
+use super::roles::Topology;
+use super::views::View;
+use crate::import::evidence::{Configuration, Layer, Setting, Subject};
+use crate::import::origin::Found;
+use crate::import::words::{self, Hash, is_local};
+use crate::import::{read, yaml};
+use crate::model::k3s_keys;
+
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub enum Role {
+    Server,
+    Agent,
+}
+
+/// Keys that other keys of the spec replace, and secrets that the plan copies from a running server.
+const OF_THE_PLAN: &[&str] = &[
+    "agent-token",
+    "cluster-init",
+    "cluster-secret",
+    "config",
+    "docker",
+    "etcd-s3-access-key",
+    "etcd-s3-secret-key",
+    "etcd-s3-session-token",
+    "https-listen-port",
+    "node-name",
+    "server",
+    "token",
+    "token-file",
+];
+
+const SHORT_FLAGS: &[(&str, &str)] =
+    &[("c", "config"), ("d", "data-dir"), ("i", "node-ip"), ("l", "log"), ("o", "write-kubeconfig"), ("s", "server"), ("t", "token")];
+
+/// The arguments and files that k3s-ansible installs.
+pub fn of_inventories(cluster: &mut Cluster<'_>) -> Vec<Configuration> {
+    let mut found = Vec::new();
+    for (role, subject) in [("server", Subject::K3sServer), ("agent", Subject::K3sAgent)] {
+        for values in cluster.variables.iter().map(|variables| variables.of_groups(&["k3s_cluster", role])) {
+            for (name, layer) in [(format!("{role}_config_yaml"), Layer::File), (format!("extra_{role}_args"), Layer::Arguments)] {
+                let Some(Found { value: text, origin }) = values.get(&name).map(as_text) else { continue };
+                let settings = match layer {
+                    _ if is_template(&text) => None,
+                    Layer::File => yaml::documents(&text, origin.line)
+                        .ok()
+                        .map(|all| all.iter().flat_map(|tree| read::k3s_settings(tree, &origin)).collect()),
+                    Layer::Environment | Layer::DropIn | Layer::Arguments | Layer::Effective => {
+                        words::split(&text, Hash::Text).map(|words| words::flags(words.into_iter().map(|word| origin.with(word))))
+                    }
+                };
+                match settings {
+                    Some(settings) => found.push(Configuration { subject, layer, origin, settings }),
+                    None => {
+                        cluster.remarks.push(format!("{origin}: `{name}` is a template or malformed; write its settings as `{role}Config`"))
+                    }
+                }
+            }
+        }
+    }
+    found
+}
+
+pub fn views<'c>(cluster: &Cluster<'c>, source: &Topology, of_inventories: &'c [Configuration], role: Role) -> Vec<View<'c>> {
+    let owner = |configuration: &Configuration| {
+        let named =
+            ["node-name", "node-ip"].into_iter().find_map(|key| cluster.machines.id(configuration.last(key)?.value.split(',').next()?));
+        named.or_else(|| cluster.machines.owner(&configuration.origin))
+    };
+    let all = cluster.evidence.configurations.iter().map(|one| (owner(one), one)).chain(of_inventories.iter().map(|one| (None, one)));
+    super::views::views(all.filter(|(machine, configuration)| role_of(configuration, *machine, source) == Some(role)))
+}
+
+/// A file of an unknown machine is an agent's if it names a server, and has no key that only servers have.
+fn role_of(configuration: &Configuration, machine: Option<Id>, source: &Topology) -> Option<Role> {
+    let is_server = match configuration.subject {
+        Subject::K3sServer => true,
+        Subject::K3sAgent => false,
+        Subject::K3s => {
+            let has_server_key = configuration.settings.iter().any(|setting| k3s_keys::is_of_servers(setting.key.trim_end_matches('+')));
+            let joins = configuration.last("server").is_some() || configuration.origin.file.path.contains("agent");
+            has_server_key || machine.map_or(!joins, |id| source.is_control_plane(id))
+        }
+        Subject::Etcd | Subject::Kubelet | Subject::Machine | Subject::Workstation | Subject::Kubean => return None,
+    };
+    Some(if is_server { Role::Server } else { Role::Agent })
+}
+
+fn is_list(key: &str) -> bool {
+    key.ends_with("-arg") || ["disable", "tls-san", "node-label", "node-taint"].contains(&key)
+}
+
+/// k3s reads these from a list or from one text with commas. The spec has the text.
+fn is_joined(key: &str) -> bool {
+    ["cluster-cidr", "service-cidr", "cluster-dns", "node-ip", "node-external-ip", "node-internal-dns", "node-external-dns"].contains(&key)
+}
+
+/// A drop-in replaces the key of an earlier file, unless its key ends in `+`. Lists of files and arguments are added up.
+pub fn effective(view: &View<'_>, machine: Option<&Machine>) -> IndexMap<String, Found<Value>> {
+    let mut all: IndexMap<&str, Vec<&Found<String>>> = IndexMap::new();
+    for layer in &view.layers {
+        for setting in layer.settings.iter().filter(|setting| layer.layer == Layer::DropIn && !setting.key.ends_with('+')) {
+            all.swap_remove(long_key(setting));
+        }
+        layer.settings.iter().for_each(|setting| all.entry(long_key(setting)).or_default().push(&setting.value));
+    }
+    let is_own = |key: &&str| !OF_THE_PLAN.contains(key) && !key.starts_with("datastore-");
+    let has_external_address = all.contains_key("node-external-ip");
+    let settings = all.iter().filter(|(key, _)| is_own(key)).filter_map(|(key, values)| {
+        let is_default = |value: &str| is_default(key, value, machine) && !(*key == "advertise-address" && has_external_address);
+        Some(((*key).to_owned(), value(key, values, &is_default)?))
+    });
+    let renamed = |(key, value): (String, Found<Value>)| {
+        if key == "no-flannel" { ("flannel-backend".to_owned(), value.map(|_| "none".into())) } else { (key, value) }
+    };
+    settings.map(renamed).collect()
+}
+
+fn long_key(setting: &Setting) -> &str {
+    let key = setting.key.trim_end_matches('+');
+    let long = SHORT_FLAGS.iter().find(|(short, _)| *short == key).map(|(_, long)| *long);
+    long.or_else(|| k3s_keys::renamed(key).filter(|_| key != "no-flannel")).unwrap_or(key)
+}
+
+fn value(key: &str, values: &[&Found<String>], is_default: &dyn Fn(&str) -> bool) -> Option<Found<Value>> {
+    let last = values.last()?;
+    let items = values.iter().flat_map(|found| found.value.split(|next| next == ',' && !key.ends_with("-arg"))).map(str::trim);
+    let value = if is_list(key) {
+        let mut items: Vec<&str> = items.filter(|item| !is_default(item)).map(|item| item.trim_start_matches('-')).collect();
+        // The order of arguments has a meaning: the last one counts.
+        if !key.ends_with("-arg") {
+            items.sort_unstable();
+            items.dedup();
+        }
+        Some(Value::from(items)).filter(|items| items.get(0).is_some())
+    } else {
+        let text = if is_joined(key) { items.collect::<Vec<_>>().join(",") } else { last.value.clone() };
+        (!is_default(&text)).then(|| text.parse::<bool>().map_or_else(|_| Value::from(text), Value::from))
+    };
+    value.map(|value| last.origin.with(value))
+}
+
+fn is_default(key: &str, value: &str, machine: Option<&Machine>) -> bool {
+    let is_own_address = machine.and_then(Machine::address) == Some(value);
+    match key {
+        "node-ip" | "advertise-address" => is_own_address,
+        "tls-san" => is_own_address || is_local(value) || machine.is_some_and(|machine| machine.name == value),
+        "data-dir" => value.trim_end_matches('/') == "/var/lib/rancher/k3s",
+        "disable-selinux" | "tls-san-security" => value == "true",
+        _ => value.is_empty() || value == "false",
+    }
+}

@@ -1,0 +1,62 @@
+//! Reads the static pods of etcd, kube-vip, keepalived and HAProxy.
+
+use crate::import::evidence::{Evidence, Layer, Setting, Subject};
+use crate::import::origin::{Found, Origin};
+use crate::import::tree::Tree;
+use crate::import::words::{self, Hash};
+
+/// Returns whether the pod is one of those.
+pub fn read(evidence: &mut Evidence, pod: &Tree, file: &Origin) -> bool {
+    let Some(container) = pod.items_at("spec/containers").first() else { return false };
+    let Some(image) = container.found("image", file) else { return false };
+    let program = image.value.split('@').next().and_then(|image| image.rsplit('/').next()).unwrap_or_default();
+    if program.starts_with("etcd") {
+        evidence.add(Subject::Etcd, Layer::Effective, file, etcd(pod, container, &image));
+        return true;
+    }
+    let settings = if program.starts_with("kube-vip") {
+        let variables = variables(container, file);
+        let is_for_api = variables.iter().any(|variable| variable.key == "cp_enable" && variable.value.value.eq_ignore_ascii_case("true"));
+        let addresses = variables.into_iter().filter(|variable| is_for_api && matches!(variable.key.as_str(), "address" | "vip_address"));
+        addresses.map(|address| Setting { key: "kube-vip".to_owned(), ..address }).collect()
+    } else if let Some(name) = ["keepalived", "haproxy"].into_iter().find(|name| program.starts_with(name)) {
+        vec![Setting::new(&format!("{name}-pod"), &format!("/etc/kubernetes/manifests/{name}.yaml"), &image.origin)]
+    } else {
+        return false;
+    };
+    evidence.add(Subject::Machine, Layer::File, file, settings);
+    true
+}
+
+fn variables(container: &Tree, file: &Origin) -> Vec<Setting> {
+    let setting = |variable: &Tree| Some(Setting { key: variable.text_at("name")?.to_owned(), value: variable.found("value", file)? });
+    container.items_at("env").iter().filter_map(setting).collect()
+}
+
+fn etcd(pod: &Tree, container: &Tree, image: &Found<String>) -> Vec<Setting> {
+    let file = &image.origin;
+    let flag = |variable: Setting| Some(Setting { key: variable.key.strip_prefix("ETCD_")?.to_lowercase().replace('_', "-"), ..variable });
+    let mut settings: Vec<Setting> = variables(container, file).into_iter().filter_map(flag).collect();
+    // An item may be the script of `sh -c`.
+    let words = container.items_at("command").iter().chain(container.items_at("args")).flat_map(|item| {
+        let words = item.text().and_then(|text| words::split(text, Hash::Text)).unwrap_or_default();
+        words.into_iter().map(|word| file.at(item.line).with(word))
+    });
+    settings.extend(words::flags(words.skip_while(|word| !word.value.starts_with("--"))));
+    for setting in &mut settings {
+        if let Some(path) = path_on_host(pod, container, &setting.value.value) {
+            setting.value.value = path;
+        }
+    }
+    settings.push(Setting { key: "@image".to_owned(), value: image.clone() });
+    settings
+}
+
+fn path_on_host(pod: &Tree, container: &Tree, path: &str) -> Option<String> {
+    container.items_at("volumeMounts").iter().find_map(|mount| {
+        let rest =
+            path.strip_prefix(mount.text_at("mountPath")?.trim_end_matches('/')).filter(|rest| rest.is_empty() || rest.starts_with('/'))?;
+        let volume = pod.items_at("spec/volumes").iter().find(|volume| volume.text_at("name") == mount.text_at("name"))?;
+        Some(format!("{}{rest}", volume.text_at("hostPath/path")?.trim_end_matches('/')))
+    })
+}

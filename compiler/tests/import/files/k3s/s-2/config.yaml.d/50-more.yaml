@@ -1,0 +1,3 @@
+disable+: [servicelb]
+write-kubeconfig-mode: "0644"
+node-label: [rack=b]
