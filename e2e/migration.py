@@ -28,10 +28,6 @@ def load(path: Path) -> Spec:
     return dict(yaml.safe_load(re.sub(r"\bon: ", '"on": ', path.read_text())))
 
 
-def own_spec(name: str) -> Spec:
-    return load(Path(__file__).parent / "specs" / f"{name}.yaml")
-
-
 def example_spec(name: str) -> Spec:
     return load(REPOSITORY / "examples" / name / "migration.yaml")
 

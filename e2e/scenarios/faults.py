@@ -42,7 +42,7 @@ FAULTS = [
     Fault("worker-2", "proxy/worker-2", "sed -i 's/^no_proxy/#&/' /etc/environment", "sed -i 's/^#//' /etc/environment"),
     _moved("worker-2", "FileExisting-losetup", "/usr/sbin/losetup"),
     Fault("worker-1", "api-route/worker-1", "echo 10.40.0.11 api.shop.example >> /etc/hosts", 'hosts=$(sed \\$d /etc/hosts); echo "$hosts" > /etc/hosts'),
-    # The spec lacks these two.
+    # The scenario removes these two from the spec.
     Fault("worker-2", "kubelet-flag/max-pods"),
     Fault("control-2", "patches:"),
     # guest/obstacles.yaml.

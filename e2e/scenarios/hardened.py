@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import copy
 import time
 
 import yaml
@@ -9,7 +10,7 @@ import yaml
 from ..clusters import k3s, kubeadm
 from ..clusters.kubeadm_image import release
 from ..lab.machines import Lab, Machine, in_parallel, require, require_equal
-from ..migration import Figures, Migration, Plan, Spec, example_spec
+from ..migration import Figures, Migration, Plan, Spec
 from . import faults
 from . import k3s as k3s_plans
 from . import kubeadm as kubeadm_plans
@@ -45,13 +46,10 @@ def prepare_kubeadm(lab: Lab) -> tuple[Migration, Spec]:
     migration = Migration(kubeadm.hardened(lab, version))
     kubeadm_plans.add_control_plane_machines(lab, version, "haproxy", "control-4")
     kubeadm.boot(lab, version, "worker-2")
-    spec = kubeadm_plans.described(example_spec("kubeadm-stacked-replace"), lab, version)
-    spec["spec"]["machines"]["worker-2"] = {"address": lab["worker-2"].address}
-    spec["spec"]["target"]["workers"] = ["worker-2"]
-    for name, machine in spec["spec"]["machines"].items():
-        machine["ssh"] = {"user": "ops"}
-        _restrict_login(lab[name])
-        lab[name].run("mv /usr/bin/{kubeadm,kubectl,crictl} /usr/local/bin/")
+    for machine in (machine for machine in lab.machines.values() if machine is not lab.workstation):
+        _restrict_login(machine)
+        machine.run("mv /usr/bin/{kubeadm,kubectl,crictl} /usr/local/bin/")
+    spec = migration.imported(f"{kubeadm_plans.REPLACE_CONTROL_1} --replace worker-1=worker-2:{lab['worker-2'].address}", "--user ops")
     plan = migration.compile(spec)
     for name in ("control-4", "worker-2"):
         _start_firewall(plan, lab[name])
@@ -60,7 +58,11 @@ def prepare_kubeadm(lab: Lab) -> tuple[Migration, Spec]:
 
 
 def find_faults(migration: Migration, spec: Spec) -> None:
-    plan, before, began = migration.compile(spec), _state(migration.cluster.lab), time.monotonic()
+    incomplete = copy.deepcopy(spec)
+    incomplete["metadata"]["name"] = "incomplete"
+    for key in ("patches", "kubeletExtraArgs"):
+        del incomplete["spec"]["cluster"]["distribution"]["kubeadm"][key]
+    plan, before, began = migration.compile(incomplete), _state(migration.cluster.lab), time.monotonic()
     report = plan.failed_check()
     print(f"{report}  the check took {time.monotonic() - began:.0f} s", flush=True)
     require_equal("faults that the report lacks", faults.unreported(report), [])
@@ -69,9 +71,7 @@ def find_faults(migration: Migration, spec: Spec) -> None:
 
 
 def finish_kubeadm(migration: Migration, spec: Spec) -> Figures:
-    lab, flags = migration.cluster.lab, {"max-pods": 50}
-    settings = {"patches": "/etc/kubernetes/patches", "kubeletExtraArgs": {"controlPlane": dict(flags), "workers": flags}}
-    spec["spec"]["cluster"]["distribution"]["kubeadm"] |= settings
+    lab = migration.cluster.lab
     spec["spec"]["machines"]["worker-2"]["node"] = {"labels": {"example.org/disk": "fast"}, "annotations": {"example.org/owner": "the shop's team"}}
     spec["spec"]["acceptFindings"] = [{"name": "host-path/obstacles", "reason": "A cache."}, {"name": "single-node/kube-system", "reason": "A test."}]
     plan = migration.compile(spec)

@@ -4,22 +4,12 @@ from __future__ import annotations
 
 import re
 
-import yaml
-
 from .. import checks
 from ..clusters import endpoint, etcd, k3s
-from ..lab.machines import Lab, Machine
-from ..lab.programs import REPOSITORY
+from ..lab.machines import Lab, Machine, require_equal
 from ..migration import Figures, Migration, Spec, example_spec
 
 SERVERS = {f"server-{number}": f"10.0.0.1{number}" for number in (1, 2, 3, 4)}
-
-
-def described(spec: Spec, version: k3s.Release) -> Spec:
-    settings = spec["spec"]["cluster"]["distribution"]["k3s"]
-    settings["version"] = version.version
-    settings["serverConfig"] = {"disable": k3s.DISABLED}
-    return with_risk_of_release(spec)
 
 
 def with_risk_of_release(spec: Spec) -> Spec:
@@ -36,24 +26,20 @@ def provide_media(machine: Machine, version: k3s.Release) -> None:
     machine.write("/opt/k3s/vendor/install-k3s.sh", version.install_script.read_bytes())
 
 
-def getting_started_spec(version: k3s.Release) -> Spec:
-    page = (REPOSITORY / "docs/getting-started.md").read_text()
-    return described(yaml.safe_load(page.split("```yaml\n")[1].split("```")[0]), version)
-
-
-def _getting_started(lab: Lab, client_of: str) -> tuple[Migration, Spec]:
+def _embedded(lab: Lab, client_of: str) -> Migration:
     version = k3s.release()
     k3s.add_workstation(lab, version, "10.0.0.2")
     *servers, new, agent = lab.add(version.image, {**SERVERS, "agent-1": "10.0.0.21"})
     cluster = k3s.embedded(version, servers, [agent], lab[client_of])
     provide_media(new, version)
     new.run("install /opt/etcd/etcdctl /opt/etcd/etcdutl /usr/local/bin/")
-    return Migration(cluster), getting_started_spec(version)
+    return Migration(cluster)
 
 
 def embedded_replace(lab: Lab) -> Figures:
-    """The spec of docs/getting-started.md. The new server joins, is rolled back, and joins again."""
-    migration, spec = _getting_started(lab, client_of="server-1")
+    """The commands of docs/getting-started.md. The new server joins, is rolled back, and joins again."""
+    migration = _embedded(lab, client_of="server-1")
+    spec = with_risk_of_release(migration.imported("--replace server-3=server-4:10.0.0.14"))
     plan = migration.compile(spec)
     plan.run_sh("check")
     plan.run_until("40-add-control-plane/server-4")
@@ -65,7 +51,7 @@ def embedded_replace(lab: Lab) -> Figures:
 
 def dead_server(lab: Lab) -> Figures:
     """The server through which all others have joined loses power, and is replaced."""
-    migration, _ = _getting_started(lab, client_of="server-2")
+    migration = _embedded(lab, client_of="server-2")
     migration.lose_power("server-1")
     spec = with_risk_of_release(migration.imported("--failed server-1 --replace server-1=server-4:10.0.0.14"))
     plan = migration.compile(spec)
@@ -92,21 +78,32 @@ def _deploy_backup_tool(lab: Lab) -> None:
     lab.kubectl("-n uap rollout status deployment backup-ctl --timeout=600s")
 
 
+def _with_decisions_of(example: Spec, migration: Migration) -> Spec:
+    """The draft, with what no file of the running cluster has: the access to the new machines, their media, the policy and the hook."""
+    machines = example["spec"]["machines"]
+    edits = [f"--replace vm-{number}=phy-{number}:{machines[f'phy-{number}']['address']}" for number in (1, 2, 3)]
+    edits += [f"--add {roles}={name}:{machines[name]['address']}" for name, roles in {"phy-4": "worker,etcd", "phy-5": "worker,etcd", "phy-6": "worker"}.items()]
+    spec = migration.imported(" ".join(edits))
+    require_equal("the target", checks.Topology.of(spec, "target"), checks.Topology.of(example, "target"))
+    spec["spec"] |= {key: example["spec"][key] for key in ("machines", "policy", "hooks")}
+    spec["spec"]["cluster"]["distribution"]["k3s"]["media"] = example["spec"]["cluster"]["distribution"]["k3s"]["media"]
+    return spec
+
+
 def external_etcd(lab: Lab) -> Figures:
-    """examples/k3s-external-etcd, the example of the README, with containerd in place of Docker."""
-    version = k3s.release()
-    spec = described(example_spec("k3s-external-etcd"), version)
-    del spec["spec"]["cluster"]["distribution"]["k3s"]["runtime"]
+    """The migration of examples/k3s-external-etcd, with containerd in place of Docker."""
+    version, example = k3s.release(), example_spec("k3s-external-etcd")
     k3s.add_workstation(lab, version, "10.20.0.2")
-    machines = lab.add(version.image, {name: machine["address"] for name, machine in spec["spec"]["machines"].items()}, interface="LAN1")
+    machines = lab.add(version.image, {name: machine["address"] for name, machine in example["spec"]["machines"].items()}, interface="LAN1")
     old, new = machines[:3], machines[3:]
     for machine in new:
-        _older_installation(machine, version, spec)
+        _older_installation(machine, version, example)
     etcd.Etcd({"etcd-node-1": new[0]}, "/mnt/disks/etcd", "an-older-cluster").start()
     datastore = etcd.Etcd({f"etcd-node-{number}": machine for number, machine in enumerate(old, 1)}, "/mnt/disks/etcd", "etcd-cluster-token-e3b0c44298fc")
     datastore.start()
     endpoint.keepalived_without_check(old, "10.20.0.100", "LAN1", 224)
     migration = Migration(k3s.external(version, datastore, "--https-listen-port 10443 --tls-san 10.20.0.100", "https://10.20.0.100:10443"))
     _deploy_backup_tool(lab)
+    spec = _with_decisions_of(example, migration)
     migration.compile(spec).carry_out()
     return migration.check_end(spec, removed=[machine.name for machine in old])

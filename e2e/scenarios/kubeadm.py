@@ -2,25 +2,14 @@
 
 from __future__ import annotations
 
-import yaml
-
 from .. import checks
 from ..clusters import endpoint, kubeadm
 from ..clusters.kubeadm_image import Release, release
 from ..lab.machines import Lab, require, require_equal
-from ..migration import Figures, Migration, Spec, example_spec
+from ..migration import Figures, Migration, example_spec
 
 NEWEST, RECENT, OLDEST = "1.34.3", "1.31.4", "1.21.2"
 REPLACE_CONTROL_1 = "--replace control-1=control-4:10.40.0.14"
-
-
-def described(spec: Spec, lab: Lab, version: Release) -> Spec:
-    """The spec with the values that docs/getting-started.md has a user read from the cluster."""
-    settings = spec["spec"]["cluster"]["distribution"]["kubeadm"]
-    settings["version"] = f"v{version.version}"
-    if "clusterConfiguration" in settings:
-        settings["clusterConfiguration"] = yaml.safe_load(lab.kubectl("-n kube-system get configmap kubeadm-config -o jsonpath='{.data.ClusterConfiguration}'"))
-    return spec
 
 
 def add_control_plane_machines(lab: Lab, version: Release, balancer: str, *names: str) -> None:
@@ -63,7 +52,7 @@ def workers(lab: Lab) -> Figures:
     spec = migration.imported("--replace worker-1=worker-2:10.40.0.22 --add worker-3:10.40.0.23", "--user ops")
     plan = migration.compile(spec)
     plan.run_sh("check")
-    plan.expect_stop(f"until {plan.steps[-1]} --yes", "no pod with the pod network starts on worker-3")
+    plan.expect_stop(f"until {plan.steps[-1]} --yes", "expected a pod with the pod network to start on worker-3")
     require("web-" in lab.kubectl("get pods --field-selector spec.nodeName=worker-1"), "worker-1 was drained")
     broken.run("mv /opt/cni/elsewhere /opt/cni/bin")
     plan.run_until(plan.steps[-1])
@@ -119,11 +108,11 @@ def one_to_three(lab: Lab) -> Figures:
 
 
 def old_release(lab: Lab) -> Figures:
-    """examples/kubeadm-stacked-replace with a release that has no learners, and that lists its control planes in kubeadm-config."""
+    """A control plane is replaced, in a release that has no learners, and that lists its control planes in kubeadm-config."""
     version = release(OLDEST)
     migration = Migration(kubeadm.stacked(lab, version))
     add_control_plane_machines(lab, version, "haproxy", "control-4")
-    spec = described(example_spec("kubeadm-stacked-replace"), lab, version)
+    spec = migration.imported(REPLACE_CONTROL_1)
     spec["spec"]["accept"] = [{"risk": "etcd-no-tolerance", "at": "40-add-control-plane/control-4", "reason": "This release has no learners."}]
     migration.compile(spec).carry_out()
     return migration.check_end(spec, removed=["control-1"])
@@ -145,7 +134,7 @@ def rollback_and_continue(lab: Lab) -> Figures:
     version = release(NEWEST)
     migration = Migration(kubeadm.stacked(lab, version))
     add_control_plane_machines(lab, version, "haproxy", "control-4")
-    plan = migration.compile(described(example_spec("kubeadm-stacked-replace"), lab, version))
+    plan = migration.compile(migration.imported(REPLACE_CONTROL_1))
     join = "40-add-control-plane/control-4"
     plan.run_sh("check")
     plan.run_until(join)

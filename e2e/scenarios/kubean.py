@@ -5,23 +5,32 @@ from __future__ import annotations
 from ..checks import Topology
 from ..clusters import kubean, kubean_image
 from ..lab.machines import Lab, require
-from ..migration import Figures, Migration, Spec, example_spec, own_spec
+from ..migration import Figures, Migration
+
+MANAGEMENT = "--management-kubeconfig /root/.kube/management.yaml"
+NETWORKS = {"master": "10.8.0.1", "etcd": "10.8.0.2", "worker": "10.8.0.3"}
 
 
-def _installed(lab: Lab, spec: Spec, client_of: str) -> Migration:
-    """Installs the source of the spec on machines with Debian 12, and adds the variables of that installation to the spec."""
+def _address(name: str) -> str:
+    role, number = name.split("-")
+    return NETWORKS[role] + number
+
+
+def _installed(lab: Lab, source: Topology, new: list[str]) -> Migration:
+    """All machines have Debian 12. The client that writes uses the API server of master-3."""
     release = kubean_image.release()
     manager = kubean.management_cluster(lab, release)
-    lab.add(kubean_image.system("bookworm"), {name: machine["address"] for name, machine in spec["spec"]["machines"].items()})
-    cluster = spec["spec"]["cluster"]
-    cluster["distribution"]["kubean"] |= {"kubernetes": f"v{kubean_image.KUBERNETES}", "variables": release.variables}
-    return Migration(kubean.install(manager, cluster["name"], Topology.of(spec, "source"), release.variables, lab[client_of]))
+    lab.add(kubean_image.system("bookworm"), {name: _address(name) for name in source.nodes + source.members + new})
+    return Migration(kubean.install(manager, "shop", source, release.variables, lab["master-3"]))
 
 
 def first_in_place(lab: Lab) -> Figures:
     """The first control plane, which has an etcd member, is reinstalled with Debian 13."""
-    spec = own_spec("kubean-first-in-place")
-    migration = _installed(lab, spec, client_of="master-3")
+    masters = ["master-1", "master-2", "master-3"]
+    migration = _installed(lab, Topology(masters, ["worker-1"], masters, [], None), [])
+    spec = migration.imported("", MANAGEMENT)
+    spec["spec"]["machines"]["master-1"]["os"] = {"source": "debian-12", "target": "debian-13"}
+    spec["spec"]["accept"] = [{"risk": "etcd-no-tolerance", "at": "68-rebuild-control-plane/master-1", "reason": "There is no spare machine."}]
     plan, machine = migration.compile(spec), lab["master-1"]
     plan.run_sh("check")
     plan.run_until("68-rebuild-control-plane/master-1/remove")
@@ -33,17 +42,17 @@ def first_in_place(lab: Lab) -> Figures:
 
 
 def replace_nodes(lab: Lab) -> Figures:
-    """examples/kubean-replace-nodes with fewer machines: the first control plane, the first etcd member and both workers, one of them dead."""
-    spec = example_spec("kubean-replace-nodes")
-    body = spec["spec"]
-    body["source"] = {"os": "debian-12", "controlPlane": ["master-1", "master-3"], "etcd": ["etcd-1", "etcd-2", "etcd-3"], "workers": ["worker-1", "worker-2"]}
-    body["target"] = {"os": "debian-12", "controlPlane": ["master-3", "master-4"], "etcd": ["etcd-2", "etcd-3", "etcd-4"], "workers": ["worker-4"]}
-    body["machines"] = {name: machine for name, machine in body["machines"].items() if name not in ("master-2", "master-5", "etcd-5", "worker-3", "worker-5")}
-    with_four_members = ["40-add-control-plane/master-4", "45-repoint-control-plane/inventory", "75-swap-control-plane/master-1.aside/apply"]
-    body["accept"] += [{"risk": "etcd-restart", "at": step, "reason": "No fifth member joins."} for step in with_four_members]
-    migration = _installed(lab, spec, client_of="master-3")
+    """The first control plane, the first etcd member and a worker are replaced, and a dead worker is removed."""
+    source = Topology(["master-1", "master-3"], ["worker-1", "worker-2"], ["etcd-1", "etcd-2", "etcd-3"], [], None)
+    successors = {"master-1": "master-4", "etcd-1": "etcd-4", "worker-1": "worker-4"}
+    migration = _installed(lab, source, list(successors.values()))
     migration.lose_power("worker-2")
+    edits = " ".join(f"--replace {old}={new}:{_address(new)}" for old, new in successors.items())
+    spec = migration.imported(f"{edits} --failed worker-2 --remove worker-2", MANAGEMENT)
+    with_four_members = ["40-add-control-plane/master-4", "45-repoint-control-plane/inventory", "75-swap-control-plane/master-1.aside/apply"]
+    risks = [("etcd-no-tolerance", "30-grow-etcd/etcd-4"), *(("etcd-restart", step) for step in ["30-grow-etcd/etcd-4", *with_four_members])]
+    spec["spec"]["accept"] = [{"risk": risk, "at": step, "reason": "No fifth member joins."} for risk, step in risks]
     plan = migration.compile(spec)
     plan.confirm_power_off("worker-2")
     plan.carry_out()
-    return migration.check_end(spec, removed=["master-1", "etcd-1", "worker-1"])
+    return migration.check_end(spec, removed=list(successors))

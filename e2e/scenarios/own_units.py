@@ -53,13 +53,8 @@ def prepare(lab: Lab) -> tuple[Migration, Spec]:
     cluster = k3s.finish(servers[0], "https://10.0.0.12:6443", token, options, f"{DATA}/server/tls")
     k3s_plans.provide_media(new, version)
     new.run("install /opt/etcd/etcdctl /opt/etcd/etcdutl /usr/local/bin/")
-    spec = k3s_plans.getting_started_spec(version)
-    spec["spec"]["machines"]["agent-2"] = {"address": leaving.address}
-    spec["spec"]["source"]["workers"] = ["agent-1", "agent-2"]
-    spec["spec"]["target"]["controlPlane"] = ["server-2", "server-3", "server-4"]
-    spec["spec"]["cluster"]["distribution"]["k3s"]["serverConfig"]["data-dir"] = DATA
-    spec["spec"]["cluster"]["distribution"]["k3s"]["agentConfig"] = {"data-dir": f"{DATA}/"}
-    return Migration(cluster), spec
+    migration = Migration(cluster)
+    return migration, k3s_plans.with_risk_of_release(migration.imported("--replace server-1=server-4:10.0.0.14 --remove agent-2"))
 
 
 def finish(migration: Migration, spec: Spec) -> Figures:

@@ -29,7 +29,7 @@ fn as_root_a_token_that_is_created_with_the_kubeconfig_of_root_fails_the_join() 
 #[test]
 #[ignore = "two minutes: ./test release"]
 fn as_root_kubeconfigs_that_name_the_first_control_plane_fail_its_removal() {
-    let mut plan = Plan::of(&Path::new(env!("CARGO_MANIFEST_DIR")).join("e2e/specs/kubean-first-in-place.yaml"));
+    let mut plan = Plan::of(&Path::new(env!("CARGO_MANIFEST_DIR")).join("compiler/tests/proof/kubean_first_in_place.yaml"));
     let removal = "68-rebuild-control-plane/master-1/remove";
     plan.step(removal).run.retain(|command| !crate::calls::is_call_of(command, "kubespray_use_own_api_server"));
     let finding = failure_at(plan, removal);
