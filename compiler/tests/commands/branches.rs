@@ -45,7 +45,8 @@ static CALLERS: std::sync::LazyLock<BTreeSet<&str>> = std::sync::LazyLock::new(|
         let is_caller =
             |word: &str| found.contains(word) || (word.starts_with('_') && word.len() > 1 && found.iter().any(|name| name.ends_with(word)));
         let calls = |text: &str| text.split(|next: char| !next.is_ascii_alphanumeric() && next != '_').any(is_caller);
-        let more: Vec<&str> = functions().iter().filter(|(_, function)| calls(function.definition)).map(|(name, _)| *name).collect();
+        let callers = functions().iter().filter(|(name, function)| !REPLACED.contains(name) && calls(function.definition));
+        let more: Vec<&str> = callers.map(|(name, _)| *name).collect();
         let before = found.len();
         found.extend(more);
         if found.len() == before {
