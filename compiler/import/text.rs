@@ -1,4 +1,7 @@
-//! Removes what a terminal or a chat adds to a file: prompts, a code fence, colors and Windows line ends. Line numbers stay.
+//! Removes what a terminal or a chat adds to a file: prompts, a code fence, colors, no-break spaces and Windows line ends. Line numbers stay.
+
+/// Wikis and chats put these where the file had spaces.
+const NO_BREAK_SPACES: [char; 3] = ['\u{a0}', '\u{2007}', '\u{202f}'];
 
 /// The content of a file.
 pub struct Cleaned {
@@ -19,6 +22,7 @@ pub fn clean(text: &str) -> Cleaned {
         *line = "";
     }
     let text = lines.join("\n");
+    let text = if text.contains(NO_BREAK_SPACES) { text.replace(NO_BREAK_SPACES, " ") } else { text };
     Cleaned { text: if text.contains('\u{1b}') { without_colors(&text) } else { text }, host }
 }
 

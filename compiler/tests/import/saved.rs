@@ -20,7 +20,8 @@ const ENCODINGS: [Variant; 6] = [
     ("no last line end", |text| text.trim_end().into()),
 ];
 
-const PASTED: [Variant; 6] = [
+const PASTED: [Variant; 7] = [
+    ("no-break spaces", |text| text.replace(' ', "\u{a0}").into()),
     ("code fence", |text| format!("```yaml\n{text}```\n").into()),
     ("prompt", |text| format!("$ cat file\n{text}$ \n").into()),
     ("prompt of root", |text| format!("[root@laptop ~]# cat file\n{text}[root@laptop ~]# ").into()),
