@@ -6,7 +6,7 @@ use serde::{Deserialize, Serialize};
 use crate::render::document::{AcceptedRiskDocument, Because, Changes, Generator, Text, VerdictDocument};
 
 /// `1.<minor>`: minor versions only add; consumers ignore what they do not know.
-pub const FORMAT_VERSION: &str = "1.1";
+pub const FORMAT_VERSION: &str = "1.2";
 
 /// What changed from one plan to another.
 #[derive(Debug, Clone, Serialize, Deserialize, JsonSchema)]

@@ -41,8 +41,8 @@ pub use systemd::{ComponentDocument, DnsDocument, FlannelDocument, SettingDocume
 /// volumes are `healed`; 1.9 `schedule`, `phases`, `nodes`, kubeadm's `workersOnly`, and the `impact` of each step; 1.10 stacked etcd,
 /// and who answers at the endpoint; 1.11 the `manifest` of keepalived and of the load balancer; 1.12 `changes`, `specVersion`,
 /// the `settings` of the plan and of a step, and the `call` of a command; 1.13 `requirements`, `acceptedFindings`, the `checks` of a
-/// step, and `inAdvance` of a command.
-pub const FORMAT_VERSION: &str = "1.13";
+/// step, and `inAdvance` of a command; 1.14 `acceptedEntries`.
+pub const FORMAT_VERSION: &str = "1.14";
 
 /// A compiled migration plan.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
@@ -148,7 +148,7 @@ pub struct VerdictDocument {
     pub accepted: Vec<String>,
     /// The same with their arithmetic and the reason that the spec gives.
     pub accepted_risks: Vec<AcceptedRiskDocument>,
-    /// How many entries of `accept` these come from, if one of them covers several steps. Since 1.13.
+    /// How many entries of `accept` these come from, if one of them covers several steps. Since 1.14 of the plan, and 1.2 of the difference.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub accepted_entries: Option<usize>,
 }
