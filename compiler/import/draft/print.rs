@@ -8,6 +8,8 @@ use crate::render::{RenderError, starter, yaml};
 
 /// A longer list or mapping gets a line for each item.
 const LONGEST_FLOW: usize = 100;
+/// A longer key needs `?` in front of it (YAML 1.2, section 7.4.2, has a limit of 1,024 characters).
+const LONGEST_IMPLICIT_KEY: usize = 1000;
 
 pub fn text(outline: &Outline) -> Result<String, RenderError> {
     let mut text = starter::draft_heading()?.to_owned();
@@ -20,7 +22,7 @@ fn write_outline(text: &mut String, outline: &Outline, depth: usize) {
         match item {
             Item::Value { value, comment } => write_value(text, key, value, comment, depth),
             Item::Map(below) => {
-                write_line(text, depth, &format!("{}:", scalar(key)), "");
+                write_line(text, depth, &format!("{}:", block_key(key, depth)), "");
                 write_outline(text, below, depth + 1);
             }
         }
@@ -28,7 +30,7 @@ fn write_outline(text: &mut String, outline: &Outline, depth: usize) {
 }
 
 fn write_value(text: &mut String, key: &str, value: &Value, comment: &str, depth: usize) {
-    let (key, line) = (scalar(key), flow(value));
+    let (key, line) = (block_key(key, depth), flow(value));
     let is_long = line.len() > LONGEST_FLOW || has_question(value);
     match value {
         Value::Object(fields) if is_long => {
@@ -58,10 +60,23 @@ fn flow(value: &Value) -> String {
         Value::String(text) => scalar(text),
         Value::Array(items) => format!("[{}]", items.iter().map(flow).collect::<Vec<_>>().join(", ")),
         Value::Object(fields) => {
-            format!("{{{}}}", fields.iter().map(|(key, field)| format!("{}: {}", scalar(key), flow(field))).collect::<Vec<_>>().join(", "))
+            format!(
+                "{{{}}}",
+                fields.iter().map(|(key, field)| format!("{}: {}", key_with(key, ""), flow(field))).collect::<Vec<_>>().join(", ")
+            )
         }
         Value::Null | Value::Bool(_) | Value::Number(_) => value.to_string(),
     }
+}
+
+fn block_key(key: &str, depth: usize) -> String {
+    key_with(key, &format!("\n{}", "  ".repeat(depth)))
+}
+
+/// `ending` stands between an explicit key and its colon.
+fn key_with(key: &str, ending: &str) -> String {
+    let key = scalar(key);
+    if key.len() > LONGEST_IMPLICIT_KEY { format!("? {key}{ending}") } else { key }
 }
 
 /// Without quotes only if YAML 1.1 and 1.2 read it as text, also inside of brackets.

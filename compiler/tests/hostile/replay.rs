@@ -34,6 +34,11 @@ fn texts_are_answered() {
 }
 
 #[test]
+fn files_to_import_are_answered() {
+    replay("import", import::run);
+}
+
+#[test]
 fn files_to_import_that_were_cut_off_are_answered() {
     for (path, text) in crate::house::files("compiler/tests/import/files") {
         for length in (0..text.len()).step_by(text.len() / 8 + 1) {
