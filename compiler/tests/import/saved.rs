@@ -80,7 +80,9 @@ fn a_spec_is_read_in_any_encoding_and_a_pasted_line_is_named() {
     for (name, variant) in ENCODINGS {
         assert_eq!(check(&variant(&spec)), clean, "{name}");
     }
-    for (at, cause) in [(0, "a code fence"), (1, "the prompt"), (2, "the prompt"), (3, "the prompt"), (5, "save it as UTF-8")] {
+    for (at, cause) in
+        [(0, "no-break space"), (1, "a code fence"), (2, "the prompt"), (3, "the prompt"), (4, "the prompt"), (6, "save it as UTF-8")]
+    {
         let refused = check(&PASTED[at].1(&spec));
         assert!(refused.exit == 3 && refused.err.contains(cause), "{refused:?}");
     }
