@@ -245,14 +245,6 @@ impl Moment<'_> {
     }
 }
 
-/// Without a password prompt, and without waiting for ever for a machine that went away, before or while it was asked.
-const SSH_OPTIONS: &str = "-o BatchMode=yes -o ConnectTimeout=10 -o ServerAliveInterval=15";
-
-/// The beginning of a command that runs the rest on the machine.
-pub fn ssh(machine: &Machine) -> String {
-    format!("ssh {SSH_OPTIONS} -p {} {}@{}", machine.ssh.port, machine.ssh.user, machine.ssh.address)
-}
-
 /// The row of a machine in the table of the library: address, ssh login and ssh port.
 pub fn row(machine: &Machine) -> String {
     format!("{} {}@{} {}", machine.address, machine.ssh.user, machine.ssh.address, machine.ssh.port)
@@ -269,7 +261,6 @@ fn machine_value(machine: &Machine) -> Value {
         "user": user,
         "port": port,
         "row": row(machine),
-        "ssh": ssh(machine),
         "node": { "labels": machine.node.labels, "annotations": annotations, "taints": machine.node.taints },
         "sudo": if user == "root" { "" } else { "sudo -n " },
     })
