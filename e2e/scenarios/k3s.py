@@ -82,7 +82,8 @@ def _with_decisions_of(example: Spec, migration: Migration) -> Spec:
     """The draft, with what no file of the running cluster has: the access to the new machines, their media, the policy and the hook."""
     machines = example["spec"]["machines"]
     edits = [f"--replace vm-{number}=phy-{number}:{machines[f'phy-{number}']['address']}" for number in (1, 2, 3)]
-    edits += [f"--add {roles}={name}:{machines[name]['address']}" for name, roles in {"phy-4": "worker,etcd", "phy-5": "worker,etcd", "phy-6": "worker"}.items()]
+    added = {"phy-4": "worker,etcd", "phy-5": "worker,etcd", "phy-6": "worker"}
+    edits += [f"--add {roles}={name}:{machines[name]['address']}" for name, roles in added.items()]
     spec = migration.imported(" ".join(edits))
     require_equal("the target", checks.Topology.of(spec, "target"), checks.Topology.of(example, "target"))
     spec["spec"] |= {key: example["spec"][key] for key in ("machines", "policy", "hooks")}

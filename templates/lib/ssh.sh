@@ -50,12 +50,20 @@ link_call() {
   print_words "$@"
 }
 
+# ssh_options_for HOST: a machine that is the last jump host is reached without that hop, which ssh refuses (OpenSSH, ssh.c: "jumphost loop").
+ssh_options_for() {
+  local given=${PLAN_SSH_OPTIONS:-} last
+  last=${given##*[=,@]}
+  if [[ $given != *ProxyJump=* || ${last%:*} != "$1" ]]; then echo "$given"; return; fi
+  case ${given##*=} in *,*) echo "${given%,*}" ;; *) echo "${given%=*}=none" ;; esac
+}
+
 # ssh_to NAME COMMAND: never prompts, and never waits indefinitely. All connections to a machine share one socket in the directory that run.sh
 # provides (ssh_config(5), ControlMaster).
 ssh_to() {
   local login port options
-  read -r -a options <<< "-o BatchMode=yes -o ConnectTimeout=10 -o ServerAliveInterval=15 ${PLAN_SSH_OPTIONS:-}"
   read -r _ login port <<< "${PLAN_MACHINES[$1]}"
+  read -r -a options <<< "-o BatchMode=yes -o ConnectTimeout=10 -o ServerAliveInterval=15 ${PLAN_SSH_OPTIONS:+$(ssh_options_for "${login#*@}")}"
   if [ -n "${REPLANK_SSH_SOCKETS:-}" ]; then
     options+=(-o ControlMaster=auto -o ControlPersist=600 -o "ControlPath=$REPLANK_SSH_SOCKETS/$(cksum <<< "$1" | cut -d ' ' -f 1)")
   fi

@@ -66,9 +66,11 @@ pub fn render(
     sections: &[Section],
     advance: &Advance,
 ) -> Result<BTreeMap<String, String>, RenderError> {
+    let ssh_options = plan.setting(library::SSH_OPTIONS).unwrap_or_default();
+    let (jump_host, ssh_options_of_jump_host) = last_jump_host(ssh_options).unwrap_or_default();
     let head = Context::new(&json!({
         "generator": plan.generator, "migration": plan.migration, "title": plan.title,
-        "ssh_options": plan.setting(library::SSH_OPTIONS).unwrap_or_default(),
+        "ssh_options": ssh_options, "jump_host": jump_host, "ssh_options_of_jump_host": ssh_options_of_jump_host,
     }));
     let script = |section: &Section| step_script::render(engine, plan, said.get(section.range()).unwrap_or_default(), &head);
     let scripts = sections.par_iter().map(script).collect::<Result<Vec<_>, RenderError>>()?;
@@ -111,6 +113,14 @@ fn shared(engine: &Engine, plan: &PlanDocument, scripts: &[Script], head: &Conte
     Ok(files)
 }
 
+/// The last jump host, and the options that reach it. `ssh_options_for` in `templates/lib/ssh.sh` has the same rule.
+fn last_jump_host(options: &str) -> Option<(&str, String)> {
+    let (others, hops) = options.rsplit_once("ProxyJump=")?;
+    let (before, last) = hops.rsplit_once(',').unwrap_or(("none", hops));
+    let host = last.rsplit('@').next()?.split(':').next()?;
+    Some((host, format!("{others}ProxyJump={before}")))
+}
+
 /// Every machine of the plan, and the workstation, which is where the playbook runs.
 fn inventory(engine: &Engine, plan: &PlanDocument, head: &Context) -> Result<String, RenderError> {
     let mut hosts = Map::new();
@@ -122,7 +132,8 @@ fn inventory(engine: &Engine, plan: &PlanDocument, head: &Context) -> Result<Str
             "ansible_host": address, "ansible_user": machine.ssh.user, "ansible_port": machine.ssh.port, "ansible_become": becomes_root,
         });
         if let (Some(host), Some(options)) = (host.as_object_mut(), plan.setting(library::SSH_OPTIONS)) {
-            host.insert("ansible_ssh_common_args".into(), options.into());
+            let own = last_jump_host(options).filter(|(jump_host, _)| jump_host == address);
+            host.insert("ansible_ssh_common_args".into(), own.map_or_else(|| options.to_owned(), |(_, own)| own).into());
         }
         hosts.insert(name.clone(), host);
     }

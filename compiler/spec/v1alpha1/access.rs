@@ -31,8 +31,8 @@ pub struct SshDefaults {
     /// The private key on the workstation, as for `ssh -i`.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub identity_file: Option<word::WorkstationPath>,
-    /// The jump host, as for `ssh -J`, such as `ops@bastion.example.org`. Its key must be in your ssh agent or in ~/.ssh/config. kubectl does not
-    /// use it.
+    /// The jump host, as for `ssh -J`, such as `ops@bastion.example.org`. Its key must be in your ssh agent or in ~/.ssh/config. It may be one of
+    /// the machines. kubectl does not use it.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub proxy_jump: Option<word::JumpHosts>,
 }

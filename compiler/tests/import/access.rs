@@ -10,10 +10,14 @@ use replank::source::SourceFile;
 use crate::cli::run;
 
 fn plan(version: &str) -> Tree {
+    plan_through(version, "me@bastion:22")
+}
+
+fn plan_through(version: &str, jump_hosts: &str) -> Tree {
     let access = "ssh: {user: ops, port: 2222, identityFile: ~/.ssh/shop, proxyJump: me@bastion:22}\n  kubeconfig: {file: ~/shop.yaml, context: admin@shop}\n  \
         hooks: [{id: show, at: {after: prepare}, on: workstation, title: Show, run: [{shell: 'echo \"$KUBECONFIG\"'}]}]\n  #";
     let spec = starter::spec("k3s").unwrap().replace("ssh: {user: root}", access).replace("replank/v1", version);
-    let spec = spec.replace("10.0.0.21}", "10.0.0.21, ssh: {user: root}}");
+    let spec = spec.replace("10.0.0.21}", "10.0.0.21, ssh: {user: root}}").replace("me@bastion:22", &format!("'{jump_hosts}'"));
     compile(&SourceFile::new("migration.yaml", spec), &[]).map_err(|refusal| format!("{refusal:?}")).unwrap().tree
 }
 
@@ -25,6 +29,21 @@ fn a_machine_overrides_single_keys_of_the_default_login() {
     assert_eq!([login("server-1"), login("agent-1")], [("ops", 2222), ("root", 2222)]);
     for file in ["run.sh", "settings.sh", "ansible/inventory.yml"] {
         assert!(tree.files[file].contains("-o IdentityFile=~/.ssh/shop -o ProxyJump=me@bastion:22"), "{file}");
+    }
+}
+
+#[test]
+fn a_machine_that_is_the_last_jump_host_is_reached_without_that_hop() {
+    for (hops, before) in [("10.0.0.11", "none"), ("ops@10.0.0.11:2222", "none"), ("me@gate:22,ops@10.0.0.11", "me@gate:22")] {
+        let tree = plan_through("replank/v1", hops);
+        let inventory: serde_json::Value = serde_yaml::from_str(&tree.files["ansible/inventory.yml"]).unwrap();
+        let options = |hops: &str| format!("-o IdentityFile=~/.ssh/shop -o ProxyJump={hops}");
+        for (name, address, expected) in [("server-1", "10.0.0.11", options(before)), ("server-2", "10.0.0.12", options(hops))] {
+            assert_eq!(inventory["all"]["hosts"][name]["ansible_ssh_common_args"], expected);
+            let script = format!("{}\nssh_options_for {address}", tree.files["lib/ssh.sh"]);
+            assert_eq!(run(Command::new("bash").args(["-c", &script]).env("PLAN_SSH_OPTIONS", options(hops)), b"").out.trim(), expected);
+        }
+        assert!(tree.files["run.sh"].contains(&format!("ssh_options_of_jump_host='{}'", options(before))));
     }
 }
 

@@ -90,7 +90,7 @@ fn a_machine_that_does_not_respond_is_noted_and_the_options_reach_the_draft() {
     let directory = tempfile::tempdir().unwrap();
     let done = collect(directory.path(), &["my cluster", "--user=ops", "--jump", "bastion", "--context", "shop"]);
     assert!(
-        done.exit == 0 && done.err.starts_with("not read: a, as ops@192.0.2.1: no route:") && done.err.contains("-J bastion"),
+        done.exit == 0 && done.err.starts_with("not read: a, as ops@192.0.2.1: no route:") && done.err.contains("-o ProxyJump=bastion"),
         "{done:?}"
     );
     assert!(fs::read_to_string(directory.path().join("my cluster/machines/a.txt")).unwrap().contains("# no route"));

@@ -3,6 +3,7 @@
 migration=relocate-master
 title='Move the master and etcd of a cluster of binaries to other machines'
 ssh_options=''
+jump_host='' ssh_options_of_jump_host=''
 # Carries this plan out, one step at a time, and keeps a record of it. Needs bash 4.2 or later, ssh and coreutils.
 if [ -z "${BASH_VERSION:-}" ]; then echo 'stop: this is not bash: start it with bash run.sh' >&2; exit 64; fi
 set -uo pipefail
@@ -253,7 +254,8 @@ one_command() {
 
 # begin_command attached|once: see lib/step.sh.
 begin_command() {
-  local login=${reach% *} port=${reach##* } there options
+  local login=${reach% *} port=${reach##* } there options ssh_options=$ssh_options
+  if [ "${login#*@}" = "$jump_host" ]; then ssh_options=$ssh_options_of_jump_host; fi
   read -r -a options <<< "-o BatchMode=yes -o ConnectTimeout=10 -o ServerAliveInterval=15 $ssh_options"
   exec <&5 > "$work/output" 2>&1 5<&- 6<&-
   if [ "$on" = workstation ]; then exec bash "${files[$step]}" "$1" "$id" "${step##*/}"; fi

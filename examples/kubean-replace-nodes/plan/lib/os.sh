@@ -34,7 +34,7 @@ os_print_instructions() {
   echo '  * python3, and the same time servers as on the other machines'
   for file in "${@:4}"; do echo "  * $file, the same as on the other machines"; done
   echo 'The host key changes. Compare the new one with the one that the console shows, then:'
-  printf "  ssh-keygen -R '%s'\n  ssh %s-p %s %s\n" "$known" "${PLAN_SSH_OPTIONS:+$PLAN_SSH_OPTIONS }" "$port" "$login"
+  printf "  ssh-keygen -R '%s'\n  ssh %s-p %s %s\n" "$known" "${PLAN_SSH_OPTIONS:+$(ssh_options_for "${login#*@}") }" "$port" "$login"
 }
 
 # os_wait_for_reinstallation NAME ID VERSION KEYS [FILE]...: on the workstation. It accepts no host key: that needs a look at the console.
