@@ -23,13 +23,19 @@ pub struct Edit<'a> {
     pub from: &'a str,
     pub to: &'a str,
     pub form: Form,
+    /// The pattern of the field.
+    pub field: &'a str,
 }
+
+/// docs/spec.md allows `~/` for the home directory at the beginning of these paths.
+const MAY_BEGIN_AT_HOME: [&str; 2] = ["/spec/ssh/identityFile", "/spec/kubeconfig/file"];
 
 impl Edit<'_> {
     /// Nothing in it means anything to a shell, systemd, nginx or keepalived, wherever it stands.
     pub fn is_plain(self) -> bool {
         let plain = |byte: u8| byte.is_ascii_alphanumeric() || b"._:/,=+@-".contains(&byte);
-        !self.to.is_empty() && self.to.bytes().all(plain)
+        let word = self.to.strip_prefix("~/").filter(|_| MAY_BEGIN_AT_HOME.contains(&self.field)).unwrap_or(self.to);
+        !word.is_empty() && word.bytes().all(plain)
     }
 
     /// Whether one text is the other with `to` at some of the places of `from`.

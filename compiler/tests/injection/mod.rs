@@ -96,7 +96,7 @@ fn driven(share: u64, wanted: impl Fn(&Field) -> bool) -> Driven {
 
 fn one(field: &Field, case: &drive::Case, base: &Untouched, driven: &mut Driven) {
     let (from, to) = (field.held(), case.meant());
-    let edit = Edit { from: &from, to: &to, form: case.form };
+    let edit = Edit { from: &from, to: &to, form: case.form, field: &field.pattern };
     let name = || format!("{}, {:?}", field.name(), case.written);
     let found = match drive::compile(field, case) {
         Outcome::Refused(source, findings) => {
