@@ -22,6 +22,7 @@ pub struct Machine {
     pub ssh_ports: Vec<Found<String>>,
     pub ssh_keys: Vec<Found<String>>,
     pub jump_hosts: Vec<Found<String>>,
+    pub is_in_inventory: bool,
     /// Where its node is not Ready.
     pub not_ready: Option<Origin>,
     pub has_failed: bool,
@@ -135,6 +136,7 @@ impl Machines {
                 self.ids.entry(alias.value.clone()).or_insert(id);
             }
             let machine = self.get_mut(id);
+            machine.is_in_inventory = true;
             machine.addresses.extend(address);
             machine.ssh_addresses.extend(login);
             machine.ssh_users.extend(variable(&["ansible_ssh_user", "ansible_user"]));

@@ -31,7 +31,8 @@ impl Defaults {
         };
         let user = most_common(claims("ssh-user", |machine| &machine.ssh_users));
         // A host of an inventory without a port has port 22.
-        let has_all_ports = machines.iter().all(|machine| machine.ssh_addresses.is_empty() || !machine.ssh_ports.is_empty());
+        let mut with_login = machines.iter().filter(|machine| machine.is_in_inventory || !machine.ssh_addresses.is_empty());
+        let has_all_ports = with_login.all(|machine| !machine.ssh_ports.is_empty());
         let port = most_common(claims("ssh-port", |machine| &machine.ssh_ports)).filter(|_| has_all_ports);
         let port = port.and_then(|port| port.filter_map(|text| text.parse::<u16>().ok()));
         let mut outline = Outline::default();

@@ -114,7 +114,8 @@ fn compare(seed: u8) {
 
 #[test]
 fn random_inventories_are_read_as_ansible_reads_them() {
-    (0..8).into_par_iter().for_each(compare);
+    // In the inventory of 14, one host has neither a port nor `ansible_host`, and all others have a port.
+    (0..8).into_par_iter().chain([14]).for_each(compare);
 }
 
 #[test]
