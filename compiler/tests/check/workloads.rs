@@ -30,7 +30,7 @@ fn found(check: &str, records: &[String]) -> Vec<String> {
 
 #[test]
 fn drains_that_cannot_end_are_found_and_others_are_not() {
-    let budget = |name: &str, selector: &str, allowed| format!("PodDisruptionBudget|shop|{name}||{selector}|{allowed}|1");
+    let budget = |name: &str, selector: &str, allowed| format!("PodDisruptionBudget|shop|{name}||{selector}|{allowed}|1|1");
     let records = [
         pod("bare", &[(8, "")]),
         pod("done", &[(8, ""), (7, "Succeeded")]),
@@ -46,6 +46,18 @@ fn drains_that_cannot_end_are_found_and_others_are_not() {
         budget("agent", "app=agent,", 0),
     ];
     assert_eq!(found("drains", &records), ["problem bare-pod/shop/bare-5d-x", "problem budget/shop/single", "problem budgets/shop/twice"]);
+}
+
+#[test]
+fn a_pod_on_a_failed_node_counts_as_replaceable_and_not_as_running() {
+    let mut records = vec!["Node||dead||||4|8Gi|node.kubernetes.io/unreachable:NoSchedule,|".to_owned()];
+    for (name, second_host, desired) in [("recovers", "dead", 1), ("strict", "dead", 2), ("unready", "master", 1)] {
+        records.extend([pod(name, &[]), pod(name, &[(6, second_host)])]);
+        records.push(format!("PodDisruptionBudget|shop|{name}||app={name},|0|2|{desired}"));
+    }
+    assert_eq!(found("drains", &records), ["note budget/shop/recovers", "problem budget/shop/strict", "problem budget/shop/unready"]);
+    records.extend(["recovers", "unready"].map(|name| format!("Service|shop|{name}||app={name},|LoadBalancer")));
+    assert_eq!(found("single_nodes", &records), ["note single-node/shop/recovers"]);
 }
 
 #[test]

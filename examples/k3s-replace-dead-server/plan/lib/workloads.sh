@@ -21,7 +21,7 @@ workloads_objects() {
       {{- $type}} {{or $source.path $source.claimName $volume.name}},{{end}}{{end}}{{end}}
     {{- else if eq .kind "Service"}}{{template "map" .spec.selector}}|{{.spec.type}}
     {{- else if eq .kind "PodDisruptionBudget"}}{{template "map" .spec.selector.matchLabels}}{{template "rules" .spec.selector.matchExpressions}}|
-      {{- or .status.disruptionsAllowed 0}}|{{or .status.expectedPods 0}}
+      {{- or .status.disruptionsAllowed 0}}|{{or .status.expectedPods 0}}|{{or .status.desiredHealthy 0}}
     {{- else if eq .kind "PersistentVolume"}}{{template "terms" .spec.nodeAffinity.required.nodeSelectorTerms}}|
       {{- or .spec.claimRef.namespace ""}}/{{or .spec.claimRef.name ""}}|{{or .spec.hostPath.path .spec.local.path ""}}
     {{- else}}|{{range .webhooks}}{{.failurePolicy}} {{.clientConfig.service.namespace}}/{{.clientConfig.service.name}}
@@ -65,6 +65,7 @@ workloads_query() {
       if (!nodes) for (i = split($4, list, ","); i > 0; i--) if (list[i] ~ /kubernetes[.]io\/(os|arch|instance-type)=/) usual = usual list[i] ","
       node[++nodes] = $3; node_labels[$3] = "," $4 "metadata.name=" $3 "," ($5 == "new" ? usual : ""); taints[$3] = $9
       if ($6 == "true" && !($3 in drained)) away[$3] = 1
+      if ($9 ~ /node[.]kubernetes[.]io\/unreachable:/) down[$3] = 1
     }
     $1 == "Pod" && $7 != "Succeeded" && $7 != "Failed" {
       pod = ++pods; in_namespace[$2] = in_namespace[$2] " " pod; pod_labels[pod] = "," $4; host[pod] = $6
@@ -74,15 +75,19 @@ workloads_query() {
     $1 == "Pod" { is_live = $7 != "Succeeded" && $7 != "Failed" }'"$1" <<< "$RECORDS"
 }
 
-# workloads_check_drains: Longhorn and Rook release their own budgets when a node is cordoned and the data is safe.
+# workloads_check_drains: Longhorn and Rook release their own budgets when a node is cordoned and the data is safe. A pod on a failed node is
+# replaced when the plan has deleted that node, which it does before any drain.
 workloads_check_drains() {
   workloads_query '
     $1 == "Pod" && is_live && moves[pod] && $8 == "" {
       print "problem bare-pod/" workload[pod], "this pod on " $6 " has no controller, so the drain refuses it; delete it, or give it a controller"
     }
     $1 == "PodDisruptionBudget" && ($5 != "" || $7 > 0) && $3 !~ /^(instance-manager-|rook-ceph-)/ {
+      failed = ""
+      for (i = split(in_namespace[$2], list, " "); i > 0; i--) if (host[p = list[i]] in down && matches($5, pod_labels[p])) failed = host[p]
       for (i = split(in_namespace[$2], list, " "); i > 0; i--) if (moves[p = list[i]] && matches($5, pod_labels[p])) {
-        if ($6 == 0) print "problem budget/" $2 "/" $3, "it allows no disruption, so the drain of " host[p] " cannot end; add a replica, or relax it"
+        if ($6 == 0 && failed != "" && $7 > $8) print "note budget/" $2 "/" $3, "the drain of " host[p] " waits until its pod on " failed " has been replaced"
+        else if ($6 == 0) print "problem budget/" $2 "/" $3, "it allows no disruption, so the drain of " host[p] " cannot end; add a replica, or relax it"
         if (p in budget) print "problem budgets/" workload[p], "both " budget[p] " and " $3 " select its pods, which cannot be evicted then; delete one"
         budget[p] = $3
       }
@@ -160,8 +165,8 @@ workloads_check_single_nodes() {
     END {
       for (name in services) if (name in webhook || name in is_shared) {
         only = ""; split(name, part, "/")
-        for (i = split(in_namespace[part[1]], list, " "); i > 0; i--) if (matches(services[name], pod_labels[list[i]]) && host[list[i]] != "")
-          only = only == "" || only == host[list[i]] ? host[list[i]] : "several nodes"
+        for (i = split(in_namespace[part[1]], list, " "); i > 0; i--) if (matches(services[name], pod_labels[p = list[i]]))
+          if (host[p] != "" && !(host[p] in down)) only = only == "" || only == host[p] ? host[p] : "several nodes"
         if (only in drained) print (name in admits_pods ? "problem" : "note"), "single-node/" name, "all its pods are on " only ", so the drain interrupts " \
           (name in webhook ? "the webhook " webhook[name] ", without which the API refuses changes" : "it") "; run a replica on another node"
       }
