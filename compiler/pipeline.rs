@@ -3,11 +3,13 @@
 //! Does not read files and does not write them: text in, tree out.
 
 use crate::diag::{Code, Findings, Severity};
+use crate::distribution::{self, Backend};
 use crate::ir::{Ledger, Plan};
 use crate::model::Migration;
+use crate::render::document::Changes;
 use crate::render::{self, Input, Language, Tree};
 use crate::source::SourceFile;
-use crate::{lower, model, plan, spec, verify};
+use crate::{lower, plan, spec, verify};
 
 /// What a spec compiled to.
 #[derive(Debug, Clone)]
@@ -46,8 +48,22 @@ pub struct Judged {
 /// # Errors
 /// A refusal says whether the spec or the plan is wrong.
 pub fn judge(source: &SourceFile) -> Result<Judged, Refusal> {
+    judge_with_backend(source).map(|(judged, _)| judged)
+}
+
+/// As `judge`, with a summary of what the plan changes.
+///
+/// # Errors
+/// As for `judge`.
+pub fn judge_and_summarize(source: &SourceFile) -> Result<(Judged, Changes), Refusal> {
+    let (judged, backend) = judge_with_backend(source)?;
+    let changes = render::summary(&judged.migration, backend.document(), &judged.plan);
+    Ok((judged, changes))
+}
+
+fn judge_with_backend(source: &SourceFile) -> Result<(Judged, Box<dyn Backend>), Refusal> {
     let document = spec::read(source).map_err(Refusal::Spec)?;
-    let (migration, mut warnings) = model::resolve(&document).map_err(Refusal::Spec)?;
+    let (migration, backend, mut warnings) = distribution::resolve(&document).map_err(Refusal::Spec)?;
     let plan = plan::plan(&migration).map_err(Refusal::Spec)?;
     warnings.extend(plan::unused_estimates(&migration, &plan));
     let (ledger, found) = verify::judge(&migration, &plan);
@@ -60,11 +76,11 @@ pub fn judge(source: &SourceFile) -> Result<Judged, Refusal> {
     if warnings.has_errors() {
         return Err(Refusal::Unsafe { findings: warnings, ledger });
     }
-    warnings.extend(lower::examine(&migration, &plan, &ledger).map_err(Refusal::Bug)?);
+    warnings.extend(lower::validate(&migration, &*backend, &plan, &ledger).map_err(Refusal::Bug)?);
     if warnings.has_errors() {
         return Err(Refusal::Unsafe { findings: warnings, ledger });
     }
-    Ok(Judged { migration, plan, ledger, warnings })
+    Ok((Judged { migration, plan, ledger, warnings }, backend))
 }
 
 /// Compiles a spec: judge, lower, render. Touches nothing outside its arguments.
@@ -72,9 +88,19 @@ pub fn judge(source: &SourceFile) -> Result<Judged, Refusal> {
 /// # Errors
 /// A refusal says whether the spec, the plan or replank itself is wrong.
 pub fn compile(source: &SourceFile, languages: &[Language]) -> Result<Compiled, Refusal> {
-    let Judged { migration, plan, ledger, warnings } = judge(source)?;
-    let lowered = lower::lower(&migration, &plan, &ledger);
-    let input = Input { source, migration: &migration, plan: &plan, ledger: &ledger, lowered: &lowered, languages };
+    compile_and_summarize(source, languages).map(|(compiled, _)| compiled)
+}
+
+/// As `compile`, with a summary of what the plan changes.
+///
+/// # Errors
+/// As for `compile`.
+pub fn compile_and_summarize(source: &SourceFile, languages: &[Language]) -> Result<(Compiled, Changes), Refusal> {
+    let (Judged { migration, plan, ledger, warnings }, backend) = judge_with_backend(source)?;
+    let (lowered, distribution) = (lower::lower(&migration, &*backend, &plan, &ledger), backend.document());
+    let input =
+        Input { source, migration: &migration, distribution: &distribution, plan: &plan, ledger: &ledger, lowered: &lowered, languages };
     let tree = render::render(&input).map_err(|error| Refusal::Bug(error.0))?;
-    Ok(Compiled { migration, plan, ledger, tree, warnings })
+    let changes = render::summary(&migration, distribution, &plan);
+    Ok((Compiled { migration, plan, ledger, tree, warnings }, changes))
 }

@@ -8,12 +8,11 @@ use std::fs;
 use std::path::Path;
 use std::time::Instant;
 
+use crate::results::{Room, Rooms};
 use replank::diag::Findings;
 use replank::render::{self, Input, Language, digest};
 use replank::source::SourceFile;
-use replank::{lower, model, plan, spec, verify, write};
-
-use crate::results::{Room, Rooms};
+use replank::{distribution, lower, plan, spec, verify, write};
 
 /// Carries a spec through all modules, and leaves the plan in `output`, where nothing may lie yet.
 ///
@@ -23,17 +22,25 @@ pub fn measure(spec_path: &Path, output: &Path) -> Result<Rooms, Box<dyn Error>>
     let source = SourceFile::new(spec_path.display().to_string(), fs::read_to_string(spec_path)?);
     let mut rooms = Rooms::default();
     let document = rooms.timed("parse", || spec::read(&source))?.map_err(|found| refused(&found))?;
-    let (migration, _) = rooms.timed("resolve", || model::resolve(&document))?.map_err(|found| refused(&found))?;
+    let (migration, backend, _) = rooms.timed("resolve", || distribution::resolve(&document))?.map_err(|found| refused(&found))?;
     let plan = rooms.timed("plan", || plan::plan(&migration))?.map_err(|found| refused(&found))?;
     let (ledger, mut found) = rooms.timed("verify", || verify::judge(&migration, &plan))?;
-    let (examined, lowered) =
-        rooms.timed("lower", || (lower::examine(&migration, &plan, &ledger), lower::lower(&migration, &plan, &ledger)))?;
+    let (examined, lowered) = rooms
+        .timed("lower", || (lower::validate(&migration, &*backend, &plan, &ledger), lower::lower(&migration, &*backend, &plan, &ledger)))?;
     found.extend(examined?);
     if found.has_errors() {
         return Err(refused(&found).into());
     }
     let languages = [Language::English, Language::Chinese];
-    let input = Input { source: &source, migration: &migration, plan: &plan, ledger: &ledger, lowered: &lowered, languages: &languages };
+    let input = Input {
+        source: &source,
+        migration: &migration,
+        distribution: &backend.document(),
+        plan: &plan,
+        ledger: &ledger,
+        lowered: &lowered,
+        languages: &languages,
+    };
     let tree = rooms.timed("render", || render::render(&input))?.map_err(|error| error.0)?;
     // Rendering ends with the digests: this is the same work once more, to know its part.
     let sums = rooms.timed("hash", || digest::sums(&tree.files))?;

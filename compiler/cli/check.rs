@@ -10,10 +10,10 @@ pub fn run(arguments: &CheckArguments, output: &Output) -> Exit {
         Ok(file) => file,
         Err(exit) => return exit,
     };
-    match progress::while_working(output, file.name(), || pipeline::judge(&file)) {
-        Ok(judged) => {
+    match progress::while_working(output, file.name(), || pipeline::judge_and_summarize(&file)) {
+        Ok((judged, changes)) => {
             report::findings(&judged.warnings, &file, output);
-            output.result(&report::outcome(&judged.migration, &judged.plan, &judged.ledger));
+            output.result(&report::outcome(&changes, &judged.plan, &judged.ledger));
             Exit::Done
         }
         Err(refusal) => report::refusal(&refusal, &file, output),

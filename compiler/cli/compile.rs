@@ -25,8 +25,8 @@ fn one(spec: &Path, arguments: &CompileArguments, output: &Output) -> Exit {
         Err(exit) => return exit,
     };
     let languages = report::languages(&arguments.lang);
-    let compiled = progress::while_working(output, file.name(), || pipeline::compile(&file, &languages));
-    let mut compiled = match compiled {
+    let compiled = progress::while_working(output, file.name(), || pipeline::compile_and_summarize(&file, &languages));
+    let (mut compiled, cluster_changes) = match compiled {
         Ok(compiled) => compiled,
         Err(refusal) => return report::refusal(&refusal, &file, output),
     };
@@ -36,7 +36,7 @@ fn one(spec: &Path, arguments: &CompileArguments, output: &Output) -> Exit {
     match write::replace(&arguments.output, &compiled.tree, force) {
         Ok(mut outcome) => {
             let directory = arguments.output.display().to_string();
-            output.result(&report::outcome(&compiled.migration, &compiled.plan, &compiled.ledger));
+            output.result(&report::outcome(&cluster_changes, &compiled.plan, &compiled.ledger));
             let changes = changes(&mut outcome, &directory, &file, compiled);
             output.result(&summary(&outcome, changes.as_deref(), &directory, &languages));
             Exit::Done

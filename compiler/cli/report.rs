@@ -5,7 +5,6 @@
 use crate::diag::Findings;
 use crate::diag::render::{self, Format};
 use crate::ir::{Ledger, Plan};
-use crate::model::Migration;
 use crate::pipeline::Refusal;
 use crate::render::{Language, document};
 use crate::source::SourceFile;
@@ -13,6 +12,7 @@ use crate::{spec, verify};
 
 use super::arguments::{Lang, Subject};
 use super::{Exit, Output, crash};
+use crate::render::document::Changes;
 
 /// Prints findings about the spec on standard error.
 pub fn findings(findings: &Findings, file: &SourceFile, output: &Output) {
@@ -89,15 +89,15 @@ pub fn verdict(plan: &Plan, ledger: &Ledger) -> String {
 }
 
 /// The verdict, followed by what the plan changes. Scripts read the verdict from the first lines.
-pub fn outcome(migration: &Migration, plan: &Plan, ledger: &Ledger) -> String {
-    let changes = changes(migration, plan);
+pub fn outcome(summary: &Changes, plan: &Plan, ledger: &Ledger) -> String {
+    let changes = changes(summary);
     let heading = if changes.is_empty() { "" } else { "\nchanges:" };
     format!("{}{heading}{changes}", verdict(plan, ledger))
 }
 
 /// Indented lines, each with a line break before it.
-pub fn changes(migration: &Migration, plan: &Plan) -> String {
-    crate::render::summary(migration, plan).lines(Language::English).iter().map(|line| format!("\n  {line}")).collect()
+pub fn changes(summary: &Changes) -> String {
+    summary.lines(Language::English).iter().map(|line| format!("\n  {line}")).collect()
 }
 
 pub fn counted(count: usize, noun: &str) -> String {

@@ -13,6 +13,7 @@ use crate::write::{self, Force, Outcome};
 
 use super::arguments::CompileArguments;
 use super::{Exit, Output, compile, input, progress, report};
+use crate::render::document::Changes;
 
 /// How many plans are held in memory before they are written: enough to keep every core at work.
 const AT_ONCE: usize = 32;
@@ -22,7 +23,7 @@ pub fn run(arguments: &CompileArguments, output: &Output) -> Exit {
     let mut round = Round { arguments, output, written: BTreeMap::new(), counts: Counts::default(), exit: Exit::Done };
     for specs in arguments.specs.chunks(AT_ONCE) {
         let files: Vec<SourceFile> = specs.iter().filter_map(|spec| round.read(spec)).collect();
-        let compile = || files.par_iter().map(|file| pipeline::compile(file, &languages)).collect::<Vec<_>>();
+        let compile = || files.par_iter().map(|file| pipeline::compile_and_summarize(file, &languages)).collect::<Vec<_>>();
         let compiled = progress::while_working(output, "several specs", compile);
         let plans: Vec<_> = files.iter().zip(compiled).filter_map(|(file, compiled)| round.take(file, compiled)).collect();
         round.write(&plans);
@@ -69,8 +70,8 @@ impl Round<'_> {
     }
 
     /// The plan of a spec, and the directory that it shall have.
-    fn take(&mut self, file: &SourceFile, compiled: Result<Compiled, Refusal>) -> Option<(PathBuf, Compiled)> {
-        let mut compiled = match compiled {
+    fn take(&mut self, file: &SourceFile, compiled: Result<(Compiled, Changes), Refusal>) -> Option<(PathBuf, Compiled, Changes)> {
+        let (mut compiled, changes) = match compiled {
             Ok(compiled) => compiled,
             Err(refusal) => {
                 let exit = report::refusal(&refusal, file, self.output);
@@ -89,13 +90,13 @@ impl Round<'_> {
         let directory = self.arguments.output.join(&name);
         self.written.insert(name, file.name().to_owned());
         write::add_git_files(&directory, &mut compiled.tree);
-        Some((directory, compiled))
+        Some((directory, compiled, changes))
     }
 
-    fn write(&mut self, plans: &[(PathBuf, Compiled)]) {
+    fn write(&mut self, plans: &[(PathBuf, Compiled, Changes)]) {
         let force = if self.arguments.force { Force::Yes } else { Force::No };
-        let trees: Vec<_> = plans.iter().map(|(directory, compiled)| (directory.clone(), &compiled.tree)).collect();
-        for ((directory, compiled), outcome) in plans.iter().zip(write::replace_each(&trees, force)) {
+        let trees: Vec<_> = plans.iter().map(|(directory, compiled, _)| (directory.clone(), &compiled.tree)).collect();
+        for ((directory, compiled, changes), outcome) in plans.iter().zip(write::replace_each(&trees, force)) {
             let done = match outcome {
                 Ok(Outcome::Unchanged) => {
                     self.counts.unchanged += 1;
@@ -112,7 +113,7 @@ impl Round<'_> {
                 }
             };
             let verdict = report::verdict(&compiled.plan, &compiled.ledger).replace('\n', "; ");
-            let changes = report::changes(&compiled.migration, &compiled.plan);
+            let changes = report::changes(changes);
             self.output.result(&format!("{}: {done}\n  {verdict}{changes}", directory.display()));
         }
     }

@@ -3,26 +3,20 @@
 //! Does not know how a text is edited.
 
 use std::collections::BTreeSet;
-use std::net::SocketAddr;
 
 use serde_json::{Value, json};
 
-use crate::model::{Distribution, JoinAddress, MachineName, Migration, PodsOnControlPlanes};
+use crate::model::{JoinAddress, MachineName, Migration};
 use crate::spec::{Change, Document};
 use crate::verify::Reached;
 
-const ENDPOINTS: &str = "/spec/cluster/distribution/kubeadm/clusterConfiguration/etcd/external/endpoints";
-const KUBEADM: &str = "/spec/cluster/distribution/kubeadm";
-const TAINTED: &str = "/spec/cluster/distribution/kubeadm/tainted";
-const DNS: &str = "/spec/cluster/distribution/systemd/dns";
 const PRIORITIES: &str = "/spec/cluster/virtualIp/sourcePriorities";
 
-/// Who has which role, which machines help out still, and what the team's applications and the DNS were told. `joined` are those that came
-/// with their roles.
+/// Who has which role, which machines help out still, and where the volumes are.
 pub fn roles(document: &Document, original: &Migration, reached: &Reached<'_>) -> Vec<Change> {
     let roles = reached.roles();
     let mut changes = Vec::new();
-    let is_embedded = original.facts().api_server_uses_its_own_member;
+    let is_embedded = original.architecture().has_stacked_etcd();
     let lists =
         [("controlPlane", &roles.control_plane), ("workers", &roles.workers), ("etcd", &roles.etcd), ("virtualIp", &roles.virtual_ip)];
     for (key, machines) in lists {
@@ -42,14 +36,6 @@ pub fn roles(document: &Document, original: &Migration, reached: &Reached<'_>) -
     changes.extend(helpers(document, original, reached));
     changes.extend(priorities(document, reached, &roles.virtual_ip));
     changes.extend(volumes(document, reached));
-    changes.extend(dns(original, reached));
-    changes.extend(published(original, reached));
-    changes.extend(endpoint(document, original, reached));
-    if original.facts().pods_on_control_planes == PodsOnControlPlanes::Source {
-        let tainted: Vec<_> = roles.control_plane.iter().filter(|name| !reached.takes_pods(name)).cloned().collect();
-        let is_known = tainted.is_empty() && !document.has(TAINTED);
-        changes.extend((!is_known).then(|| Change::set(TAINTED, names(&tainted)).behind("controlPlaneTakesPods")));
-    }
     changes
 }
 
@@ -121,41 +107,6 @@ fn volumes(document: &Document, reached: &Reached<'_>) -> Vec<Change> {
             let volume = written.volumes.iter().position(|volume| volume.claim.0 == claim.as_str());
             changes.extend(volume.map(|volume| Change::set(format!("/spec/storage/{index}/volumes/{volume}/on"), on.as_str())));
         }
-    }
-    changes
-}
-
-/// kubeadm's own configuration lists the members of etcd, and is written when all others are settled.
-fn published(original: &Migration, reached: &Reached<'_>) -> Option<Change> {
-    let members = reached.published_members().filter(|_| !original.facts().api_server_uses_its_own_member)?;
-    let url = |name: &MachineName| {
-        let address = SocketAddr::new(original.machines.get(name)?.address, original.cluster.etcd.client_port.get());
-        Some(format!("{}://{address}", original.cluster.etcd.scheme()))
-    };
-    Some(Change::set(ENDPOINTS, members.iter().filter_map(url).collect::<Value>()))
-}
-
-/// The controllers were replaced by others, with the next version in their names. Those of before are gone, so that their version is free.
-fn dns(original: &Migration, reached: &Reached<'_>) -> Vec<Change> {
-    let Distribution::Systemd(systemd) = &original.cluster.distribution else { return Vec::new() };
-    let Some(dns) = systemd.dns.as_ref().filter(|_| reached.dns_is_rolled()) else { return Vec::new() };
-    vec![
-        Change::set(format!("{DNS}/version"), dns.next_version.as_str()),
-        Change::set(format!("{DNS}/nextVersion"), dns.version.as_str()),
-        Change::set(format!("{DNS}/kube2sky/replicationController"), dns.rolled(&dns.kube2sky)),
-        Change::set(format!("{DNS}/skydns/replicationController"), dns.rolled(&dns.skydns)),
-    ]
-}
-
-/// What was the target has become the cluster's own configuration.
-fn endpoint(document: &Document, original: &Migration, reached: &Reached<'_>) -> Vec<Change> {
-    let Distribution::Kubeadm(kubeadm) = &original.cluster.distribution else { return Vec::new() };
-    let Some(change) = kubeadm.change.as_ref().filter(|_| reached.endpoint_is_changed()) else { return Vec::new() };
-    let outdated = ["target", "controlPlaneEndpoint"].map(|key| format!("{KUBEADM}/{key}"));
-    let mut changes: Vec<_> = outdated.into_iter().filter(|pointer| document.has(pointer)).map(Change::remove).collect();
-    let configuration = kubeadm.configuration_of_the_target();
-    for key in change.former.iter().map(|_| "controlPlaneEndpoint").chain(["apiServer"]) {
-        changes.extend(configuration.get(key).map(|value| Change::set(format!("{KUBEADM}/clusterConfiguration/{key}"), value.clone())));
     }
     changes
 }

@@ -10,7 +10,8 @@ use std::collections::BTreeSet;
 
 use crate::diag::Findings;
 use crate::diag::suggest::nearest;
-use crate::ir::{Action, Frame, Plan};
+use crate::distribution;
+use crate::ir::{Action, Frame, HostAction, Plan};
 use crate::model::{self, MachineName};
 use crate::pipeline::{self, Refusal};
 use crate::render::document::PlanDocument;
@@ -120,8 +121,10 @@ impl<'a> Interrupted<'a> {
         self.is_the_row_of_the_plan(last, &reached.frame())?;
         unsayable(reached.obstacles())?;
         // Until it is known better: what a cluster at rest must fulfil is not asked of it. A plan for workers unsettles nothing.
-        let mut changes = vec![Change::set(UNSETTLED, self.original.migration.facts().control_plane_is_described).behind("source")];
+        let mut changes =
+            vec![Change::set(UNSETTLED, self.original.migration.architecture().control_plane_is_described()).behind("source")];
         changes.extend(changes::roles(&self.document, &self.original.migration, &reached));
+        changes.extend(self.original.backend.continued(&self.document, &self.original.migration, &reached));
         let (_, described) = self.described(&changes)?;
         changes.extend(changes::what_defaults_hide(&described, &reached));
         let (_, described) = self.described(&changes)?;
@@ -144,7 +147,7 @@ impl<'a> Interrupted<'a> {
         Ok(Continuation {
             spec,
             cordoned: comparison.cordoned,
-            clean_up: self.steps(|action| matches!(action, Action::CleanUp { machine } if left.contains(machine))),
+            clean_up: self.steps(|action| matches!(action, Action::Host(HostAction::CleanUp { machine }) if left.contains(machine))),
             hooks: self.hooks_again(last, &judged.plan),
         })
     }
@@ -153,9 +156,9 @@ impl<'a> Interrupted<'a> {
     fn described(&self, changes: &[Change]) -> Result<(SourceFile, model::Migration), Impossible> {
         let text = spec::edited(&self.document, self.file, changes).map_err(Impossible::NotEditable)?;
         let spec = SourceFile::new(self.file.name(), text);
-        let resolved = spec::read(&spec).and_then(|document| model::resolve(&document));
+        let resolved = spec::read(&spec).and_then(|document| distribution::resolve(&document));
         match resolved {
-            Ok((migration, _)) => Ok((spec, migration)),
+            Ok((migration, ..)) => Ok((spec, migration)),
             Err(findings) => Err(Impossible::refused(spec, Refusal::Spec(findings))),
         }
     }
@@ -175,7 +178,7 @@ impl<'a> Interrupted<'a> {
     /// A cluster that was not settled before is settled by the last step that changes anything but what is cleaned up.
     fn was_unsettled(&self, last: usize) -> bool {
         let is_work = |action: &Option<Action>| {
-            action.as_ref().is_some_and(|action| !matches!(action, Action::CleanUp { .. } | Action::RunHook { .. }))
+            action.as_ref().is_some_and(|action| !matches!(action, Action::Host(HostAction::CleanUp { .. }) | Action::RunHook { .. }))
         };
         self.original.migration.unsettled && self.original.actions.iter().skip(last + 1).any(is_work)
     }

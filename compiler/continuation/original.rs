@@ -7,8 +7,9 @@ use std::collections::BTreeMap;
 
 use serde_json::Value;
 
+use crate::distribution::{self, Backend};
 use crate::ir::{Action, Step};
-use crate::model::{self, Migration};
+use crate::model::Migration;
 use crate::plan;
 use crate::render::digest;
 use crate::render::document::{PlanDocument, StateDocument, TopologyDocument};
@@ -18,6 +19,7 @@ use crate::spec::{self, Change, Document};
 /// The migration that the plan was made for, and the actions of its steps; none for a step of the team's own that is in the spec no more.
 pub struct Original {
     pub migration: Migration,
+    pub backend: Box<dyn Backend>,
     pub actions: Vec<Option<Action>>,
 }
 
@@ -29,7 +31,8 @@ pub fn read(file: &SourceFile, document: &Document, plan: &PlanDocument, last: u
     let is_same = plan.spec_digest == format!("sha256:{}", digest::of_text(file.text()));
     let restored = if is_same { None } else { Some(restored(file, document, plan)?) };
     let document = restored.as_ref().unwrap_or(document);
-    let (migration, _) = model::resolve(document).map_err(|_| Stranger(different(plan, "with the target of the plan it is not valid")))?;
+    let (migration, backend, _) =
+        distribution::resolve(document).map_err(|_| Stranger(different(plan, "with the target of the plan it is not valid")))?;
     let planned = plan::plan(&migration).map_err(|_| Stranger(different(plan, "its hooks do not fit the steps of the plan")))?;
     let known: BTreeMap<&str, &Step> = planned.steps.iter().map(|step| (step.id.as_str(), step)).collect();
     let mut actions = Vec::with_capacity(plan.steps.len());
@@ -41,7 +44,7 @@ pub fn read(file: &SourceFile, document: &Document, plan: &PlanDocument, last: u
         }
         actions.push(found.map(|found| found.action.clone()));
     }
-    Ok(Original { migration, actions })
+    Ok(Original { migration, backend, actions })
 }
 
 fn different(plan: &PlanDocument, what: &str) -> String {

@@ -10,7 +10,7 @@ mod plan;
 mod standing;
 mod step;
 
-pub use action::{Action, MachineRole};
+pub use action::{Action, ConfigAction, CutoverAction, EndpointAction, EtcdAction, HostAction, InventoryAction, MachineRole, NodeAction};
 pub use inventory::Inventory;
 pub use ledger::{AcceptedRisk, Exposure, Frame, Ledger, NodeChange, Row, StorageFrame, VirtualIpFrame};
 pub use phase::Phase;

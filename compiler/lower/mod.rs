@@ -1,19 +1,16 @@
 //! The plan in the words of the tools that carry it out.
 //!
 //! Responsible for: choosing, for every step, the words and the files, and the values that stand in them. Does not know how
-//! templates become bytes, nor whether the plan is safe. One folder a backend; what backends share (etcd, the virtual IP, the
-//! machines) stands in `shared`. A backend never looks at another.
+//! templates become bytes, nor whether the plan is safe. Steps for etcd, the endpoint, machines and storage are in `shared`;
+//! a distribution provides the others through `Lowering`.
 
 pub mod artifact;
-mod k3s;
-mod kubeadm;
-mod kubean;
-mod moment;
+mod lowering;
+pub mod moment;
 pub mod removal;
-mod settings;
-mod shared;
+pub mod settings;
+pub mod shared;
 pub mod sheet;
-mod systemd;
 
 use std::sync::Arc;
 
@@ -22,21 +19,22 @@ use serde_json::{Map, Value};
 
 use crate::diag::Findings;
 use crate::ir::{Ledger, Plan};
-use crate::model::{Distribution, Migration};
+use crate::model::Migration;
 
+pub use lowering::Lowering;
 use moment::Moment;
-use removal::Holdings;
 use sheet::Sheet;
 
 /// The plan, ready to be written down step by step. A sheet is made when it is asked for: all of them at once are far larger than the
 /// plan itself.
 pub struct Lowered<'a> {
+    distribution: &'a dyn Lowering,
     moments: Vec<Moment<'a>>,
     /// For each step.
     surroundings: Vec<Arc<Map<String, Value>>>,
 }
 
-pub fn lower<'a>(migration: &'a Migration, plan: &'a Plan, ledger: &'a Ledger) -> Lowered<'a> {
+pub fn lower<'a>(migration: &'a Migration, distribution: &'a dyn Lowering, plan: &'a Plan, ledger: &'a Ledger) -> Lowered<'a> {
     let rows = ledger.rows.iter().zip(ledger.rows.iter().skip(1));
     let moments = plan.steps.iter().zip(rows).enumerate().map(|(index, (step, (row_before, row)))| {
         let before = plan.steps.get(..index).unwrap_or_default();
@@ -49,23 +47,12 @@ pub fn lower<'a>(migration: &'a Migration, plan: &'a Plan, ledger: &'a Ledger) -
     for moment in &moments {
         let shared = match &last {
             Some((other, shared)) if moment.shares_surroundings(other) => Arc::clone(shared),
-            Some(_) | None => Arc::new(surroundings(moment)),
+            Some(_) | None => Arc::new(moment.surroundings().into_iter().chain(distribution.shared_context(moment)).collect()),
         };
         of_each.push(Arc::clone(&shared));
         last = Some((moment, shared));
     }
-    Lowered { moments, surroundings: of_each }
-}
-
-/// What the words of every step may use: who is asked, and what the spec says of the distribution.
-fn surroundings(moment: &Moment<'_>) -> Map<String, Value> {
-    let own = match &moment.migration.cluster.distribution {
-        Distribution::K3s(k3s) => k3s::surroundings(k3s),
-        Distribution::Kubean(kubean) => kubean::surroundings(kubean),
-        Distribution::Kubeadm(kubeadm) => kubeadm::surroundings(moment, kubeadm),
-        Distribution::Systemd(systemd) => systemd::surroundings(moment, systemd),
-    };
-    moment.surroundings().into_iter().chain(own).collect()
+    Lowered { distribution, moments, surroundings: of_each }
 }
 
 impl Lowered<'_> {
@@ -76,13 +63,13 @@ impl Lowered<'_> {
 
     /// The variables that the library reads in every step; none for a plan without steps.
     pub fn settings(&self) -> IndexMap<String, String> {
-        self.moments.first().map(settings::of).unwrap_or_default()
+        self.moments.first().map(|moment| settings::of(moment, self.distribution.settings(moment))).unwrap_or_default()
     }
 
     /// The sheet of the step at `index` of the plan; `None` where the distribution has no way to do what the step does.
     pub fn sheet(&self, index: usize) -> Option<Sheet> {
         let (moment, surroundings) = (self.moments.get(index)?, self.surroundings.get(index)?);
-        Some(Sheet { surroundings: Arc::clone(surroundings), ..lower_step(moment)? })
+        Some(Sheet { surroundings: Arc::clone(surroundings), ..lowering::step(moment, self.distribution)? })
     }
 }
 
@@ -91,38 +78,8 @@ impl Lowered<'_> {
 ///
 /// # Errors
 /// A step that the distribution has no way to do: a mistake of the planner.
-pub fn examine(migration: &Migration, plan: &Plan, ledger: &Ledger) -> Result<Findings, String> {
-    let mut findings = removal::check(migration, plan, &*holdings(migration))?;
-    findings.extend(examine_operations(migration, plan, ledger));
+pub fn validate(migration: &Migration, distribution: &dyn Lowering, plan: &Plan, ledger: &Ledger) -> Result<Findings, String> {
+    let mut findings = removal::check(migration, plan, &*distribution.footprint(migration))?;
+    findings.extend(distribution.validate(migration, plan, ledger));
     Ok(findings)
-}
-
-/// What the machines of this cluster hold.
-pub fn holdings(migration: &Migration) -> Box<dyn Holdings + '_> {
-    match &migration.cluster.distribution {
-        Distribution::K3s(k3s) => Box::new(k3s::Machines { migration, k3s }),
-        Distribution::Kubean(kubean) => Box::new(kubean::Machines { migration, kubean }),
-        Distribution::Kubeadm(kubeadm) => Box::new(kubeadm::Machines { migration, kubeadm }),
-        Distribution::Systemd(systemd) => Box::new(systemd::Machines { migration, systemd }),
-    }
-}
-
-fn examine_operations(migration: &Migration, plan: &Plan, ledger: &Ledger) -> Findings {
-    match &migration.cluster.distribution {
-        Distribution::K3s(k3s) => {
-            k3s.ocboot.as_ref().map_or_else(Findings::default, |ocboot| k3s::examine(migration, ocboot, plan, ledger))
-        }
-        // Its files are configuration; there is nothing to read twice.
-        Distribution::Kubeadm(_) | Distribution::Systemd(_) => Findings::default(),
-        Distribution::Kubean(kubean) => kubean::examine(migration, kubean, plan),
-    }
-}
-
-fn lower_step(moment: &Moment<'_>) -> Option<Sheet> {
-    match &moment.migration.cluster.distribution {
-        Distribution::K3s(k3s) => k3s::lower(moment, k3s),
-        Distribution::Kubean(kubean) => kubean::lower(moment, kubean),
-        Distribution::Kubeadm(kubeadm) => kubeadm::lower(moment, kubeadm),
-        Distribution::Systemd(systemd) => systemd::lower(moment, systemd),
-    }
 }

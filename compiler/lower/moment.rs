@@ -81,20 +81,21 @@ impl Moment<'_> {
     /// `https://host:port` of a control plane's own API server.
     pub fn api_url(&self, name: &MachineName) -> String {
         let host = self.address(name).map(bracketed).unwrap_or_default();
-        let distribution = &self.migration.cluster.distribution;
-        format!("{}://{host}:{}", distribution.facts().api_scheme, distribution.facts().api_port)
+        let architecture = self.migration.architecture();
+        format!("{}://{host}:{}", architecture.api_scheme(), architecture.api_port)
     }
 
     /// `https://host:port` of the address that clients are given.
     pub fn join_url(&self, join: &JoinAddress) -> String {
-        let (port, published) = (self.migration.facts().api_port, self.migration.cluster.endpoint_port());
+        let (port, published) = (self.migration.architecture().api_port, self.migration.cluster.endpoint_port());
         match (join, &self.migration.cluster.virtual_ip) {
             (JoinAddress::VirtualIp, Some(virtual_ip)) => {
-                let host = self.migration.facts().virtual_ip_name.map_or(Host::Address(virtual_ip.address.value.address), Host::Name);
+                let host =
+                    self.migration.architecture().virtual_ip_name().map_or(Host::Address(virtual_ip.address.value.address), Host::Name);
                 format!("https://{host}:{published}")
             }
             (JoinAddress::FormerEndpoint, _) => {
-                self.migration.facts().former_endpoint().map_or(String::new(), |at| format!("https://{at}"))
+                self.migration.architecture().former_endpoint().map_or(String::new(), |at| format!("https://{at}"))
             }
             (JoinAddress::VirtualIp, None) => String::new(),
             (JoinAddress::Machine(name), _) => self.api_url(name),
@@ -109,7 +110,7 @@ impl Moment<'_> {
         let address = match join {
             JoinAddress::VirtualIp => self.migration.cluster.virtual_ip.as_ref().map(|virtual_ip| virtual_ip.address.value.address),
             JoinAddress::Machine(name) => self.address(name),
-            JoinAddress::FormerEndpoint => return self.migration.facts().former_endpoint().map(|at| at.host.clone()),
+            JoinAddress::FormerEndpoint => return self.migration.architecture().former_endpoint().map(|at| at.host.clone()),
             JoinAddress::LoadBalancer => return self.load_balancer().map(|(host, _)| host.trim_matches(['[', ']']).to_owned()),
             JoinAddress::OwnProxy => Some(IpAddr::V4(Ipv4Addr::LOCALHOST)),
         };
@@ -121,15 +122,15 @@ impl Moment<'_> {
         match join {
             JoinAddress::LoadBalancer => self.load_balancer().map(|(_, port)| port),
             JoinAddress::VirtualIp => Some(self.migration.cluster.endpoint_port()),
-            JoinAddress::FormerEndpoint => self.migration.facts().former_endpoint().map(|at| at.port),
+            JoinAddress::FormerEndpoint => self.migration.architecture().former_endpoint().map(|at| at.port),
             JoinAddress::Machine(_) | JoinAddress::OwnProxy => None,
         }
-        .unwrap_or(self.migration.facts().api_port)
+        .unwrap_or(self.migration.architecture().api_port)
     }
 
     /// The address in front of the API that the plan does not manage, as a URL has it, and its port.
     pub fn load_balancer(&self) -> Option<(String, Port)> {
-        self.migration.facts().unmanaged_endpoint.map(|(host, port)| (host.to_string(), port))
+        self.migration.architecture().unmanaged_endpoint().map(|(host, port)| (host.to_string(), port))
     }
 
     pub fn client_url(&self, name: &MachineName) -> String {
@@ -152,21 +153,22 @@ impl Moment<'_> {
             return Value::Null;
         };
         // An endpoint that no step changes is the better choice: the operator's kubeconfig has it, and may reach nothing else.
-        let facts = self.migration.facts();
-        let has_endpoint = !facts.control_plane_is_described && facts.unmanaged_endpoint.is_some_and(|(host, _)| !host.is_loopback());
+        let architecture = self.migration.architecture();
+        let has_endpoint =
+            !architecture.control_plane_is_described() && architecture.unmanaged_endpoint().is_some_and(|(host, _)| !host.is_loopback());
         let url = if has_endpoint { self.join_url(&JoinAddress::LoadBalancer) } else { self.api_url(server) };
         json!({
             "machine": self.machine(server),
             "url": url,
-            "port": self.migration.facts().api_port,
+            "port": self.migration.architecture().api_port,
             "kubectl": self.kubectl(&url),
-            "refuses_anonymous": facts.health_check_certificate.is_some(),
+            "refuses_anonymous": architecture.health_check_certificate().is_some(),
         })
     }
 
     /// kubectl with its server, and never waiting for ever: old ones know no limit of their own (`--request-timeout` came with v1.5).
     pub fn kubectl(&self, url: &str) -> String {
-        if self.migration.facts().takes_a_kubectl_of_today {
+        if self.migration.architecture().supports_current_kubectl() {
             format!("kubectl --server={url} --request-timeout=20s")
         } else {
             format!("timeout 60 kubectl --server={url}")

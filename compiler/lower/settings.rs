@@ -3,8 +3,8 @@
 use indexmap::IndexMap;
 
 use super::moment::Moment;
-use super::{k3s, kubeadm, kubean, shared};
-use crate::model::{Distribution, EtcdApi, EtcdProcess, SecretReference, StaticPod};
+use super::shared;
+use crate::model::{EtcdApi, EtcdProcess, SecretReference, StaticPod};
 
 /// Names of bash variables, and their values. The empty string stands for false, and for a part that the cluster does not have.
 pub type Settings = Vec<(&'static str, String)>;
@@ -17,15 +17,15 @@ pub fn optional(value: Option<impl ToString>) -> String {
     value.map(|value| value.to_string()).unwrap_or_default()
 }
 
-/// `moment` is that of any step.
-pub fn of(moment: &Moment<'_>) -> IndexMap<String, String> {
-    let (migration, facts) = (moment.migration, moment.migration.facts());
+/// `moment` is that of any step. `own` are the variables of the distribution, which may replace a shared one.
+pub fn of(moment: &Moment<'_>, own: Settings) -> IndexMap<String, String> {
+    let (migration, architecture) = (moment.migration, moment.migration.architecture());
     let failed = migration.machines.keys().filter(|name| migration.is_failed(name)).map(ToString::to_string);
     let general = vec![
         ("PLAN_MIGRATION", migration.name.to_string()),
         ("PLAN_CLUSTER", migration.cluster.name.to_string()),
-        ("PLAN_API_PORT", facts.api_port.to_string()),
-        ("PLAN_API_REFUSES_ANONYMOUS", flag(facts.health_check_certificate.is_some())),
+        ("PLAN_API_PORT", architecture.api_port.to_string()),
+        ("PLAN_API_REFUSES_ANONYMOUS", flag(architecture.health_check_certificate().is_some())),
         ("PLAN_API_UNIT", String::new()),
         ("PLAN_CERTIFICATES", "/etc/kubernetes/pki".to_owned()),
         ("PLAN_ACCEPTED_FINDINGS", migration.accepted_findings.keys().cloned().collect::<Vec<_>>().join(" ")),
@@ -33,15 +33,8 @@ pub fn of(moment: &Moment<'_>) -> IndexMap<String, String> {
         ("PLAN_SSH_OPTIONS", migration.access.ssh_options()),
         ("PLAN_KUBECONFIG", optional(migration.access.kubeconfig.as_ref())),
         ("PLAN_KUBE_CONTEXT", optional(migration.access.context.as_ref())),
-        ("PLAN_KUBECTL_IS_OLD", flag(!facts.takes_a_kubectl_of_today)),
+        ("PLAN_KUBECTL_IS_OLD", flag(!architecture.supports_current_kubectl())),
     ];
-    // These may replace a value of the others.
-    let own = match &migration.cluster.distribution {
-        Distribution::K3s(distribution) => k3s::settings(distribution),
-        Distribution::Kubeadm(distribution) => kubeadm::settings(moment, distribution),
-        Distribution::Kubean(distribution) => kubean::settings(distribution),
-        Distribution::Systemd(_) => Vec::new(),
-    };
     let all = [general, etcd(moment), keepalived(moment), balancer(moment), own];
     all.into_iter().flatten().map(|(name, value)| (name.to_owned(), value)).collect()
 }

@@ -1,19 +1,19 @@
 //! What both ends of the migration share.
 //!
-//! Does not know who plays which role. What belongs to one distribution only stands in that distribution's file.
+//! Does not know the roles of the machines. The settings of a distribution are in its own folder.
 
 use indexmap::IndexMap;
 
 use super::{
-    AbsolutePath, Balancer, Cidr, ClusterName, EtcdProcess, Facts, FlagName, FlagValue, InterfaceName, K3s, Kubeadm, Kubean, MachineName,
-    MachinePath, MemberName, Port, RouterId, SecretReference, Systemd, Token, UserName,
+    AbsolutePath, Architecture, Balancer, Cidr, ClusterName, EtcdProcess, FlagName, FlagValue, InterfaceName, MachineName, MachinePath,
+    MemberName, Port, RouterId, SecretReference, Token, UserName,
 };
 use crate::source::{Located, Place};
 
 #[derive(Debug, Clone)]
 pub struct Cluster {
     pub name: ClusterName,
-    pub distribution: Distribution,
+    pub architecture: Architecture,
     pub etcd: EtcdSettings,
     pub virtual_ip: Option<VirtualIp>,
     /// Behind the virtual IP, in front of all API servers.
@@ -23,26 +23,7 @@ pub struct Cluster {
 impl Cluster {
     /// The port at which clients reach the API on a control plane, or at the virtual IP: through the load balancer, where there is one.
     pub fn endpoint_port(&self) -> Port {
-        self.balancer.as_ref().map_or(self.distribution.facts().api_port, |balancer| balancer.port)
-    }
-}
-
-#[derive(Debug, Clone)]
-pub enum Distribution {
-    K3s(Box<K3s>),
-    Kubean(Box<Kubean>),
-    Kubeadm(Box<Kubeadm>),
-    Systemd(Box<Systemd>),
-}
-
-impl Distribution {
-    pub fn facts(&self) -> Facts<'_> {
-        match self {
-            Distribution::K3s(k3s) => k3s.facts(),
-            Distribution::Kubean(kubean) => kubean.facts(),
-            Distribution::Kubeadm(kubeadm) => kubeadm.facts(),
-            Distribution::Systemd(systemd) => systemd.facts(),
-        }
+        self.balancer.as_ref().map_or(self.architecture.api_port, |balancer| balancer.port)
     }
 }
 

@@ -7,8 +7,8 @@ use std::collections::BTreeMap;
 use indexmap::IndexMap;
 
 use super::{
-    Application, Cluster, Expression, Facts, HookId, JoinAddress, Machine, MachineName, MachineState, MigrationName, Policy, RoleTravel,
-    Schedule, Topology, WorkerAccess,
+    Application, Architecture, Cluster, Expression, HookId, JoinAddress, Machine, MachineName, MachineState, Membership, MigrationName,
+    Policy, Schedule, Topology, WorkerAccess,
 };
 use crate::source::{Located, Place};
 
@@ -58,16 +58,16 @@ impl SpecVersion {
 }
 
 impl Migration {
-    pub fn facts(&self) -> Facts<'_> {
-        self.cluster.distribution.facts()
+    pub fn architecture(&self) -> &Architecture {
+        &self.cluster.architecture
     }
 
     /// The spec names another address for clients than they have, and they are told of one by one. Who has the virtual IP keeps it.
     pub fn names_another_join_address(&self) -> bool {
         let (source, target) = (&self.source.join_address, &self.target.join_address);
         let is_written = target.place.pointer.ends_with("/joinAddress");
-        let distribution = &self.cluster.distribution;
-        let are_told = distribution.facts().worker_access == WorkerAccess::JoinAddress && !distribution.facts().one_api_server_writes;
+        let architecture = self.architecture();
+        let are_told = architecture.worker_access() == WorkerAccess::JoinAddress && !architecture.has_single_api_server();
         are_told && is_written && source.value != target.value && source.value != JoinAddress::VirtualIp
     }
 
@@ -110,15 +110,15 @@ impl Migration {
 
     /// Whether load balancers and the virtual IP are changed with each control plane that joins or leaves, instead of once for all.
     pub fn endpoint_follows_each_server(&self) -> bool {
-        let facts = self.facts();
+        let architecture = self.architecture();
         let rebuilds_a_candidate = self.source.virtual_ip.iter().any(|role| self.is_rebuilt(&role.value) && !self.is_failed(&role.value));
-        let must = facts.servers_join_at_the_endpoint || self.cluster.balancer.is_some() || rebuilds_a_candidate;
-        must && facts.role_travel == RoleTravel::WithTheServer && !facts.virtual_ip_comes_with_servers()
+        let must = architecture.control_planes_use_endpoint() || self.cluster.balancer.is_some() || rebuilds_a_candidate;
+        must && architecture.membership() == Membership::Stacked && !architecture.virtual_ip_comes_with_servers()
     }
 
     /// Whether the machine is a control plane of the source that takes pods, where those of the source do.
     pub fn source_takes_pods(&self, machine: &MachineName) -> bool {
-        self.source.is_control_plane(machine) && !self.facts().is_tainted(machine)
+        self.source.is_control_plane(machine) && !self.architecture().tainted.contains(machine)
     }
 
     /// Whether the machine has a role at both ends, under another operating system, or after it has failed.

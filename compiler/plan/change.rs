@@ -78,7 +78,7 @@ impl<'m> Change<'m> {
         virtual_ip.joining.extend::<Vec<&Role>>(back);
         let mut control_plane = between([&source.control_plane, &target.control_plane, &temporary.control_plane]);
         let mut etcd = between([&source.etcd, &target.etcd, &temporary.etcd]);
-        if migration.facts().has_inventory() {
+        if migration.architecture().has_inventory() {
             // Who is rebuilt leaves and comes back with all its roles, whatever they are then.
             for role in [&mut control_plane, &mut workers, &mut etcd] {
                 role.joining.retain(|role| !migration.is_rebuilt(&role.value));
@@ -141,7 +141,7 @@ impl<'m> Change<'m> {
         let roles = [&self.control_plane, &self.workers, &self.etcd, &self.virtual_ip, &self.balancers];
         let same = roles.iter().all(|role| role.is_nothing() && role.rebuilt.is_empty());
         same && !self.migration.unsettled
-            && self.migration.facts().endpoint_change.is_none()
+            && self.migration.architecture().endpoint_change.is_none()
             && !self.virtual_ip_is_reordered()
             && !self.inventory_is_reordered()
             && !self.migration.names_another_join_address()
@@ -158,13 +158,13 @@ impl<'m> Change<'m> {
         let (source, target) = (&self.migration.source, &self.migration.target);
         let order = |roles: &'m [Role]| roles.iter().map(|role| &role.value).collect::<Vec<_>>();
         let differs = order(&source.control_plane) != order(&target.control_plane) || order(&source.etcd) != order(&target.etcd);
-        self.migration.facts().has_inventory() && differs
+        self.migration.architecture().has_inventory() && differs
     }
 
     /// The virtual IP exists at the target and not at the source. One that comes as a new endpoint is there before all else.
     pub fn virtual_ip_is_new(&self) -> bool {
         self.migration.source.virtual_ip.is_empty()
             && !self.migration.target.virtual_ip.is_empty()
-            && self.migration.facts().former_endpoint().is_none()
+            && self.migration.architecture().former_endpoint().is_none()
     }
 }

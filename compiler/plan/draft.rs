@@ -7,8 +7,11 @@ use std::sync::Arc;
 
 use indexmap::IndexMap;
 
-use crate::ir::{Action, Inventory, MachineRole, Phase, Plan, Standing, Step, StepId};
-use crate::model::{JoinAddress, MachineName, Migration, RoleTravel, Topology, WorkerAccess};
+use crate::ir::{
+    Action, CutoverAction, EndpointAction, EtcdAction, HostAction, Inventory, InventoryAction, MachineRole, NodeAction, Phase, Plan,
+    Standing, Step, StepId,
+};
+use crate::model::{JoinAddress, MachineName, Membership, Migration, Topology, WorkerAccess};
 use crate::plan::lying::Lying;
 use crate::source::{Located, Place};
 
@@ -51,15 +54,15 @@ impl Draft {
         let names = |roles: &[Located<MachineName>]| roles.iter().map(|role| role.value.clone()).collect::<Vec<_>>();
         let alive = |roles: &[Located<MachineName>]| names(roles).into_iter().filter(|name| !migration.is_failed(name)).collect();
         let source = &migration.source;
-        let inventory = match migration.facts().role_travel {
-            RoleTravel::Apart | RoleTravel::WithTheServer => Inventory::default(),
-            RoleTravel::Together => {
+        let inventory = match migration.architecture().membership() {
+            Membership::Separate | Membership::Stacked => Inventory::default(),
+            Membership::Inventory => {
                 Inventory { control_plane: names(&source.control_plane), workers: names(&source.workers), etcd: names(&source.etcd) }
             }
         };
         let standing =
             Standing { etcd: alive(&source.etcd), api: alive(&source.control_plane), virtual_ip: alive(&source.virtual_ip), inventory };
-        let bootstrap = match migration.facts().worker_access {
+        let bootstrap = match migration.architecture().worker_access() {
             WorkerAccess::OwnProxy => source.control_plane.first().map(|role| role.value.clone()),
             WorkerAccess::JoinAddress | WorkerAccess::LoadBalancer => None,
         };
@@ -74,16 +77,16 @@ impl Draft {
             bootstrap,
             workers: workstation.clone(),
             workstation,
-            has_inventory: migration.facts().has_inventory(),
-            virtual_ip_comes_with_servers: migration.facts().virtual_ip_comes_with_servers(),
+            has_inventory: migration.architecture().has_inventory(),
+            virtual_ip_comes_with_servers: migration.architecture().virtual_ip_comes_with_servers(),
             gone: Vec::new(),
-            is_applied: !migration.unsettled || !migration.facts().has_inventory(),
+            is_applied: !migration.unsettled || !migration.architecture().has_inventory(),
             told: names(&source.control_plane),
             lying: Lying::at_source(migration),
             nodes: source.nodes().map(|role| (role.value.clone(), !migration.is_failed(&role.value))).collect(),
             joined: BTreeSet::new(),
             balancers: balancers.map(|name| (name, upstreams.clone())).collect(),
-            awaited: if migration.facts().former_endpoint().is_some() { Vec::new() } else { upstreams },
+            awaited: if migration.architecture().former_endpoint().is_some() { Vec::new() } else { upstreams },
         }
     }
 
@@ -117,82 +120,84 @@ impl Draft {
     /// How the cluster stands after an action. Written here and not taken from the judge, who must be able to disagree.
     fn advance(&mut self, action: &Action) {
         match action {
-            Action::AddEtcdMember { machine, .. } => self.change().etcd.push(machine.clone()),
-            Action::RemoveEtcdMember { machine, .. } => self.change().etcd.retain(|name| name != machine),
-            Action::AddControlPlane { machine, .. } => self.change().api.push(machine.clone()),
-            Action::HandOverControlPlane { from, to, .. } => {
+            Action::Etcd(EtcdAction::AddMember { machine, .. }) => self.change().etcd.push(machine.clone()),
+            Action::Etcd(EtcdAction::RemoveMember { machine, .. }) => self.change().etcd.retain(|name| name != machine),
+            Action::Node(NodeAction::AddControlPlane { machine, .. }) => self.change().api.push(machine.clone()),
+            Action::Cutover(CutoverAction::HandOverControlPlane { from, to, .. }) => {
                 let api = &mut self.change().api;
                 api.retain(|name| name != from);
                 api.push(to.clone());
             }
-            Action::DemoteControlPlane { machine } => self.change().api.retain(|name| name != machine),
-            Action::RemoveNode { machine, .. } if self.standing.api.contains(machine) => self.change().api.retain(|name| name != machine),
-            Action::StartVirtualIp { machine, .. } => self.change().virtual_ip.push(machine.clone()),
-            Action::HandOverVirtualIp { leaving } => self.change().virtual_ip.retain(|name| !leaving.contains(name)),
-            Action::JoinCluster { machine, roles, .. } => self.join(machine, roles),
-            Action::LeaveCluster { machine, unlisted, .. } => self.leave(machine, unlisted),
-            Action::ReorderInventory { control_plane, etcd } => {
+            Action::Node(NodeAction::DemoteControlPlane { machine }) => self.change().api.retain(|name| name != machine),
+            Action::Node(NodeAction::Remove { machine, .. }) if self.standing.api.contains(machine) => {
+                self.change().api.retain(|name| name != machine)
+            }
+            Action::Endpoint(EndpointAction::StartVirtualIp { machine, .. }) => self.change().virtual_ip.push(machine.clone()),
+            Action::Endpoint(EndpointAction::HandOverVirtualIp { leaving }) => {
+                self.change().virtual_ip.retain(|name| !leaving.contains(name))
+            }
+            Action::Node(NodeAction::Join { machine, roles, .. }) => self.join(machine, roles),
+            Action::Node(NodeAction::Leave { machine, unlisted, .. }) => self.leave(machine, unlisted),
+            Action::Inventory(InventoryAction::Reorder { control_plane, etcd }) => {
                 self.is_applied = false;
                 let inventory = &mut self.change().inventory;
                 inventory.control_plane.clone_from(control_plane);
                 inventory.etcd.clone_from(etcd);
             }
-            Action::ApplyInventory => {
+            Action::Inventory(InventoryAction::Apply) => {
                 self.is_applied = true;
                 self.told.clone_from(&self.standing.inventory.control_plane);
             }
-            Action::RepointBootstrap { to } => self.bootstrap = Some(to.clone()),
-            Action::RepointWorkstation { join } => self.workstation = join.clone(),
-            Action::RepointWorker { join, .. } => self.workers = join.clone(),
+            Action::Inventory(InventoryAction::RepointBootstrap { to }) => self.bootstrap = Some(to.clone()),
+            Action::Host(HostAction::RepointWorkstation { join }) => self.workstation = join.clone(),
+            Action::Node(NodeAction::RepointWorker { join, .. }) => self.workers = join.clone(),
             Action::RecoverVolume { application, claim, to, .. } => self.lying.take(application, claim, to),
-            Action::PrepareWorkstation
-            | Action::PrepareInstaller
-            | Action::ImportPackages { .. }
-            | Action::ReinstallMachine { .. }
-            | Action::PrepareMachine { .. }
+            Action::Host(_)
+            | Action::Config(_)
+            | Action::Inventory(InventoryAction::PrepareInstaller | InventoryAction::ImportPackages { .. })
+            | Action::Etcd(EtcdAction::RewriteUnit { .. } | EtcdAction::Verify { .. })
+            | Action::Endpoint(
+                EndpointAction::VerifyVirtualIp { .. }
+                | EndpointAction::ReconfigureVirtualIp { .. }
+                | EndpointAction::StartLoadBalancer { .. }
+                | EndpointAction::ReconfigureLoadBalancer { .. }
+                | EndpointAction::AwaitLoadBalancer { .. },
+            )
+            | Action::Node(
+                NodeAction::RepointControlPlane { .. }
+                | NodeAction::RewriteServerConfig { .. }
+                | NodeAction::AddWorker { .. }
+                | NodeAction::Remove { .. },
+            )
+            | Action::Cutover(
+                CutoverAction::InstallControlPlane { .. }
+                | CutoverAction::RepointNodes { .. }
+                | CutoverAction::StartControllers { .. }
+                | CutoverAction::RollDns { .. },
+            )
             | Action::FenceMachine { .. }
-            | Action::DescribeServer { .. }
-            | Action::ProveVirtualIp { .. }
-            | Action::BackUpEtcd { .. }
-            | Action::BackUpControlPlane { .. }
-            | Action::RewriteEtcdUnit { .. }
-            | Action::RepointControlPlane { .. }
-            | Action::StartLoadBalancer { .. }
-            | Action::ReconfigureLoadBalancer { .. }
-            | Action::RepointServiceProxies { .. }
-            | Action::RepointNetwork { .. }
-            | Action::InstallControlPlane { .. }
-            | Action::RepointNodes { .. }
-            | Action::StartControllers { .. }
-            | Action::RollDns { .. }
-            | Action::PublishControlPlane { .. }
-            | Action::ReconfigureVirtualIp { .. }
-            | Action::AddWorker { .. }
-            | Action::RemoveNode { .. }
-            | Action::CleanUp { .. }
-            | Action::ProveEtcd { .. }
-            | Action::AwaitLoadBalancer { .. }
-            | Action::IssueCertificate { .. }
-            | Action::PublishEndpoint
             | Action::RunHook { .. } => {}
         }
     }
 
     fn follow_balancers(&mut self, action: &Action) {
-        if let Action::StartLoadBalancer { machine, upstreams } | Action::ReconfigureLoadBalancer { machine, upstreams } = action {
+        if let Action::Endpoint(
+            EndpointAction::StartLoadBalancer { machine, upstreams } | EndpointAction::ReconfigureLoadBalancer { machine, upstreams },
+        ) = action
+        {
             self.balancers.insert(machine.clone(), upstreams.clone());
-        } else if let Action::LeaveCluster { machine, .. } = action {
+        } else if let Action::Node(NodeAction::Leave { machine, .. }) = action {
             self.balancers.shift_remove(machine);
-        } else if let Action::AwaitLoadBalancer { upstreams } = action {
+        } else if let Action::Endpoint(EndpointAction::AwaitLoadBalancer { upstreams }) = action {
             self.awaited.clone_from(upstreams);
         }
     }
 
     fn count_nodes(&mut self, action: &Action) {
         let (machine, is_node) = match action {
-            Action::AddControlPlane { machine, .. } | Action::AddWorker { machine, .. } => (machine, true),
-            Action::JoinCluster { machine, roles, .. } if *roles != [MachineRole::EtcdMember] => (machine, true),
-            Action::RemoveNode { machine, .. } | Action::LeaveCluster { machine, .. } => (machine, false),
+            Action::Node(NodeAction::AddControlPlane { machine, .. } | NodeAction::AddWorker { machine, .. }) => (machine, true),
+            Action::Node(NodeAction::Join { machine, roles, .. }) if *roles != [MachineRole::EtcdMember] => (machine, true),
+            Action::Node(NodeAction::Remove { machine, .. } | NodeAction::Leave { machine, .. }) => (machine, false),
             _ => return,
         };
         self.nodes.insert(machine.clone(), is_node);
@@ -250,7 +255,14 @@ impl Draft {
     /// Whether a step so far starts, reconfigures or stops a candidate for the virtual IP.
     pub fn has_changed_candidates(&self) -> bool {
         self.steps.iter().any(|step| {
-            matches!(step.action, Action::StartVirtualIp { .. } | Action::ReconfigureVirtualIp { .. } | Action::HandOverVirtualIp { .. })
+            matches!(
+                step.action,
+                Action::Endpoint(
+                    EndpointAction::StartVirtualIp { .. }
+                        | EndpointAction::ReconfigureVirtualIp { .. }
+                        | EndpointAction::HandOverVirtualIp { .. }
+                )
+            )
         })
     }
 
@@ -276,8 +288,8 @@ impl Draft {
 
     /// Whether the machine is away after the steps so far, with all its roles.
     pub fn has_left(&self, machine: &MachineName) -> bool {
-        let leaves = |action: &Action| matches!(action, Action::LeaveCluster { machine: left, .. } if left == machine);
-        let joins = |action: &Action| matches!(action, Action::JoinCluster { machine: joined, .. } if joined == machine);
+        let leaves = |action: &Action| matches!(action, Action::Node(NodeAction::Leave { machine: left, .. }) if left == machine);
+        let joins = |action: &Action| matches!(action, Action::Node(NodeAction::Join { machine: joined, .. }) if joined == machine);
         let last = self.steps.iter().map(|step| &step.action).rfind(|action| leaves(action) || joins(action));
         last.is_some_and(leaves)
     }
@@ -285,8 +297,8 @@ impl Draft {
     /// Whether a step so far leaves the server with somebody of the target to ask when it starts: what it was told last, or where it
     /// joined.
     pub fn finds_others(&self, server: &MachineName, target: &Topology) -> bool {
-        let told = |action: &Action| matches!(action, Action::DescribeServer { machine, .. } | Action::RepointControlPlane { machine, .. } if machine == server);
-        let joins = |action: &Action| matches!(action, Action::JoinCluster { machine, .. } if machine == server);
+        let told = |action: &Action| matches!(action, Action::Node(NodeAction::RewriteServerConfig { machine, .. } | NodeAction::RepointControlPlane { machine, .. }) if machine == server);
+        let joins = |action: &Action| matches!(action, Action::Node(NodeAction::Join { machine, .. }) if machine == server);
         let are_there =
             |standing: &Standing| !standing.virtual_ip.is_empty() || standing.api.iter().any(|name| target.is_control_plane(name));
         self.steps.iter().any(|step| told(&step.action) || (joins(&step.action) && are_there(&step.standing)))

@@ -2,7 +2,7 @@
 //!
 //! One that others manage follows each control plane in every distribution. Does not know why a control plane comes or goes.
 
-use crate::ir::{Action, Phase};
+use crate::ir::{Action, EndpointAction, Phase};
 use crate::model::MachineName;
 use crate::plan::change::Change;
 use crate::plan::draft::Draft;
@@ -72,14 +72,17 @@ fn lead_clients(change: &Change<'_>, draft: &mut Draft, folder: &Folder<'_>, lea
     let is_ready = |name: &&MachineName| upstreams.contains(name) || !migration.target.is_control_plane(name);
     for machine in migration.balancers(&migration.target).iter().map(|role| &role.value).filter(is_ready) {
         if !draft.balancers().contains_key(machine) {
-            let action = Action::StartLoadBalancer { machine: machine.clone(), upstreams: upstreams.clone() };
+            let action = Action::Endpoint(EndpointAction::StartLoadBalancer { machine: machine.clone(), upstreams: upstreams.clone() });
             folder.then(draft, &format!("{machine}.load-balancer"), action);
         }
     }
     for machine in migration.target.virtual_ip.iter().map(|role| &role.value).filter(is_ready) {
         if !draft.standing().virtual_ip.contains(machine) {
             virtual_ip::give_priorities(change, draft, folder.phase);
-            let action = Action::StartVirtualIp { machine: machine.clone(), priority: virtual_ip::final_priority(change, machine) };
+            let action = Action::Endpoint(EndpointAction::StartVirtualIp {
+                machine: machine.clone(),
+                priority: virtual_ip::final_priority(change, machine),
+            });
             folder.then(draft, &format!("{machine}.virtual-ip"), action);
         }
     }
@@ -93,10 +96,10 @@ fn route(change: &Change<'_>, draft: &mut Draft, folder: &Folder<'_>, leaving: &
     let stale = draft.balancers().iter().filter(|(name, list)| !leaving.contains(name) && **list != upstreams);
     for machine in stale.map(|(name, _)| name.clone()).collect::<Vec<_>>() {
         let step = format!("{machine}.load-balancer");
-        folder.then(draft, &step, Action::ReconfigureLoadBalancer { machine, upstreams: upstreams.clone() });
+        folder.then(draft, &step, Action::Endpoint(EndpointAction::ReconfigureLoadBalancer { machine, upstreams: upstreams.clone() }));
     }
-    if change.migration.facts().load_balancer_is_awaited && draft.awaited() != upstreams {
-        folder.then(draft, "load-balancer", Action::AwaitLoadBalancer { upstreams: upstreams.clone() });
+    if change.migration.architecture().load_balancer_is_awaited() && draft.awaited() != upstreams {
+        folder.then(draft, "load-balancer", Action::Endpoint(EndpointAction::AwaitLoadBalancer { upstreams: upstreams.clone() }));
     }
     upstreams
 }
@@ -104,6 +107,6 @@ fn route(change: &Change<'_>, draft: &mut Draft, folder: &Folder<'_>, leaving: &
 fn hand_over(change: &Change<'_>, draft: &mut Draft, folder: &Folder<'_>, leaving: Vec<MachineName>) {
     if !leaving.is_empty() {
         virtual_ip::give_priorities(change, draft, folder.phase);
-        folder.then(draft, "hand-over", Action::HandOverVirtualIp { leaving });
+        folder.then(draft, "hand-over", Action::Endpoint(EndpointAction::HandOverVirtualIp { leaving }));
     }
 }

@@ -17,7 +17,7 @@ pub use estimates::unused_estimates;
 
 use crate::diag::Findings;
 use crate::ir::Plan;
-use crate::model::{Migration, RoleTravel};
+use crate::model::{Membership, Migration};
 
 use change::Change;
 use draft::Draft;
@@ -122,11 +122,11 @@ const WHERE_SERVERS_ARE_MEMBERS: &[Rule] = &[
 pub fn plan(migration: &Migration) -> Result<Plan, Findings> {
     let change = Change::between(migration);
     let mut draft = Draft::at_source(migration);
-    let rules = match migration.facts().role_travel {
-        RoleTravel::Apart if migration.facts().one_api_server_writes => WHERE_ONE_API_SERVER_WRITES,
-        RoleTravel::Apart => WHERE_ROLES_TRAVEL_APART,
-        RoleTravel::Together => WHERE_ROLES_TRAVEL_TOGETHER,
-        RoleTravel::WithTheServer => WHERE_SERVERS_ARE_MEMBERS,
+    let rules = match migration.architecture().membership() {
+        Membership::Separate if migration.architecture().has_single_api_server() => WHERE_ONE_API_SERVER_WRITES,
+        Membership::Separate => WHERE_ROLES_TRAVEL_APART,
+        Membership::Inventory => WHERE_ROLES_TRAVEL_TOGETHER,
+        Membership::Stacked => WHERE_SERVERS_ARE_MEMBERS,
     };
     if !change.is_nothing() {
         for rule in rules {

@@ -3,7 +3,7 @@
 //! An installer asks the first of its list about all others, so that nobody leaves or joins while it stands there: who leads the list
 //! is decided here, before each change. Does not know why a machine comes or goes.
 
-use crate::ir::{Action, MachineRole, Phase};
+use crate::ir::{Action, HostAction, InventoryAction, MachineRole, NodeAction, Phase};
 use crate::model::{JoinAddress, MachineName, Migration, WorkerAccess};
 use crate::plan::change::Change;
 use crate::plan::draft::Draft;
@@ -36,7 +36,7 @@ pub fn join(change: &Change<'_>, draft: &mut Draft, phase: Phase, role: &Located
 
 fn add(change: &Change<'_>, draft: &mut Draft, phase: Phase, step: &str, role: &Located<MachineName>) {
     let join = change.migration.policy.etcd_join.value;
-    let action = Action::JoinCluster { machine: role.value.clone(), roles: roles(change, &role.value), join };
+    let action = Action::Node(NodeAction::Join { machine: role.value.clone(), roles: roles(change, &role.value), join });
     draft.then(phase, step, action, &role.place);
     front::after_it_has_joined(change, draft, phase, role);
 }
@@ -73,10 +73,15 @@ pub fn rebuild(change: &Change<'_>, draft: &mut Draft, phase: Phase, role: &Loca
 pub fn come_back(change: &Change<'_>, draft: &mut Draft, phase: Phase, role: &Located<MachineName>) {
     let machine = &role.value;
     let Some(os) = change.migration.machines.get(machine).and_then(|machine| machine.os.target.clone()) else { return };
-    draft.then(phase, &format!("{machine}/reinstall"), Action::ReinstallMachine { machine: machine.clone(), os }, &role.place);
+    draft.then(phase, &format!("{machine}/reinstall"), Action::Host(HostAction::Reinstall { machine: machine.clone(), os }), &role.place);
     // An installer looks at a machine by itself when it joins.
-    if !change.migration.facts().has_inventory() {
-        draft.then(phase, &format!("{machine}/prepare"), Action::PrepareMachine { machine: machine.clone() }, &role.place);
+    if !change.migration.architecture().has_inventory() {
+        draft.then(
+            phase,
+            &format!("{machine}/prepare"),
+            Action::Host(HostAction::PrepareMachine { machine: machine.clone() }),
+            &role.place,
+        );
     }
     if roles(change, machine).contains(&MachineRole::ControlPlane) {
         let asked = first_by_name(draft, machine);
@@ -95,13 +100,17 @@ fn remove(change: &Change<'_>, draft: &mut Draft, phase: Phase, step: &str, role
     let gone: Vec<MachineName> = draft.gone().iter().chain([machine]).cloned().collect();
     let rest = inventory.etcd.iter().filter(|name| !gone.contains(name)).count();
     let unlisted = match next {
-        _ if !change.migration.facts().has_inventory() => Vec::new(),
+        _ if !change.migration.architecture().has_inventory() => Vec::new(),
         Next::SameMachine => Vec::new(),
         Next::AnotherMemberLeaves if rest % 2 == 0 && is_member => Vec::new(),
         Next::AnotherMemberLeaves | Next::SomethingElse => gone,
     };
-    let action =
-        Action::LeaveCluster { machine: machine.clone(), leader_to, unlisted, cordoned: those_that_leave_too(change, draft, role) };
+    let action = Action::Node(NodeAction::Leave {
+        machine: machine.clone(),
+        leader_to,
+        unlisted,
+        cordoned: those_that_leave_too(change, draft, role),
+    });
     draft.then(phase, step, action, &role.place);
 }
 
@@ -110,7 +119,7 @@ fn remove(change: &Change<'_>, draft: &mut Draft, phase: Phase, step: &str, role
 fn those_that_leave_too(change: &Change<'_>, draft: &Draft, role: &Located<MachineName>) -> Vec<MachineName> {
     let migration = change.migration;
     let is_drained = |name: &MachineName| !migration.is_failed(name) && migration.source.is_node(name) && !migration.is_rebuilt(name);
-    if migration.facts().has_inventory() || migration.is_failed(&role.value) {
+    if migration.architecture().has_inventory() || migration.is_failed(&role.value) {
         return Vec::new();
     }
     if !is_drained(&role.value) {
@@ -161,12 +170,12 @@ fn step_aside_from_clients(change: &Change<'_>, draft: &mut Draft, phase: Phase,
     let leaves = *draft.workstation() == here;
     let first = draft.standing().inventory.control_plane.first().cloned();
     if let (true, Some(to)) = (leaves, first.or_else(|| first_that_stays(change, draft, &role.value))) {
-        let action = Action::RepointWorkstation { join: JoinAddress::Machine(to) };
+        let action = Action::Host(HostAction::RepointWorkstation { join: JoinAddress::Machine(to) });
         draft.then(phase, &format!("{}.aside/workstation", role.value), action, &role.place);
     }
     if let (true, Some(to)) = (goes_by(change, draft, &here), first_that_stays(change, draft, &role.value)) {
         for worker in workers_that_are_there(change, draft) {
-            let action = Action::RepointWorker { machine: worker.value.clone(), join: JoinAddress::Machine(to.clone()) };
+            let action = Action::Node(NodeAction::RepointWorker { machine: worker.value.clone(), join: JoinAddress::Machine(to.clone()) });
             draft.then(phase, &format!("{}.aside/{}", role.value, worker.value), action, &role.place);
         }
     }
@@ -183,7 +192,7 @@ fn workers_that_are_there<'m>(change: &Change<'m>, draft: &Draft) -> Vec<&'m Loc
 
 /// Whether workers reach the API at this address: those that were there before, or those that have joined.
 fn goes_by(change: &Change<'_>, draft: &Draft, address: &JoinAddress) -> bool {
-    match change.migration.facts().worker_access {
+    match change.migration.architecture().worker_access() {
         WorkerAccess::JoinAddress => draft.workers() == address || change.migration.target.join_address.value == *address,
         WorkerAccess::OwnProxy | WorkerAccess::LoadBalancer => false,
     }
@@ -203,7 +212,7 @@ fn first_by_name(draft: &Draft, besides: &MachineName) -> Option<MachineName> {
 
 /// Lists `asked` first and `aside` last, and tells every machine.
 fn lead_with(change: &Change<'_>, draft: &mut Draft, phase: Phase, aside: &MachineName, asked: Option<MachineName>, because: &Place) {
-    if !change.migration.facts().has_inventory() {
+    if !change.migration.architecture().has_inventory() {
         return;
     }
     let inventory = &draft.standing().inventory;
@@ -213,11 +222,11 @@ fn lead_with(change: &Change<'_>, draft: &mut Draft, phase: Phase, aside: &Machi
     }
     let control_plane = reordered(&inventory.control_plane, first, aside);
     let etcd = reordered(&inventory.etcd, first_member(change, draft, aside, first), aside);
-    draft.then(phase, &format!("{aside}.aside/inventory"), Action::ReorderInventory { control_plane, etcd }, because);
+    draft.then(phase, &format!("{aside}.aside/inventory"), Action::Inventory(InventoryAction::Reorder { control_plane, etcd }), because);
     let is_silent = |name: &MachineName| change.migration.is_failed(name) && !draft.has_joined(name);
     let somebody_is_silent = draft.standing().inventory.machines().any(is_silent);
     if !somebody_is_silent {
-        draft.then(phase, &format!("{aside}.aside/apply"), Action::ApplyInventory, because);
+        draft.then(phase, &format!("{aside}.aside/apply"), Action::Inventory(InventoryAction::Apply), because);
     }
 }
 
@@ -246,12 +255,12 @@ fn reordered(group: &[MachineName], first: Option<&MachineName>, last: &MachineN
 
 /// Machines that join were sent to the one that has left: from now on they are sent to the first of the list.
 fn repoint_bootstrap(change: &Change<'_>, draft: &mut Draft, phase: Phase, step: &str, role: &Located<MachineName>) {
-    let named = match change.migration.facts().worker_access {
+    let named = match change.migration.architecture().worker_access() {
         WorkerAccess::OwnProxy => draft.bootstrap() == Some(&role.value),
         WorkerAccess::JoinAddress | WorkerAccess::LoadBalancer => false,
     };
     if let (true, Some(to)) = (named, draft.standing().inventory.control_plane.first().cloned()) {
-        draft.then(phase, step, Action::RepointBootstrap { to }, &role.place);
+        draft.then(phase, step, Action::Inventory(InventoryAction::RepointBootstrap { to }), &role.place);
     }
 }
 

@@ -96,7 +96,7 @@ fn stay(migration: &Migration, draft: &Draft, node: &MachineName) -> Option<Stay
 /// Whether pods of everybody are scheduled to a node, now and at the end.
 fn takes_pods(migration: &Migration, draft: &Draft, node: &MachineName) -> bool {
     let serves = draft.standing().api.contains(node) || migration.becomes_control_plane(node);
-    match migration.facts().pods_on_control_planes {
+    match migration.architecture().pods_on_control_planes {
         PodsOnControlPlanes::Always => true,
         PodsOnControlPlanes::Source => !serves || migration.source_takes_pods(node),
         PodsOnControlPlanes::Never => !serves,

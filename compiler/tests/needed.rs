@@ -2,11 +2,13 @@
 
 use replank::diag::render::{Format, Style, render};
 use replank::diag::{Code, Findings};
-use replank::ir::{Action, Plan, Step};
+use replank::ir::{Action, NodeAction, Plan, Step};
 use replank::lower;
 use replank::model::{MachineName, Migration};
 use replank::pipeline::{Refusal, judge};
 use replank::source::SourceFile;
+
+use crate::front::base::backend;
 
 const K3S: &str = include_str!("../../examples/k3s-external-etcd/migration.yaml");
 const EMBEDDED: &str = include_str!("../../examples/k3s-embedded-grow/migration.yaml");
@@ -19,9 +21,9 @@ fn planned(spec: &str) -> (Migration, Plan) {
     (judged.migration, judged.plan)
 }
 
-fn examined(migration: &Migration, plan: &Plan) -> Findings {
+fn examined(spec: &str, migration: &Migration, plan: &Plan) -> Findings {
     let (ledger, _) = replank::verify::judge(migration, plan);
-    lower::examine(migration, plan, &ledger).unwrap()
+    lower::validate(migration, &*backend(spec), plan, &ledger).unwrap()
 }
 
 /// The first thing that is said of a plan after the step `late` was moved before the step `early`.
@@ -32,7 +34,7 @@ fn moved(spec: &str, late: &str, early: &str) -> String {
     let step = plan.steps.remove(at(&plan, late));
     let place = at(&plan, early);
     plan.steps.insert(place, step);
-    let found = examined(&migration, &plan);
+    let found = examined(spec, &migration, &plan);
     let of_this = found.iter().find(|finding| finding.code == Code::L112).unwrap_or_else(|| panic!("nothing was found: {found:?}"));
     assert_eq!(of_this.step.as_deref(), Some(late));
     of_this.label.text.clone()
@@ -72,7 +74,7 @@ fn edited(edits: &[(&str, &str)]) -> String {
 #[test]
 fn nodes_leave_machines_that_stay_members() {
     let (_, plan) = planned(&edited(MEMBERS_STAY));
-    assert_eq!(plan.steps.iter().filter(|step| matches!(step.action, Action::RemoveNode { .. })).count(), 3);
+    assert_eq!(plan.steps.iter().filter(|step| matches!(step.action, Action::Node(NodeAction::Remove { .. }))).count(), 3);
 }
 
 #[test]
@@ -96,9 +98,9 @@ fn a_step_that_the_distribution_cannot_do_is_a_mistake_of_ours() {
     let (migration, mut plan) = planned(EMBEDDED);
     let first: &Step = &plan.steps[0];
     let machine = MachineName::parse("server-1").unwrap();
-    let foreign = Step { action: Action::DemoteControlPlane { machine }, ..first.clone() };
+    let foreign = Step { action: Action::Node(NodeAction::DemoteControlPlane { machine }), ..first.clone() };
     plan.steps.push(foreign);
     let (ledger, _) = replank::verify::judge(&migration, &plan);
-    let said = lower::examine(&migration, &plan, &ledger).unwrap_err();
+    let said = lower::validate(&migration, &*backend(EMBEDDED), &plan, &ledger).unwrap_err();
     assert!(said.starts_with("this distribution has no way to do step "), "{said}");
 }

@@ -9,7 +9,7 @@ use indexmap::IndexMap;
 
 use crate::diag::suggest::nearest;
 use crate::diag::{Code, Diagnostic, Findings};
-use crate::ir::{AcceptedRisk, Action, Plan, Step, StepId};
+use crate::ir::{AcceptedRisk, Action, EndpointAction, NodeAction, Plan, Step, StepId};
 use crate::model::{Acceptance, AcceptanceScope, Migration, Order};
 use crate::verify::scene::{Raw, Report};
 
@@ -76,10 +76,13 @@ fn accept(migration: &Migration, plan: &Plan, raw: &Raw, used: &mut BTreeSet<usi
 /// The steps whose acceptances count at one of them. Waiting for a load balancer of others prolongs the risks of the steps beside the wait,
 /// and a control plane that has joined gives clients no redundancy before that wait has ended.
 fn accepted_together(plan: &Plan, at: usize, code: Code) -> &[Step] {
-    let waits = |at: usize| plan.steps.get(at).is_some_and(|step| matches!(step.action, Action::AwaitLoadBalancer { .. }));
+    let waits = |at: usize| {
+        plan.steps.get(at).is_some_and(|step| matches!(step.action, Action::Endpoint(EndpointAction::AwaitLoadBalancer { .. })))
+    };
     let first = if waits(at) { (0..at).rfind(|at| !waits(*at)).unwrap_or(at) } else { at };
     let last = (at..plan.steps.len()).find(|at| !waits(*at)).unwrap_or(at);
-    let has_joined = plan.steps.get(first).is_some_and(|step| matches!(step.action, Action::JoinCluster { .. })) && waits(first + 1);
+    let has_joined =
+        plan.steps.get(first).is_some_and(|step| matches!(step.action, Action::Node(NodeAction::Join { .. }))) && waits(first + 1);
     plan.steps.get(first.saturating_sub(usize::from(has_joined && code == Code::V103))..=last).unwrap_or_default()
 }
 

@@ -12,10 +12,10 @@ use super::outline::{Item, Outline, as_text, is_template, settle, typed};
 use super::roles::{Topology, ids};
 use super::views::{self, View};
 use super::{Cluster, node_versions, ocboot};
+use crate::distribution::k3s::resolve::keys;
 use crate::import::evidence::{Layer, Subject};
 use crate::import::origin::Found;
 use crate::import::words::{host_and_port, is_local};
-use crate::model::k3s_keys;
 
 pub fn outline(cluster: &mut Cluster<'_>, [source, target]: [&mut Topology; 2], edits: &[Edit]) -> Outline {
     let of_inventories = k3s_settings::of_inventories(cluster);
@@ -140,13 +140,13 @@ fn configuration(views: &[View<'_>], added: &[Id], machines: &Machines, own: &mu
     let mut common = Outline::default();
     let settings = views.iter().map(|view| (view.machine, k3s_settings::effective(view, view.machine.map(|id| machines.get(id)))));
     for (key, claims) in views::by_key(settings) {
-        let is_of_one_machine = k3s_keys::is_of_one_machine(&key);
+        let is_of_one_machine = keys::is_of_one_machine(&key);
         if let Some(first) = claims.all.first().filter(|_| key == "tls-san") {
             // A further name in a certificate does no harm, and a new server needs all of them.
             let names: BTreeSet<&str> =
                 claims.all.iter().filter_map(|names| names.value.as_array()).flatten().filter_map(Value::as_str).collect();
             common.optional(&key, &[first.origin.with(Vec::from_iter(names))], Value::Null);
-        } else if claims.is_attributed() && (is_of_one_machine || !claims.is_common() && !k3s_keys::is_of_whole_role(&key)) {
+        } else if claims.is_attributed() && (is_of_one_machine || !claims.is_common() && !keys::is_of_whole_role(&key)) {
             for (id, values) in &claims.by_machine {
                 own.entry(*id).or_default().optional(&key, values, Value::Null);
             }
@@ -173,7 +173,7 @@ fn of_machines(mut own: IndexMap<Id, Outline>, edits: &[Edit], machines: &Machin
         for (key, item) in &mut settings.0 {
             if item.is(machines.get(old).address()) {
                 *item = Item::Value { value: new.address.to_string().into(), comment: "--replace".to_owned() };
-            } else if k3s_keys::is_of_one_machine(key) {
+            } else if keys::is_of_one_machine(key) {
                 *item = Item::question(&format!(
                     "{} has its own value. Write that of {}, or remove the key.",
                     machines.get(old).name,

@@ -8,11 +8,11 @@ use super::machines::{Id, Machine};
 use super::outline::{as_text, is_template};
 use super::roles::Topology;
 use super::views::View;
+use crate::distribution::k3s::resolve::keys;
 use crate::import::evidence::{Configuration, Layer, Setting, Subject};
 use crate::import::origin::Found;
 use crate::import::words::{self, Hash, is_local};
 use crate::import::{read, yaml};
-use crate::model::k3s_keys;
 
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub enum Role {
@@ -84,7 +84,7 @@ fn role_of(configuration: &Configuration, machine: Option<Id>, source: &Topology
         Subject::K3sServer => true,
         Subject::K3sAgent => false,
         Subject::K3s => {
-            let has_server_key = configuration.settings.iter().any(|setting| k3s_keys::is_of_servers(setting.key.trim_end_matches('+')));
+            let has_server_key = configuration.settings.iter().any(|setting| keys::is_of_servers(setting.key.trim_end_matches('+')));
             let joins = configuration.last("server").is_some() || configuration.origin.file.path.contains("agent");
             has_server_key || machine.map_or(!joins, |id| source.is_control_plane(id))
         }
@@ -126,7 +126,7 @@ pub fn effective(view: &View<'_>, machine: Option<&Machine>) -> IndexMap<String,
 fn long_key(setting: &Setting) -> &str {
     let key = setting.key.trim_end_matches('+');
     let long = SHORT_FLAGS.iter().find(|(short, _)| *short == key).map(|(_, long)| *long);
-    long.or_else(|| k3s_keys::renamed(key).filter(|_| key != "no-flannel")).unwrap_or(key)
+    long.or_else(|| keys::renamed(key).filter(|_| key != "no-flannel")).unwrap_or(key)
 }
 
 fn value(key: &str, values: &[&Found<String>], is_default: &dyn Fn(&str) -> bool) -> Option<Found<Value>> {

@@ -1,10 +1,10 @@
 //! Reads the settings of k3s from its configuration file, and from the annotations of a node.
 
+use crate::distribution::k3s::resolve::keys;
 use crate::import::evidence::{Evidence, Layer, Setting, Subject};
 use crate::import::origin::{Found, Origin};
 use crate::import::tree::{Content, Tree, boolean};
 use crate::import::{json, words};
-use crate::model::k3s_keys;
 
 /// What k3s writes into its annotations in place of a secret (k3s, pkg/nodeconfig/nodeconfig.go).
 const OMITTED: &str = "********";
@@ -12,7 +12,7 @@ const OMITTED: &str = "********";
 /// A file with a misspelt key is still one of k3s.
 pub fn is_configuration(tree: &Tree) -> bool {
     let keys = tree.entries();
-    let known = keys.keys().filter(|key| k3s_keys::is_known(key.trim_end_matches('+'))).count();
+    let known = keys.keys().filter(|key| keys::is_known(key.trim_end_matches('+'))).count();
     known * 2 > keys.len()
 }
 

@@ -8,7 +8,7 @@
 mod roles;
 
 use crate::diag::{Code, Diagnostic, Findings};
-use crate::ir::{Plan, Step};
+use crate::ir::{ConfigAction, CutoverAction, HostAction, InventoryAction, NodeAction, Plan, Step};
 use crate::model::{MachineName, Migration};
 
 pub use roles::Role;
@@ -79,30 +79,49 @@ pub struct Removal {
 /// Findings of different causes that are shown: who has read so many changes the spec, and asks again.
 const MOST: usize = 20;
 
-/// What a backend says of its machines and commands.
-pub trait Holdings {
+/// What the roles of a distribution need on a machine, and what the commands for each group of actions remove there. `None` stands for an
+/// action that the distribution does not support.
+pub trait Footprint {
     /// What the role needs on the machine, for as long as the machine has it.
     fn needs(&self, machine: &MachineName, role: Role) -> Vec<Item>;
 
-    /// What the step's commands take away. `None` where the backend has no way to do what the step does.
-    fn removals(&self, step: &Step) -> Option<Vec<Removal>>;
+    fn host(&self, action: &HostAction) -> Option<Vec<Removal>>;
+
+    fn node(&self, action: &NodeAction) -> Option<Vec<Removal>>;
+
+    fn config(&self, _action: &ConfigAction) -> Option<Vec<Removal>> {
+        None
+    }
+
+    fn cutover(&self, _action: &CutoverAction) -> Option<Vec<Removal>> {
+        None
+    }
+
+    fn inventory(&self, _action: &InventoryAction) -> Option<Vec<Removal>> {
+        None
+    }
+}
+
+/// A list of one removal.
+pub fn removal(machine: &MachineName, part: Part, by: &'static str, ended: &'static [Role], items: Vec<Item>) -> Vec<Removal> {
+    vec![Removal { machine: machine.clone(), part, by, ended, items }]
 }
 
 /// Every step whose commands would take away what a role needs.
 ///
 /// # Errors
 /// A step that the backend has no way to do: the planner's mistake, and never the spec's.
-pub fn check(migration: &Migration, plan: &Plan, holdings: &dyn Holdings) -> Result<Findings, String> {
+pub fn check(migration: &Migration, plan: &Plan, footprint: &dyn Footprint) -> Result<Findings, String> {
     let mut found: Vec<Found<'_>> = Vec::new();
     let mut roles = Roles::of(migration);
     for step in &plan.steps {
-        let removals =
-            holdings.removals(step).ok_or_else(|| format!("this distribution has no way to do step {}: {}", step.id, step.action))?;
+        let removals = super::shared::footprint::removals(migration, footprint, &step.action)
+            .ok_or_else(|| format!("this distribution has no way to do step {}: {}", step.id, step.action))?;
         let had: Vec<Set> = removals.iter().map(|removal| roles.of_machine(&removal.machine)).collect();
         roles.change(&step.action, migration);
         for (removal, had) in removals.into_iter().zip(had) {
             let moment = Moment { had, has: roles.of_machine(&removal.machine) };
-            let Some(loss) = moment.loss(&removal, holdings) else { continue };
+            let Some(loss) = moment.loss(&removal, footprint) else { continue };
             let count = found.len();
             match found.iter_mut().find(|other| other.is_like(&removal, &loss)) {
                 Some(other) => other.further.push(removal.machine),
@@ -140,7 +159,7 @@ struct Loss {
 impl Moment {
     /// The first thing that is lost. A role is needed from the moment at which it is given, and until it has ended: a step may end only what
     /// the machine has no more afterwards, and a rollback, or a second attempt, only what the step has given.
-    fn loss(&self, removal: &Removal, holdings: &dyn Holdings) -> Option<Loss> {
+    fn loss(&self, removal: &Removal, footprint: &dyn Footprint) -> Option<Loss> {
         let may_end = match removal.part {
             Part::Run => self.had.without(self.has),
             Part::Rollback | Part::Repeat => self.has.without(self.had),
@@ -148,7 +167,7 @@ impl Moment {
         let has_ended = |role: &Role| removal.ended.contains(role) && may_end.contains(*role);
         let needed = self.had.with(self.has).iter().filter(|role| !has_ended(role));
         let mut losses = needed.flat_map(|role| {
-            let needs = holdings.needs(&removal.machine, role);
+            let needs = footprint.needs(&removal.machine, role);
             needs.into_iter().filter_map(move |needed| {
                 let taken = removal.items.iter().find(|taken| taken.touches(&needed))?;
                 Some(Loss { role, taken: taken.clone(), needed })

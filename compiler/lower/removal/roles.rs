@@ -4,7 +4,7 @@
 
 use std::collections::BTreeMap;
 
-use crate::ir::{Action, MachineRole};
+use crate::ir::{Action, CutoverAction, EndpointAction, EtcdAction, MachineRole, NodeAction};
 use crate::model::{MachineName, Migration};
 
 /// What a machine can be to a cluster, as far as it needs something for it.
@@ -72,11 +72,11 @@ pub struct Roles(BTreeMap<MachineName, Set>);
 impl Roles {
     /// Before the first step. A machine that has failed has no role that anybody could take something from.
     pub fn of(migration: &Migration) -> Self {
-        let (source, distribution) = (&migration.source, &migration.cluster.distribution);
+        let (source, architecture) = (&migration.source, migration.architecture());
         let mut roles = Self::default();
         let servers = source.control_plane.iter().map(|role| &role.value);
         let workers = source.workers.iter().map(|role| &role.value);
-        let nodes = servers.clone().filter(|_| distribution.facts().control_planes_are_nodes).chain(workers);
+        let nodes = servers.clone().filter(|_| architecture.control_planes_are_nodes()).chain(workers);
         let balancers = migration.balancers(source).iter().map(|role| &role.value);
         source.etcd.iter().for_each(|role| roles.give(&role.value, Role::EtcdMember));
         source.virtual_ip.iter().for_each(|role| roles.give(&role.value, Role::VirtualIp));
@@ -105,63 +105,55 @@ impl Roles {
 
     /// As it is after the action.
     pub fn change(&mut self, action: &Action, migration: &Migration) {
-        let distribution = &migration.cluster.distribution;
+        let architecture = migration.architecture();
         match action {
-            Action::AddEtcdMember { machine, .. } => self.give(machine, Role::EtcdMember),
-            Action::RemoveEtcdMember { machine, .. } => self.end(machine, &[Role::EtcdMember]),
-            Action::AddControlPlane { machine, .. } => self.join(machine, MachineRole::ControlPlane),
-            Action::DemoteControlPlane { machine } => self.end(machine, &[Role::ControlPlane, Role::LoadBalancer, Role::VirtualIp]),
-            Action::HandOverControlPlane { from, to, .. } => {
+            Action::Etcd(EtcdAction::AddMember { machine, .. }) => self.give(machine, Role::EtcdMember),
+            Action::Etcd(EtcdAction::RemoveMember { machine, .. }) => self.end(machine, &[Role::EtcdMember]),
+            Action::Node(NodeAction::AddControlPlane { machine, .. }) => self.join(machine, MachineRole::ControlPlane),
+            Action::Node(NodeAction::DemoteControlPlane { machine }) => {
+                self.end(machine, &[Role::ControlPlane, Role::LoadBalancer, Role::VirtualIp])
+            }
+            Action::Cutover(CutoverAction::HandOverControlPlane { from, to, .. }) => {
                 self.end(from, &[Role::ControlPlane]);
                 self.give(to, Role::ControlPlane);
             }
-            Action::StartLoadBalancer { machine, .. } => self.give(machine, Role::LoadBalancer),
-            Action::StartVirtualIp { machine, .. } => self.give(machine, Role::VirtualIp),
-            Action::HandOverVirtualIp { leaving } => leaving.iter().for_each(|machine| self.let_go(machine, migration)),
-            Action::AddWorker { machine, .. } => self.give(machine, Role::Node),
-            Action::RemoveNode { machine, .. } => {
+            Action::Endpoint(EndpointAction::StartLoadBalancer { machine, .. }) => self.give(machine, Role::LoadBalancer),
+            Action::Endpoint(EndpointAction::StartVirtualIp { machine, .. }) => self.give(machine, Role::VirtualIp),
+            Action::Endpoint(EndpointAction::HandOverVirtualIp { leaving }) => {
+                leaving.iter().for_each(|machine| self.let_go(machine, migration))
+            }
+            Action::Node(NodeAction::AddWorker { machine, .. }) => self.give(machine, Role::Node),
+            Action::Node(NodeAction::Remove { machine, .. }) => {
                 self.end(machine, &[Role::Node, Role::ControlPlane, Role::VirtualIp, Role::LoadBalancer]);
             }
-            Action::JoinCluster { machine, roles, .. } => {
+            Action::Node(NodeAction::Join { machine, roles, .. }) => {
                 roles.iter().for_each(|role| self.join(machine, *role));
-                if distribution.facts().virtual_ip_comes_with_servers() && roles.contains(&MachineRole::ControlPlane) {
+                if architecture.virtual_ip_comes_with_servers() && roles.contains(&MachineRole::ControlPlane) {
                     self.give(machine, Role::VirtualIp);
                 }
             }
-            Action::LeaveCluster { machine, .. } => self.end(machine, Role::ALL),
-            Action::PrepareWorkstation
-            | Action::PrepareMachine { .. }
-            | Action::ProveVirtualIp { .. }
-            | Action::BackUpEtcd { .. }
-            | Action::BackUpControlPlane { .. }
-            | Action::RewriteEtcdUnit { .. }
-            // It lies ready, and nothing of it runs.
-            | Action::InstallControlPlane { .. }
-            | Action::RepointControlPlane { .. }
-            | Action::RepointNodes { .. }
-            | Action::StartControllers { .. }
-            | Action::RollDns { .. }
-            | Action::ReconfigureLoadBalancer { .. }
-            | Action::ReconfigureVirtualIp { .. }
-            | Action::RepointWorker { .. }
-            | Action::RepointWorkstation { .. }
-            | Action::RepointServiceProxies { .. }
-            | Action::RepointNetwork { .. }
-            | Action::PublishControlPlane { .. }
-            | Action::PrepareInstaller
-            | Action::ImportPackages { .. }
+            Action::Node(NodeAction::Leave { machine, .. }) => self.end(machine, Role::ALL),
+            Action::Host(_)
+            | Action::Config(_)
+            | Action::Inventory(_)
+            | Action::Etcd(EtcdAction::RewriteUnit { .. } | EtcdAction::Verify { .. })
+            | Action::Endpoint(
+                EndpointAction::VerifyVirtualIp { .. }
+                | EndpointAction::ReconfigureVirtualIp { .. }
+                | EndpointAction::ReconfigureLoadBalancer { .. }
+                | EndpointAction::AwaitLoadBalancer { .. },
+            )
+            | Action::Node(
+                NodeAction::RepointControlPlane { .. } | NodeAction::RewriteServerConfig { .. } | NodeAction::RepointWorker { .. },
+            )
+            | Action::Cutover(
+                CutoverAction::InstallControlPlane { .. }
+                | CutoverAction::RepointNodes { .. }
+                | CutoverAction::StartControllers { .. }
+                | CutoverAction::RollDns { .. },
+            )
             | Action::FenceMachine { .. }
-            | Action::DescribeServer { .. }
-            | Action::ReinstallMachine { .. }
             | Action::RecoverVolume { .. }
-            | Action::ReorderInventory { .. }
-            | Action::ApplyInventory
-            | Action::RepointBootstrap { .. }
-            | Action::CleanUp { .. }
-            | Action::ProveEtcd { .. }
-            | Action::AwaitLoadBalancer { .. }
-            | Action::IssueCertificate { .. }
-            | Action::PublishEndpoint
             | Action::RunHook { .. } => {}
         }
     }

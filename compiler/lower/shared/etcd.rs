@@ -7,11 +7,11 @@ use serde_json::{Map, Value, json};
 
 use super::etcd_flags::{self, Flag};
 use super::static_pod;
-use crate::ir::{Action, Step};
+use crate::ir::{Action, EtcdAction, Step};
 use crate::lower::artifact::{Artifact, ArtifactKind, Body, Destination};
 use crate::lower::moment::Moment;
 use crate::lower::sheet::Sheet;
-use crate::model::{EtcdApi, EtcdJoin, EtcdProcess, EtcdSettings, MachineName, RoleTravel};
+use crate::model::{EtcdApi, EtcdJoin, EtcdProcess, EtcdSettings, MachineName, Membership};
 
 /// Where systemd looks first.
 const UNIT: &str = "/etc/systemd/system/etcd.service";
@@ -21,7 +21,7 @@ pub fn back_up(moment: &Moment<'_>, member: &MachineName) -> Sheet {
     let (etcd, standing) = (&moment.migration.cluster.etcd, &moment.step.standing.etcd);
     let compared = |name| json!({ "machine": moment.machine(name), "flags": etcd_flags::further(moment, name) });
     // New members get their flags from the spec only where the plan itself starts them.
-    let is_apart = moment.migration.facts().role_travel == RoleTravel::Apart;
+    let is_apart = moment.migration.architecture().membership() == Membership::Separate;
     context.insert("compared".into(), standing.iter().filter(|_| is_apart).map(compared).collect());
     // From where the data of a member is deleted when it leaves; a copy for the v2 API is made of a directory as well.
     let is_read = |name: &MachineName| etcd.api == EtcdApi::V2 && name == member;
@@ -54,7 +54,7 @@ pub fn rewrite_unit(moment: &Moment<'_>, machine: &MachineName) -> Sheet {
     let members = &moment.step.standing.etcd;
     context.insert("member".into(), moment.member(machine));
     context.insert("initial_cluster".into(), json!(etcd_flags::initial_cluster(moment, members)));
-    let has_joined = |step: &Step| matches!(&step.action, Action::AddEtcdMember { machine: joined, .. } if joined == machine);
+    let has_joined = |step: &Step| matches!(&step.action, Action::Etcd(EtcdAction::AddMember { machine: joined, .. }) if joined == machine);
     let is_made_by_plan = moment.before.iter().any(has_joined);
     let is_pod = matches!(moment.migration.cluster.etcd.process, EtcdProcess::StaticPod(_));
     context.insert("ships_pod".into(), json!(is_pod && is_made_by_plan));

@@ -8,7 +8,7 @@ use serde_json::{Map, Value, json};
 use super::storage;
 use crate::lower::moment::Moment;
 use crate::lower::sheet::Sheet;
-use crate::model::{MachineName, RoleTravel};
+use crate::model::{MachineName, Membership};
 
 /// A person makes sure that it is off, and stays off.
 pub fn fence(moment: &Moment<'_>, machine: &MachineName) -> Sheet {
@@ -18,7 +18,7 @@ pub fn fence(moment: &Moment<'_>, machine: &MachineName) -> Sheet {
 /// Instead of cleaning it up.
 pub fn keep_away(moment: &Moment<'_>, machine: &MachineName) -> Sheet {
     let mut context = context(moment, machine);
-    context.insert("asks_etcd".into(), json!(moment.migration.facts().control_plane_is_described));
+    context.insert("asks_etcd".into(), json!(moment.migration.architecture().control_plane_is_described()));
     Sheet::new("machine/keep-away", context)
 }
 
@@ -36,17 +36,17 @@ fn context(moment: &Moment<'_>, machine: &MachineName) -> Map<String, Value> {
 }
 
 fn forgotten(moment: &Moment<'_>, machine: &MachineName) -> Map<String, Value> {
-    let (source, distribution) = (&moment.migration.source, &moment.migration.cluster.distribution);
+    let (source, architecture) = (&moment.migration.source, moment.migration.architecture());
     let is_server = source.is_control_plane(machine);
     // Its member of etcd goes with its node.
-    let carries_member = is_server && distribution.facts().role_travel == RoleTravel::WithTheServer;
-    let has_password = distribution.facts().nodes_have_passwords;
+    let carries_member = is_server && architecture.membership() == Membership::Stacked;
+    let has_password = architecture.nodes_have_passwords();
     let others = moment.step.standing.etcd.iter().filter(|name| *name != machine);
     let mut context = moment.context();
     context.insert("is_server".into(), json!(is_server));
     context.insert("carries_member".into(), json!(carries_member));
-    context.insert("node_takes_member".into(), json!(carries_member && !distribution.facts().servers_join_at_the_endpoint));
-    context.insert("member_goes_first".into(), json!(carries_member && distribution.facts().servers_join_at_the_endpoint));
+    context.insert("node_takes_member".into(), json!(carries_member && !architecture.control_planes_use_endpoint()));
+    context.insert("member_goes_first".into(), json!(carries_member && architecture.control_planes_use_endpoint()));
     context.insert("has_password".into(), json!(has_password));
     context.insert("member".into(), moment.member(machine));
     context.insert("after".into(), moment.members(others));

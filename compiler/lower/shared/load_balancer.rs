@@ -7,7 +7,7 @@ use serde_json::{Map, Value, json};
 
 use super::daemon::{Daemon, Pod};
 use super::etcd::object;
-use crate::ir::{Action, Step};
+use crate::ir::{Action, EndpointAction, Step};
 use crate::lower::artifact::{Artifact, ArtifactKind, Body, Destination};
 use crate::lower::moment::{Moment, bracketed};
 use crate::lower::sheet::Sheet;
@@ -24,8 +24,10 @@ pub fn reconfigure(moment: &Moment<'_>, machine: &MachineName, upstreams: &[Mach
 /// Those of today have nothing that would be lost with them: those that go on are configured anew, the others end. Told once, and before anything
 /// changes: in the step that looks at the virtual IP, or in the first one where the address does not move.
 pub fn prove(moment: &Moment<'_>) -> Sheet {
-    let changes = |step: &Step| matches!(step.action, Action::StartLoadBalancer { .. } | Action::ReconfigureLoadBalancer { .. });
-    let is_told_later = moment.later.iter().any(|step| matches!(step.action, Action::ProveVirtualIp { .. }));
+    let changes = |step: &Step| {
+        matches!(step.action, Action::Endpoint(EndpointAction::StartLoadBalancer { .. } | EndpointAction::ReconfigureLoadBalancer { .. }))
+    };
+    let is_told_later = moment.later.iter().any(|step| matches!(step.action, Action::Endpoint(EndpointAction::VerifyVirtualIp { .. })));
     let balancers = moment.migration.balancers(&moment.migration.source);
     if balancers.is_empty() || is_told_later || !moment.later.iter().any(changes) {
         return Sheet::default();
@@ -48,7 +50,7 @@ pub fn prepare(moment: &Moment<'_>) -> Sheet {
 pub fn value(moment: &Moment<'_>) -> Value {
     let Some(balancer) = &moment.migration.cluster.balancer else { return Value::Null };
     let file = balancer.file.as_str();
-    let looks = |step: &Step| matches!(step.action, Action::ProveVirtualIp { .. });
+    let looks = |step: &Step| matches!(step.action, Action::Endpoint(EndpointAction::VerifyVirtualIp { .. }));
     json!({
         "port": balancer.port,
         "own_url": own_url(moment),
@@ -101,7 +103,7 @@ fn configured(words: &'static str, moment: &Moment<'_>, machine: &MachineName, u
 }
 
 fn configuration(moment: &Moment<'_>, balancer: &Balancer, machine: &MachineName, upstreams: &[MachineName]) -> Artifact {
-    let port = moment.migration.facts().api_port;
+    let port = moment.migration.architecture().api_port;
     let place = |name: &MachineName| moment.address(name).map(|address| format!("{}:{port}", bracketed(address)));
     let places: Vec<String> = upstreams.iter().filter_map(place).collect();
     let is_ipv6 = moment.address(machine).is_some_and(|address| address.is_ipv6());
@@ -111,7 +113,7 @@ fn configuration(moment: &Moment<'_>, balancer: &Balancer, machine: &MachineName
         "port": balancer.port, "upstreams": places, "names": upstreams,
         "connections": connections, "is_whole": is_whole(balancer), "is_ipv6": is_ipv6,
         "is_pod": balancer.manifest.is_some(),
-        "refuses_anonymous": moment.migration.facts().health_check_certificate.is_some(),
+        "refuses_anonymous": moment.migration.architecture().health_check_certificate().is_some(),
     });
     let path = daemon(balancer).destination(balancer.file.as_str());
     Artifact {

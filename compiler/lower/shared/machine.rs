@@ -11,7 +11,7 @@ use crate::ir::Phase;
 use crate::lower::artifact::{Artifact, ArtifactKind, Body, Destination};
 use crate::lower::moment::Moment;
 use crate::lower::sheet::Sheet;
-use crate::model::{Leftovers, MachineName, OperatingSystem, RoleTravel};
+use crate::model::{Leftovers, MachineName, Membership, OperatingSystem};
 
 /// Makes a machine ready for the roles that it gets and did not have.
 pub fn prepare(moment: &Moment<'_>, machine: &MachineName) -> Sheet {
@@ -25,13 +25,13 @@ pub fn prepare(moment: &Moment<'_>, machine: &MachineName) -> Sheet {
     context.insert("is_new".into(), json!(is_anew || !source.has_role(machine)));
     // Everywhere else a node's own configuration says what it is called: k3s' `node-name`, kubeadm's `nodeRegistration.name` (which it hands to the
     // kubelet, cmd/kubeadm/app/phases/kubelet/flags.go). Machines installed by ocboot are called by their host names.
-    context.insert("is_named_by_host".into(), json!(moment.migration.facts().virtual_ip_comes_with_servers()));
+    context.insert("is_named_by_host".into(), json!(moment.migration.architecture().virtual_ip_comes_with_servers()));
     let mut sheet = Sheet::new("machine/prepare", context).with(hosts(moment, machine));
-    let etcd_is_apart = moment.migration.facts().role_travel == RoleTravel::Apart;
+    let etcd_is_apart = moment.migration.architecture().membership() == Membership::Separate;
     if etcd_is_apart && target.is_etcd_member(machine) && !source.is_etcd_member(machine) {
         sheet = sheet.join(etcd::prepare(moment, machine));
     }
-    let moves = !moment.migration.facts().virtual_ip_comes_with_servers();
+    let moves = !moment.migration.architecture().virtual_ip_comes_with_servers();
     let was_candidate = source.is_virtual_ip_candidate(machine) && !is_anew;
     if moves && target.is_virtual_ip_candidate(machine) && !was_candidate {
         sheet = sheet.join(virtual_ip::prepare(moment, machine));
@@ -65,15 +65,15 @@ pub fn system(os: &OperatingSystem) -> Value {
 pub fn clean_up(moment: &Moment<'_>) -> Sheet {
     let mut context = moment.context();
     // A keepalived in a pod goes with its server; one that runs beside it is somebody else's.
-    let moves = !moment.migration.facts().virtual_ip_comes_with_servers();
+    let moves = !moment.migration.architecture().virtual_ip_comes_with_servers();
     let address = moment.migration.cluster.virtual_ip.as_ref().filter(|_| moves).map(|vip| vip.address.value.address.to_string());
     context.insert("virtual_ip_address".into(), json!(address));
     let password = moment.migration.cluster.virtual_ip.as_ref().and_then(|virtual_ip| virtual_ip.password.as_ref());
     context.insert("password_file".into(), json!(password.map(virtual_ip::password_file)));
     // A proxy of the worker's own may have the port of the API.
     let cluster = &moment.migration.cluster;
-    let facts = cluster.distribution.facts();
-    let api = if facts.control_plane_is_described { facts.api_port.get() } else { KUBELET_PORT };
+    let architecture = &cluster.architecture;
+    let api = if architecture.control_plane_is_described() { architecture.api_port.get() } else { KUBELET_PORT };
     context.insert("ports".into(), json!([api, cluster.etcd.client_port.get(), cluster.etcd.peer_port.get()]));
     Sheet::new("machine/clean-up", context)
 }

@@ -4,7 +4,7 @@ pub mod daemon;
 pub mod etcd;
 pub mod etcd_flags;
 pub mod failed;
-pub mod holdings;
+pub mod footprint;
 pub mod hook;
 pub mod load_balancer;
 pub mod machine;

@@ -6,7 +6,7 @@ use serde_json::json;
 
 use super::etcd::object;
 use super::workstation;
-use crate::ir::Action;
+use crate::ir::{Action, NodeAction};
 use crate::lower::artifact::ArtifactKind;
 use crate::lower::moment::{Moment, row};
 use crate::lower::sheet::Sheet;
@@ -28,7 +28,7 @@ pub fn check(moment: &Moment<'_>, given: impl Fn(&MachineName) -> NodeMetadata, 
     let mut lines = drains(moment);
     let leaves = |machine: &&Machine| migration.source.has_role(&machine.name) && !migration.target.has_role(&machine.name);
     lines.extend(migration.machines.values().filter(leaves).map(|machine| format!("leaves|{}|{}", machine.name, machine.address)));
-    lines.extend(migration.facts().former_endpoint().map(|endpoint| format!("endpoint|{}", endpoint.host)));
+    lines.extend(migration.architecture().former_endpoint().map(|endpoint| format!("endpoint|{}", endpoint.host)));
     let context = json!({ "changes_nodes": !lines.is_empty(), "certified": moment.machines(&moment.step.standing.api) });
     let sheet = Sheet::new("workstation/check-cluster", object(context));
     if lines.is_empty() {
@@ -52,13 +52,13 @@ fn drains(moment: &Moment<'_>) -> Vec<String> {
     let mut lines = BTreeSet::new();
     for step in moment.later {
         match &step.action {
-            Action::RemoveNode { machine, .. } | Action::LeaveCluster { machine, .. } if runs(machine) => {
+            Action::Node(NodeAction::Remove { machine, .. } | NodeAction::Leave { machine, .. }) if runs(machine) => {
                 lines.insert(format!("drained|{machine}"));
             }
-            Action::AddControlPlane { machine, .. } if runs(machine) => {
+            Action::Node(NodeAction::AddControlPlane { machine, .. }) if runs(machine) => {
                 lines.extend([format!("drained|{machine}"), format!("closes|{machine}")])
             }
-            Action::DemoteControlPlane { machine } => drop(lines.insert(format!("opens|{machine}"))),
+            Action::Node(NodeAction::DemoteControlPlane { machine }) => drop(lines.insert(format!("opens|{machine}"))),
             _ => {}
         }
     }

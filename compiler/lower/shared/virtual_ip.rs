@@ -7,7 +7,7 @@ use serde_json::{Map, Value, json};
 
 use super::daemon::{Daemon, Pod};
 use super::etcd::object;
-use crate::ir::{Action, Step};
+use crate::ir::{Action, EndpointAction, Step};
 use crate::lower::artifact::{Artifact, ArtifactKind, Body, Destination};
 use crate::lower::moment::{Moment, bracketed};
 use crate::lower::sheet::Sheet;
@@ -39,7 +39,7 @@ pub fn prove(moment: &Moment<'_>, candidates: &[MachineName], below: u8) -> Shee
 }
 
 fn reconfigured(step: &Step) -> Option<(&MachineName, u8)> {
-    let Action::ReconfigureVirtualIp { machine, priority } = &step.action else { return None };
+    let Action::Endpoint(EndpointAction::ReconfigureVirtualIp { machine, priority }) = &step.action else { return None };
     Some((machine, *priority))
 }
 
@@ -115,7 +115,7 @@ fn value(moment: &Moment<'_>) -> Value {
     let Some(vip) = virtual_ip(moment) else { return Value::Null };
     // Until the plan has started a first one, a new address has no candidate that knows the password.
     let source = moment.step.standing.virtual_ip.first().map_or(Value::Null, |name| moment.machine(name));
-    let facts = moment.migration.facts();
+    let architecture = moment.migration.architecture();
     let file = vip.password.as_ref().map_or("", password_file);
     let variable = match &vip.password {
         Some(SecretReference::Environment(name)) => Some(name.as_str()),
@@ -125,8 +125,8 @@ fn value(moment: &Moment<'_>) -> Value {
         "address": vip.address.value.address.to_string(),
         "host": bracketed(vip.address.value.address),
         "cidr": assigned(vip),
-        "name": facts.virtual_ip_name,
-        "is_certified": facts.former_endpoint().is_none(),
+        "name": architecture.virtual_ip_name(),
+        "is_certified": architecture.former_endpoint().is_none(),
         "interface": vip.interface, "router_id": vip.router_id,
         "instance": vip.instance,
         "is_ipv6": vip.address.value.address.is_ipv6(),
@@ -151,7 +151,7 @@ fn configuration(moment: &Moment<'_>, machine: &MachineName, priority: u8) -> Ar
 
 fn check(moment: &Moment<'_>, machine: &MachineName) -> Artifact {
     let url = format!("{}/readyz", super::load_balancer::own_url(moment));
-    let certificate = moment.migration.facts().health_check_certificate;
+    let certificate = moment.migration.architecture().health_check_certificate();
     let is_server = moment.migration.cluster.balancer.as_ref().is_none_or(|balancer| !balancer.has_own_machines);
     let context = json!({
         "url": url, "virtual_ip": value(moment),

@@ -2,7 +2,7 @@
 
 use serde_json::{Map, Value, json};
 
-use crate::ir::{Action, Step};
+use crate::ir::{Action, HostAction, NodeAction, Step};
 use crate::lower::artifact::{Artifact, ArtifactKind, Body, Destination};
 use crate::lower::moment::{Moment, row};
 use crate::lower::sheet::Sheet;
@@ -17,11 +17,11 @@ pub fn prepare(moment: &Moment<'_>) -> Sheet {
     let helps = |name: &MachineName| migration.temporary.roles().any(|role| role.value == *name);
     let takes_part = |machine: &&Machine| {
         let name = &machine.name;
-        let is_used = if migration.facts().control_plane_is_described { Topology::has_role } else { Topology::is_node };
+        let is_used = if migration.architecture().control_plane_is_described() { Topology::has_role } else { Topology::is_node };
         (is_used(&migration.source, name) || is_used(&migration.target, name) || helps(name)) && !migration.is_failed(name)
     };
     let taking_part: Vec<&Machine> = migration.machines.values().filter(takes_part).collect();
-    let is_node = |name: &&MachineName| migration.facts().control_planes_are_nodes || !migration.source.is_control_plane(name);
+    let is_node = |name: &&MachineName| migration.architecture().control_planes_are_nodes() || !migration.source.is_control_plane(name);
     let nodes = migration.source.nodes().map(|role| &role.value).filter(is_node);
     let (failed, running): (Vec<_>, Vec<_>) = nodes.partition(|name| migration.is_failed(name));
     // As kubectl shows them.
@@ -30,7 +30,7 @@ pub fn prepare(moment: &Moment<'_>) -> Sheet {
     let mut context = moment.context();
     // Whether the cluster still knows a machine that does not answer is of no interest yet.
     context.insert("failed_nodes".into(), json!(failed));
-    context.insert("kubectl_is_of_today".into(), json!(migration.facts().takes_a_kubectl_of_today));
+    context.insert("kubectl_is_of_today".into(), json!(migration.architecture().supports_current_kubectl()));
     Sheet::new("workstation/prepare", context).with(machines(taking_part)).with(list("nodes", ArtifactKind::NodeList, &nodes))
 }
 
@@ -50,10 +50,10 @@ pub fn list(name: &'static str, kind: ArtifactKind, lines: &[String]) -> Artifac
 pub fn repoint(moment: &Moment<'_>, join: &JoinAddress) -> Sheet {
     let mut context = moment.context();
     let from = named_until_now(moment);
-    let leaves = |step: &Step| matches!(&step.action, Action::LeaveCluster { machine, .. } if Some(machine) == from);
+    let leaves = |step: &Step| matches!(&step.action, Action::Node(NodeAction::Leave { machine, .. }) if Some(machine) == from);
     let leaving = from.filter(|_| moment.later.iter().any(leaves));
-    let until = moment.later.iter().find(|step| matches!(step.action, Action::RepointWorkstation { .. }));
-    let was_repointed = moment.before.iter().any(|step| matches!(step.action, Action::RepointWorkstation { .. }));
+    let until = moment.later.iter().find(|step| matches!(step.action, Action::Host(HostAction::RepointWorkstation { .. })));
+    let was_repointed = moment.before.iter().any(|step| matches!(step.action, Action::Host(HostAction::RepointWorkstation { .. })));
     let staying = from.filter(|name| leaving.is_none() && moment.migration.target.is_control_plane(name));
     let url = moment.join_url(join);
     context.insert("has_certificates".into(), json!(url.starts_with("https:")));
@@ -69,7 +69,7 @@ pub fn repoint(moment: &Moment<'_>, join: &JoinAddress) -> Sheet {
 /// The control plane that the kubeconfig names before this step, where it names one.
 fn named_until_now<'m>(moment: &Moment<'m>) -> Option<&'m MachineName> {
     let repointed = moment.before.iter().rev().find_map(|step| match &step.action {
-        Action::RepointWorkstation { join } => Some(join),
+        Action::Host(HostAction::RepointWorkstation { join }) => Some(join),
         _ => None,
     });
     match repointed.unwrap_or(&moment.migration.source.join_address.value) {

@@ -4,7 +4,7 @@ use super::context::Context;
 use crate::model::Access;
 
 /// The patterns of the schema have excluded every character with a meaning for a shell or for ssh.
-pub(super) fn resolve(context: &Context<'_>) -> Access {
+pub fn resolve(context: &Context<'_>) -> Access {
     let spec = &context.document.migration.spec;
     Access {
         identity_file: spec.ssh.identity_file.as_ref().map(|path| path.0.clone()),

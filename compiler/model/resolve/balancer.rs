@@ -3,7 +3,8 @@
 //! Does not know the endpoint that clients are given.
 
 use super::context::Context;
-use super::static_pod;
+use super::endpoint_pods;
+use super::rules::BalancerPlacement;
 use crate::diag::{Code, Diagnostic};
 use crate::model::{AbsolutePath, Balancer, BalancerConfiguration, BalancerProgram, NameError, Port};
 use crate::spec::v1alpha1 as spec;
@@ -11,12 +12,16 @@ use crate::spec::v1alpha1 as spec;
 const BALANCER: &str = "/spec/cluster/loadBalancer";
 
 /// None also where it is refused.
-pub(super) fn resolve(context: &mut Context<'_>) -> Option<Balancer> {
+pub fn resolve(context: &mut Context<'_>) -> Option<Balancer> {
     let spec::Spec { cluster, source, .. } = &context.document.migration.spec;
     let written = cluster.load_balancer.as_ref()?;
     let has_own_machines = has_own_machines(context);
-    let is_plain_k3s = cluster.distribution.k3s.as_ref().is_some_and(|k3s| k3s.ocboot.is_none());
-    if cluster.distribution.kubeadm.is_none() && !(is_plain_k3s && has_own_machines && !source.virtual_ip.is_empty()) {
+    let is_allowed = match context.profile.load_balancer {
+        BalancerPlacement::Nowhere => false,
+        BalancerPlacement::OwnMachines => has_own_machines && !source.virtual_ip.is_empty(),
+        BalancerPlacement::Anywhere => true,
+    };
+    if !is_allowed {
         let label = "expected `loadBalancer` with `kubeadm`, or with `k3s` on machines of its own in `source.virtualIp`; found neither";
         let help = "remove it here; with `k3s` and `kubean`, write the address of one that you change yourself under the distribution";
         context.find(Diagnostic::at(Code::M706, &context.key(BALANCER), label).help(help));
@@ -57,14 +62,14 @@ fn manifest(context: &mut Context<'_>, written: &spec::Balancer, program: &Balan
     {
         "expected a manifest of its own, found that of keepalived".to_owned()
     } else {
-        return static_pod::manifest(context, BALANCER, Some(runs), program.service);
+        return endpoint_pods::manifest(context, BALANCER, Some(runs), program.service);
     };
-    static_pod::refuse(context, BALANCER, &obstacle);
+    endpoint_pods::refuse(context, BALANCER, &obstacle);
     None
 }
 
 /// Whether there is a load balancer, and no candidate for the virtual IP has another role at any time.
-pub(super) fn has_own_machines(context: &Context<'_>) -> bool {
+pub fn has_own_machines(context: &Context<'_>) -> bool {
     let spec::Spec { cluster, source, target, temporary, .. } = &context.document.migration.spec;
     let candidates: std::collections::BTreeSet<_> = source.virtual_ip.iter().chain(&target.virtual_ip).collect();
     let helpers = temporary.iter().flat_map(|lists| [&lists.control_plane, &lists.workers, &lists.etcd]);

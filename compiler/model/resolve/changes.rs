@@ -5,22 +5,21 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::context::{Context, Machines};
-use super::embedded;
-use super::failed;
-use super::operating_systems;
+use super::rules::{Resolved, Rules};
 use super::topology::{End, Roles, list};
+use super::{failed, operating_systems, stacked_etcd};
 use crate::diag::{Code, Diagnostic};
-use crate::model::{Cluster, Leftovers, Machine, MachineName, MachineState, RoleTravel, Temporary};
+use crate::model::{Leftovers, Machine, MachineName, MachineState, Membership, Temporary};
 use crate::source::{Place, Span};
 
 const TEMPORARY: &str = "temporary";
 
-pub(super) fn resolve(context: &mut Context<'_>, machines: &Machines) -> Temporary {
+pub fn resolve(context: &mut Context<'_>, machines: &Machines) -> Temporary {
     let Some(written) = &context.document.migration.spec.temporary else { return Temporary::default() };
     let control_plane = list(context, TEMPORARY, "controlPlane", &written.control_plane, machines);
     let listed = list(context, TEMPORARY, "etcd", &written.etcd, machines);
     let temporary = Temporary {
-        etcd: embedded::members(context, TEMPORARY, &control_plane, listed),
+        etcd: stacked_etcd::members(context, TEMPORARY, &control_plane, listed),
         workers: list(context, TEMPORARY, "workers", &written.workers, machines),
         control_plane,
     };
@@ -29,7 +28,7 @@ pub(super) fn resolve(context: &mut Context<'_>, machines: &Machines) -> Tempora
 }
 
 /// What needs both ends: a temporary machine has no role at either, and what has failed does not join.
-pub(super) fn check(context: &mut Context<'_>, machines: &Machines, ends: [&Roles; 2], temporary: &Temporary) {
+pub fn check(context: &mut Context<'_>, machines: &Machines, ends: [&Roles; 2], temporary: &Temporary) {
     let mut helpers: BTreeMap<&MachineName, &Place> = BTreeMap::new();
     for role in temporary.roles() {
         helpers.entry(&role.value).or_insert(&role.place);
@@ -74,18 +73,18 @@ fn check_leftovers(context: &mut Context<'_>, machines: &Machines) {
 }
 
 /// What distributions whose roles come and go one by one cannot do yet.
-pub(super) fn check_supported(context: &mut Context<'_>, cluster: &Cluster, machines: &Machines, ends: [&Roles; 2], temporary: &Temporary) {
-    match cluster.distribution.facts().role_travel {
-        RoleTravel::Together => return check_leftovers(context, machines),
-        RoleTravel::WithTheServer => return check_with_the_server(context, cluster, machines, ends),
-        RoleTravel::Apart => {}
+pub fn check_supported(context: &mut Context<'_>, distribution: &impl Rules, resolved: &Resolved<'_>) {
+    let Resolved { cluster, machines, source, target, temporary } = *resolved;
+    match cluster.architecture.membership() {
+        Membership::Inventory => return check_leftovers(context, machines),
+        Membership::Stacked => return check_stacked(context, distribution, resolved),
+        Membership::Separate => {}
     }
-    failed::check(context, cluster, machines, ends);
+    failed::check(context, distribution, resolved);
     let mut found: Vec<(Place, String)> = Vec::new();
     if temporary.roles().next().is_some() {
         found.push((context.key("/spec/temporary"), "expected no temporary machines, found some".into()));
     }
-    let [source, target] = ends;
     for machine in machines.values() {
         if let (Some(was), Some(becomes)) = (&machine.os.source, &machine.os.target)
             && was != becomes
@@ -102,10 +101,11 @@ pub(super) fn check_supported(context: &mut Context<'_>, cluster: &Cluster, mach
     }
 }
 
-fn check_with_the_server(context: &mut Context<'_>, cluster: &Cluster, machines: &Machines, [source, target]: [&Roles; 2]) {
-    if cluster.distribution.facts().servers_join_at_the_endpoint {
+fn check_stacked(context: &mut Context<'_>, distribution: &impl Rules, resolved: &Resolved<'_>) {
+    let Resolved { cluster, machines, source, target, .. } = *resolved;
+    if cluster.architecture.control_planes_use_endpoint() {
         check_leftovers(context, machines);
-        failed::check_somebody_serves(context, cluster, machines, source);
+        failed::check_api_is_available(context, distribution, resolved);
     }
     let has_own_machines = cluster.balancer.as_ref().is_some_and(|balancer| balancer.has_own_machines);
     let staying = source.virtual_ip.iter().filter(|role| has_own_machines && target.has(&role.value));

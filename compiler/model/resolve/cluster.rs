@@ -1,126 +1,70 @@
 //! What both ends share: the distribution, etcd's settings, and the names of etcd's members.
 //!
-//! Does not know k3s's own fields nor the virtual IP's rules; their files do.
+//! The rules for the virtual IP and for the load balancer have their own files.
 
 use indexmap::IndexMap;
 
 use super::context::{Context, Machines};
-use super::kubean_checks::{self, Subject};
+use super::rules::{Resolved, Rules};
 use super::topology::Roles;
-use super::{
-    balancer, changes, embedded, etcd_flags, k3s, kubeadm, kubeadm_stacked, kubean, ocboot_checks, paths, ports, static_pods, systemd,
-    virtual_ip,
-};
+use super::{balancer, changes, etcd_flags, etcd_pods, ports, virtual_ip};
 use crate::diag::{Code, Diagnostic};
 use crate::model::{
-    AbsolutePath, Cluster, ClusterName, Datastore, Distribution, EnvironmentName, EtcdApi, EtcdSettings, EtcdTls, MachineName, MachinePath,
-    MemberName, Port, SecretReference, Temporary, TlsFiles, Token, UserName,
+    AbsolutePath, Cluster, ClusterName, EndpointProvider, EnvironmentName, EtcdApi, EtcdSettings, EtcdTls, MachineName, MachinePath,
+    MemberName, Port, SecretReference, TlsFiles, Token, UserName,
 };
 use crate::source::Place;
 use crate::spec::v1alpha1 as spec;
 
-pub(super) fn resolve(context: &mut Context<'_>, machines: &Machines) -> Option<Cluster> {
+pub fn resolve<D: Rules>(context: &mut Context<'_>, section: &D::Written, machines: &Machines) -> Option<(Cluster, D)> {
     let written = &context.document.migration.spec.cluster;
     let name = context.parse("/spec/cluster/name", &written.name.0, ClusterName::parse);
     let balancer = balancer::resolve(context);
-    if let Some(kubean) = &written.distribution.kubean {
-        refuse_own_settings(context);
-
-        let kubean = kubean::resolve(context, kubean, &written.name.0, machines)?;
-        let etcd = kubean::etcd(context, &kubean)?;
-        let distribution = Distribution::Kubean(Box::new(kubean));
-        return Some(Cluster { name: name?, distribution, etcd, virtual_ip: None, balancer: None });
+    let distribution = D::resolve(context, section, machines);
+    let reads_shared_keys = !context.profile.manages_etcd_and_endpoint;
+    if reads_shared_keys && !context.profile.allows_etcd_v2 {
+        refuse_etcd_v2(context);
     }
-    let distribution = distribution(context, &written.distribution, machines);
-    if written.distribution.systemd.is_none() {
-        systemd::refuse_etcd_v2(context);
+    if reads_shared_keys && !context.profile.allows_static_pods {
+        etcd_pods::refuse(context);
     }
-    if written.distribution.kubeadm.is_none() {
-        static_pods::refuse(context);
-    }
-    let etcd = match &distribution {
-        Some(Distribution::Kubeadm(kubeadm)) if kubeadm.moves_members() => kubeadm_stacked::etcd(context, kubeadm),
-        Some(distribution @ Distribution::K3s(k3s)) if embedded::is_embedded(distribution) => {
-            embedded::etcd(context, &k3s.data_dirs.server)
-        }
-        None if kubeadm_stacked::is_written(context) => None,
-        Some(_) | None => etcd(context, written.etcd.as_ref(), machines),
-    };
-    let virtual_ip = written.virtual_ip.as_ref().map(|written| virtual_ip::resolve(context, written, machines));
-    let virtual_ip = match virtual_ip {
-        Some(resolved) => Some(resolved?),
+    let etcd = D::etcd(context, distribution.as_ref(), machines);
+    let virtual_ip = match written.virtual_ip.as_ref().filter(|_| reads_shared_keys) {
+        Some(written) => Some(virtual_ip::resolve(context, written, machines)?),
         None => None,
     };
-    Some(Cluster { name: name?, distribution: distribution?, etcd: etcd?, virtual_ip, balancer })
+    let distribution = distribution?;
+    let mut architecture = distribution.architecture();
+    if virtual_ip.is_some() && architecture.endpoint == EndpointProvider::Direct(None) {
+        architecture.endpoint = EndpointProvider::Keepalived { name: None };
+    }
+    Some((Cluster { name: name?, architecture, etcd: etcd?, virtual_ip, balancer }, distribution))
 }
 
-/// What kubespray sets up by itself, or has variables for.
-fn refuse_own_settings(context: &mut Context<'_>) {
-    if context.document.has(ETCD) {
-        let diagnostic = Diagnostic::at(Code::M605, &context.key(ETCD), "expected no `cluster.etcd` with `kubean`, found settings")
-            .why("kubespray sets up etcd with its own ports, paths and certificates, which the plan knows.");
-        context.find(diagnostic.help("remove `etcd` here; set `etcdDeployment` under `kubean` to how it runs"));
-    }
-    for pointer in ["/spec/cluster/virtualIp", "/spec/source/virtualIp", "/spec/target/virtualIp"] {
-        if context.document.has(pointer) {
-            let diagnostic = Diagnostic::at(Code::M606, &context.key(pointer), "expected no `virtualIp` with `kubean`, found one")
-                .why(
-                    "the plan can only move a virtual IP that keepalived manages; with kubespray, kube-vip or a load balancer has the \
-                      address.",
-                )
-                .help("remove it; set kube-vip's settings under `variables`, and the address of the API under `loadBalancer`");
-            context.find(diagnostic);
-        }
+/// Etcd's v2 API is for clusters whose data is there.
+fn refuse_etcd_v2(context: &mut Context<'_>) {
+    const API: &str = "/spec/cluster/etcd/api";
+    if context.document.migration.spec.cluster.etcd.as_ref().is_some_and(|etcd| etcd.api == spec::EtcdApi::V2) {
+        let place = context.place(API);
+        let diagnostic = Diagnostic::at(Code::M807, &place, "expected `api: v3` with this distribution, found `v2`")
+            .why("its API servers store their data in etcd's v3 API.");
+        context.find(diagnostic.help("remove the line"));
     }
 }
 
-/// What the cluster's settings and both ends must agree on.
-pub(super) fn compare(context: &mut Context<'_>, cluster: &Cluster, machines: &Machines, ends: [&Roles; 2], temporary: &Temporary) {
-    let [source, target] = ends;
-    changes::check_supported(context, cluster, machines, ends, temporary);
-    ports::check(context, cluster, machines, source, target);
-    match &cluster.distribution {
-        Distribution::K3s(k3s) => {
-            virtual_ip::compare(context, cluster.virtual_ip.as_ref(), source, target, machines);
-            if k3s.datastore == Datastore::External {
-                check_member_names(context, &cluster.etcd, source, target);
-            }
-            ocboot_checks::check(context, &ocboot_checks::Subject { cluster, k3s, machines, source, target, temporary });
-            paths::check(context, k3s, &cluster.etcd, machines, source, target);
-        }
-        Distribution::Kubean(kubean) => kubean_checks::check(context, &Subject::new(kubean, machines, ends, temporary)),
-        Distribution::Kubeadm(kubeadm) => {
-            virtual_ip::compare(context, cluster.virtual_ip.as_ref(), source, target, machines);
-            check_member_names(context, &cluster.etcd, source, target);
-            kubeadm::check(context, cluster, kubeadm, machines, source, target);
-            if !kubeadm.workers_only && !kubeadm.is_stacked {
-                paths::check_hidden(context, &cluster.etcd);
-                static_pods::check(context, &cluster.etcd, machines, ends, temporary);
-            }
-        }
-        Distribution::Systemd(systemd) => {
-            check_member_names(context, &cluster.etcd, source, target);
-            paths::check_hidden(context, &cluster.etcd);
-            systemd::check(context, cluster, systemd, machines, ends);
-        }
-    }
-}
-
-fn distribution(context: &mut Context<'_>, written: &spec::Distribution, machines: &Machines) -> Option<Distribution> {
-    if let Some(written) = &written.systemd {
-        return systemd::resolve(context, written).map(|systemd| Distribution::Systemd(Box::new(systemd)));
-    }
-    if let Some(written) = &written.kubeadm {
-        return kubeadm::resolve(context, written, machines).map(|kubeadm| Distribution::Kubeadm(Box::new(kubeadm)));
-    }
-    written.k3s.as_ref().and_then(|written| k3s::resolve(context, written, machines)).map(|k3s| Distribution::K3s(Box::new(k3s)))
+/// Checks the cluster's settings against both topologies.
+pub fn compare(context: &mut Context<'_>, distribution: &impl Rules, resolved: &Resolved<'_>) {
+    changes::check_supported(context, distribution, resolved);
+    ports::check(context, distribution, resolved);
+    distribution.check(context, resolved);
 }
 
 const ETCD: &str = "/spec/cluster/etcd";
 
-fn etcd(context: &mut Context<'_>, written: Option<&spec::Etcd>, machines: &Machines) -> Option<EtcdSettings> {
+/// The settings under `cluster.etcd`.
+pub fn etcd(context: &mut Context<'_>, machines: &Machines) -> Option<EtcdSettings> {
     let default = spec::Etcd::default();
-    let written = written.unwrap_or(&default);
+    let written = context.document.migration.spec.cluster.etcd.as_ref().unwrap_or(&default);
     let place = context.key(ETCD);
     let data_dir = context.parse(&format!("{ETCD}/dataDir"), &written.data_dir.0, AbsolutePath::parse);
     let binary_directory = context.parse(&format!("{ETCD}/binaryDirectory"), &written.binary_directory.0, AbsolutePath::parse);
@@ -128,7 +72,7 @@ fn etcd(context: &mut Context<'_>, written: Option<&spec::Etcd>, machines: &Mach
     let user = context.parse(&format!("{ETCD}/user"), &written.user.0, UserName::parse);
     let tls = tls(context, written.tls.as_ref(), &place);
     let flags = etcd_flags::resolve(context, &written.flags);
-    let process = static_pods::resolve(context, written.runs.as_ref());
+    let process = etcd_pods::resolve(context, written.runs.as_ref());
     let mut member_names = IndexMap::new();
     for (machine, name) in &written.member_names {
         let pointer = format!("{ETCD}/memberNames/{}", machine.0);
@@ -161,7 +105,7 @@ fn tls(context: &mut Context<'_>, written: Option<&spec::Tls>, etcd: &Place) -> 
         Some(spec::Tls::Files(files)) => files,
         Some(spec::Tls::None(spec::NoTls::None)) => return Some(EtcdTls::None),
         // No command of such a plan talks to etcd.
-        None if super::kubeadm_workers::written(context).is_some() => return Some(EtcdTls::None),
+        None if context.profile.etcd_is_unused => return Some(EtcdTls::None),
         None => {
             let diagnostic = Diagnostic::at(Code::M301, etcd, "expected `tls` in `cluster.etcd`, found none")
                 .why("anyone who can reach the client port can read and write all data of the cluster, including Secrets.")
@@ -191,7 +135,7 @@ const TLS_EXAMPLE: &str = "tls:
   clientKey: /etc/etcd/pki/client.key";
 
 /// A reference to a secret, as its types.
-pub(super) fn secret(context: &mut Context<'_>, pointer: &str, written: &spec::Secret) -> Option<SecretReference> {
+pub fn secret(context: &mut Context<'_>, pointer: &str, written: &spec::Secret) -> Option<SecretReference> {
     match (&written.file, &written.env) {
         (Some(file), _) => context.parse(&format!("{pointer}/file"), &file.0, AbsolutePath::parse).map(SecretReference::File),
         (None, Some(env)) => context.parse(&format!("{pointer}/env"), &env.0, EnvironmentName::parse).map(SecretReference::Environment),
@@ -200,7 +144,7 @@ pub(super) fn secret(context: &mut Context<'_>, pointer: &str, written: &spec::S
 }
 
 /// Members must have different names, defaults included; a name for no member is a slip.
-fn check_member_names(context: &mut Context<'_>, etcd: &EtcdSettings, source: &Roles, target: &Roles) {
+pub fn check_member_names(context: &mut Context<'_>, etcd: &EtcdSettings, source: &Roles, target: &Roles) {
     let members: IndexMap<&MachineName, &Place> = source.etcd.iter().chain(&target.etcd).map(|role| (&role.value, &role.place)).collect();
     for machine in etcd.member_names.keys().filter(|machine| !members.contains_key(*machine)) {
         let place = context.key(&format!("{ETCD}/memberNames/{machine}"));

@@ -2,6 +2,7 @@
 //!
 //! Does not know any part.
 
+use super::rules::Profile;
 use crate::diag::render::is_hidden;
 use crate::diag::{Code, Diagnostic, Findings, Severity, suggest};
 use crate::model::{Machine, MachineName, NameError};
@@ -10,7 +11,7 @@ use crate::spec::Document;
 
 use indexmap::IndexMap;
 
-pub(super) type Machines = IndexMap<MachineName, Machine>;
+pub type Machines = IndexMap<MachineName, Machine>;
 
 /// How many names of machines are looked at for suggestions, in one spec: each suggestion looks at every machine. Ten thousand slips in one
 /// file have one cause, and need no suggestion each.
@@ -20,23 +21,24 @@ const MOST_LOOKED_AT: usize = 20_000;
 /// said of them would fill a disk.
 const MOST_FOUND: usize = 20_000;
 
-pub(super) struct Context<'a> {
+pub struct Context<'a> {
     pub document: &'a Document,
+    pub profile: Profile,
     findings: Findings,
     has_errors: bool,
     looked_at: usize,
 }
 
 impl<'a> Context<'a> {
-    pub(super) fn new(document: &'a Document) -> Self {
-        Self { document, findings: document.concealed(), has_errors: false, looked_at: 0 }
+    pub fn new(document: &'a Document) -> Self {
+        Self { document, profile: Profile::default(), findings: document.concealed(), has_errors: false, looked_at: 0 }
     }
 
-    pub(super) fn into_findings(self) -> Findings {
+    pub fn into_findings(self) -> Findings {
         self.findings
     }
 
-    pub(super) fn find(&mut self, diagnostic: Diagnostic) {
+    pub fn find(&mut self, diagnostic: Diagnostic) {
         let is_first_error = diagnostic.severity() == Severity::Error && !self.has_errors;
         // However many warnings came before it, no error is overheard.
         if self.findings.len() < MOST_FOUND || is_first_error {
@@ -45,21 +47,21 @@ impl<'a> Context<'a> {
         }
     }
 
-    pub(super) fn place(&self, pointer: &str) -> Place {
+    pub fn place(&self, pointer: &str) -> Place {
         self.document.place(pointer)
     }
 
-    pub(super) fn key(&self, pointer: &str) -> Place {
+    pub fn key(&self, pointer: &str) -> Place {
         self.document.key_place(pointer)
     }
 
     /// A word as its type. The schema has seen its form already, except what a pattern cannot say.
-    pub(super) fn parse<T>(&mut self, pointer: &str, text: &str, parse: impl Fn(&str) -> Result<T, NameError>) -> Option<T> {
+    pub fn parse<T>(&mut self, pointer: &str, text: &str, parse: impl Fn(&str) -> Result<T, NameError>) -> Option<T> {
         self.parse_as(Code::S205, pointer, text, parse)
     }
 
     /// The same for an address.
-    pub(super) fn parse_address<T>(&mut self, pointer: &str, text: &str, parse: impl Fn(&str) -> Result<T, NameError>) -> Option<T> {
+    pub fn parse_address<T>(&mut self, pointer: &str, text: &str, parse: impl Fn(&str) -> Result<T, NameError>) -> Option<T> {
         self.parse_as(Code::M107, pointer, text, parse)
     }
 
@@ -74,13 +76,13 @@ impl<'a> Context<'a> {
     }
 
     /// A declared machine, or a finding with the nearest name.
-    pub(super) fn machine(&mut self, pointer: &str, name: &str, machines: &Machines) -> Option<Located<MachineName>> {
+    pub fn machine(&mut self, pointer: &str, name: &str, machines: &Machines) -> Option<Located<MachineName>> {
         let place = self.place(pointer);
         self.machine_at(place, name, machines)
     }
 
     /// The same for a name that stands at a place of its own, such as a key.
-    pub(super) fn machine_at(&mut self, place: Place, name: &str, machines: &Machines) -> Option<Located<MachineName>> {
+    pub fn machine_at(&mut self, place: Place, name: &str, machines: &Machines) -> Option<Located<MachineName>> {
         if let Ok(parsed) = MachineName::parse(name)
             && machines.contains_key(&parsed)
         {
@@ -110,12 +112,12 @@ impl<'a> Context<'a> {
     }
 
     /// Free text of one line.
-    pub(super) fn line(&mut self, pointer: &str, text: &str) -> String {
+    pub fn line(&mut self, pointer: &str, text: &str) -> String {
         self.free_text(pointer, text, |_| false)
     }
 
     /// A script: line ends and tabs belong to it.
-    pub(super) fn script(&mut self, pointer: &str, text: &str) -> String {
+    pub fn script(&mut self, pointer: &str, text: &str) -> String {
         self.free_text(pointer, text, |character| matches!(character, '\n' | '\t'))
     }
 
@@ -132,7 +134,7 @@ impl<'a> Context<'a> {
 }
 
 /// One part of a JSON pointer.
-pub(super) fn escape(key: &str) -> String {
+pub fn escape(key: &str) -> String {
     key.replace('~', "~0").replace('/', "~1")
 }
 

@@ -11,10 +11,7 @@ use crate::spec::v1alpha1 as spec;
 
 const FLAGS: &str = "/spec/cluster/etcd/flags";
 
-pub(super) fn resolve(
-    context: &mut Context<'_>,
-    written: &IndexMap<spec::word::FlagName, spec::FlagValue>,
-) -> IndexMap<FlagName, FlagValue> {
+pub fn resolve(context: &mut Context<'_>, written: &IndexMap<spec::word::FlagName, spec::FlagValue>) -> IndexMap<FlagName, FlagValue> {
     let mut flags = IndexMap::new();
     for (name, value) in written {
         let pointer = format!("{FLAGS}/{}", name.0);
@@ -37,7 +34,7 @@ pub fn is_free_etcd_flag(flag: &str) -> bool {
 }
 
 /// What to do instead of setting a flag that is not free.
-pub(super) fn instead(flag: &str) -> Option<&'static str> {
+pub fn instead(flag: &str) -> Option<&'static str> {
     let advice = match flag {
         "name" => "set `cluster.etcd.memberNames`",
         "data-dir" => "set `cluster.etcd.dataDir`",

@@ -4,34 +4,27 @@
 
 use std::net::SocketAddr;
 
-use super::context::{Context, Machines};
-use super::topology::Roles;
+use super::context::Context;
+use super::rules::{Resolved, Rules};
 use crate::diag::{Code, Diagnostic};
-use crate::model::{Cluster, Distribution, JoinAddress, K3s, Machine, MachineName, MachineState, SecretReference, Systemd};
+use crate::model::{Cluster, JoinAddress, Machine, MachineName, MachineState};
 use crate::source::{Located, Place};
 
-pub(super) fn check(context: &mut Context<'_>, cluster: &Cluster, machines: &Machines, [source, target]: [&Roles; 2]) {
-    for machine in machines.values().filter(|machine| machine.state == MachineState::Failed) {
-        if target.has(&machine.name) {
-            // One that is not reinstalled has been asked about already.
-            if machine.is_installed_anew() && source.has(&machine.name) {
-                refuse_rebuilt(context, machine);
-            }
-        } else if let (Distribution::Systemd(systemd), true) = (&cluster.distribution, is_among(&source.control_plane, machine)) {
-            refuse_only_writer(context, systemd, machine);
+pub fn check(context: &mut Context<'_>, distribution: &impl Rules, resolved: &Resolved<'_>) {
+    let Resolved { cluster, machines, source, target, .. } = *resolved;
+    // `changes::check` reports a failed machine that stays without a reinstallation.
+    for machine in machines.values().filter(|machine| machine.state == MachineState::Failed && machine.is_installed_anew()) {
+        if source.has(&machine.name) && target.has(&machine.name) {
+            refuse_rebuilt(context, machine);
         }
     }
-    // The only control plane that writes has been asked about.
-    if !cluster.distribution.facts().one_api_server_writes {
-        check_somebody_serves(context, cluster, machines, source);
+    // A distribution with a single API server reports its failure itself.
+    if !cluster.architecture.has_single_api_server() {
+        check_api_is_available(context, distribution, resolved);
     }
 }
 
-fn is_among(roles: &[Located<MachineName>], machine: &Machine) -> bool {
-    roles.iter().any(|role| role.value == machine.name)
-}
-
-fn unsupported(context: &Context<'_>, machine: &Machine, label: String) -> Diagnostic {
+pub fn unsupported(context: &Context<'_>, machine: &Machine, label: String) -> Diagnostic {
     Diagnostic::at(Code::M213, &context.place(&format!("/spec/machines/{}/state", machine.name)), label)
 }
 
@@ -41,64 +34,43 @@ fn refuse_rebuilt(context: &mut Context<'_>, machine: &Machine) {
     context.find(unsupported(context, machine, label).help(help));
 }
 
-/// The hand-over could start with a machine that is off as well as with one that is stopped. But programs, flags and the list of nodes come from
-/// the control plane that runs, and no controller has looked after the nodes since it failed.
-fn refuse_only_writer(context: &mut Context<'_>, systemd: &Systemd, machine: &Machine) {
-    let label = format!("expected the only control plane to be running, found that `{}` has failed", machine.name);
-    let why = "the plan copies programs and flags from the running control plane, and checks every node with its API server. Without it nothing \
-               can be compared before it is changed.";
-    let port = systemd.api_server_port;
-    let units = [&systemd.controller_manager, &systemd.scheduler].map(|component| component.unit.as_str()).join(" ");
-    let commands = format!(
-        "systemctl start {}\ncurl --fail http://127.0.0.1:{port}/healthz\nsystemctl start {units}    # when every node uses the new address",
-        systemd.api_server.unit
-    );
-    let diagnostic = unsupported(context, machine, label).why(why).help_copy(
-        "power it off permanently; install its programs and units on another machine, with `--etcd-servers` for the members that run; start them \
-         there in this order, and list that machine in `source`",
-        commands,
-    );
-    context.find(diagnostic);
-}
-
 /// Every step asks an API server, and whoever joins is sent to one.
-pub(super) fn check_somebody_serves(context: &mut Context<'_>, cluster: &Cluster, machines: &Machines, source: &Roles) {
+pub fn check_api_is_available(context: &mut Context<'_>, distribution: &impl Rules, resolved: &Resolved<'_>) {
+    let Resolved { cluster, machines, source, .. } = *resolved;
     let has_failed = |name: &MachineName| machines.get(name).is_some_and(|machine| machine.state == MachineState::Failed);
     let all_failed = |roles: &[Located<MachineName>]| !roles.is_empty() && roles.iter().all(|role| has_failed(&role.value));
     if all_failed(&source.control_plane) {
-        return refuse_without_server(context, cluster, machines, source);
+        return refuse_without_server(context, distribution, resolved);
     }
     let Some(join) = source.join_address() else { return };
-    match (&join.value, &cluster.distribution) {
-        (JoinAddress::VirtualIp, _) if all_failed(&source.virtual_ip) => refuse_without_holder(context, &join.place),
-        // k3s's agents know every server, and go on with the others.
-        (JoinAddress::Machine(server), Distribution::Kubeadm(_)) if has_failed(server) => {
+    match &join.value {
+        JoinAddress::VirtualIp if all_failed(&source.virtual_ip) => refuse_without_holder(context, &join.place),
+        // With other installers, each node has the addresses of all servers and uses the remaining ones.
+        JoinAddress::Machine(server) if cluster.architecture.control_planes_use_endpoint() && has_failed(server) => {
             refuse_silent_address(context, cluster, join, server)
         }
-        (
-            JoinAddress::Machine(_)
-            | JoinAddress::VirtualIp
-            | JoinAddress::OwnProxy
-            | JoinAddress::LoadBalancer
-            | JoinAddress::FormerEndpoint,
-            _,
-        ) => {}
+        JoinAddress::Machine(_)
+        | JoinAddress::VirtualIp
+        | JoinAddress::OwnProxy
+        | JoinAddress::LoadBalancer
+        | JoinAddress::FormerEndpoint => {}
     }
 }
 
-fn refuse_without_server(context: &mut Context<'_>, cluster: &Cluster, machines: &Machines, source: &Roles) {
+fn refuse_without_server(context: &mut Context<'_>, distribution: &impl Rules, resolved: &Resolved<'_>) {
+    let Resolved { cluster, machines, source, .. } = *resolved;
     let label = "expected at least one control plane that is running, found that all of them have failed";
     let diagnostic = Diagnostic::at(Code::M121, &context.key("/spec/source/controlPlane"), label)
         .why("every step asks an API server, and new control planes get their certificates and their token from one that runs.");
     let members = source.etcd.iter().filter_map(|role| machines.get(&role.value));
     let running: Vec<&Machine> = members.filter(|machine| machine.state != MachineState::Failed).collect();
-    let diagnostic = match &cluster.distribution {
+    let diagnostic = match distribution.first_server_command(cluster, &running) {
         _ if running.is_empty() => diagnostic.help("every etcd member has failed as well: restore etcd from a snapshot first"),
-        Distribution::K3s(k3s) => diagnostic.help_copy(
+        Some(command) => diagnostic.help_copy(
             "etcd still has the cluster: start one server by hand on another machine, with the other settings of the failed servers",
-            server_over(cluster, k3s, &running),
+            command,
         ),
-        Distribution::Kubeadm(_) | Distribution::Kubean(_) | Distribution::Systemd(_) => diagnostic.help_copy(
+        None => diagnostic.help_copy(
             "etcd still has the cluster: restore /etc/kubernetes/pki from a backup on another machine, give that machine the virtual IP, and start \
              a control plane there with the cluster's own configuration",
             PHASES,
@@ -111,22 +83,6 @@ const PHASES: &str = "kubeadm init phase certs all --config cluster-configuratio
 kubeadm init phase kubeconfig all --config cluster-configuration.yaml
 kubeadm init phase control-plane all --config cluster-configuration.yaml
 kubeadm init phase kubelet-start --config cluster-configuration.yaml";
-
-/// A server of k3s over the members that run.
-fn server_over(cluster: &Cluster, k3s: &K3s, running: &[&Machine]) -> String {
-    let etcd = &cluster.etcd;
-    let url = |machine: &&Machine| format!("{}://{}", etcd.scheme(), SocketAddr::new(machine.address, etcd.client_port.get()));
-    let endpoints = running.iter().map(url).collect::<Vec<_>>().join(",");
-    let token = match &k3s.token {
-        SecretReference::File(path) => format!("--token-file={path}"),
-        SecretReference::Environment(name) => format!("--token=\"${name}\""),
-    };
-    let files = etcd.tls.files_of("MACHINE").map_or(String::new(), |files| {
-        let (ca, certificate, key) = (files.ca, files.client_certificate, files.client_key);
-        format!(" --datastore-cafile={ca} --datastore-certfile={certificate} --datastore-keyfile={key}")
-    });
-    format!("k3s server --datastore-endpoint={endpoints}{files} {token}")
-}
 
 fn refuse_without_holder(context: &mut Context<'_>, place: &Place) {
     let label = "expected a candidate for the virtual IP that is running, found that all of them have failed";

@@ -10,7 +10,7 @@ use crate::model::{Expression, Hook, HookAnchor, HookCommand, HookId, HookMoment
 use crate::source::{Located, Place};
 use crate::spec::v1alpha1 as spec;
 
-pub(super) fn resolve(context: &mut Context<'_>, machines: &Machines) -> Vec<Hook> {
+pub fn resolve(context: &mut Context<'_>, machines: &Machines) -> Vec<Hook> {
     let document = context.document;
     let mut hooks = Vec::new();
     let mut seen: IndexMap<&str, Place> = IndexMap::new();
@@ -98,7 +98,7 @@ fn expression(context: &mut Context<'_>, pointer: &str, written: &str) -> Option
 }
 
 /// Also for whoever else may give a command of the team's own.
-pub(super) fn command(context: &mut Context<'_>, pointer: &str, written: &spec::Command) -> HookCommand {
+pub fn command(context: &mut Context<'_>, pointer: &str, written: &spec::Command) -> HookCommand {
     HookCommand {
         shell: context.script(&format!("{pointer}/shell"), &written.shell),
         expect: written.expect.as_ref().and_then(|expect| expression(context, &format!("{pointer}/expect"), expect)),

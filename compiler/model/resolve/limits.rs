@@ -17,7 +17,7 @@ const LIMITS: &[Code] = &[
 ];
 
 /// All that was found, or the first limit alone, once.
-pub(super) fn first_alone(findings: Findings) -> Findings {
+pub fn first_alone(findings: Findings) -> Findings {
     let is_found = |limit: &&Code| findings.iter().any(|finding| finding.code == **limit);
     let Some(limit) = LIMITS.iter().find(is_found) else { return findings };
     let mut is_said = false;

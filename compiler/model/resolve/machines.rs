@@ -13,10 +13,8 @@ use crate::spec::v1alpha1 as spec;
 
 /// What steps have for names of their own, and what `on` calls the workstation.
 const TAKEN: &[&str] = &["workstation", "virtual-ip", "hand-over", "etcd", "inventory", "order"];
-/// The same, only where objects of the cluster name its machines.
-const TAKEN_BY_KUBEADM: &[&str] = &["cluster", "network", "service-proxies"];
 
-pub(super) fn resolve(context: &mut Context<'_>) -> Machines {
+pub fn resolve(context: &mut Context<'_>) -> Machines {
     let document = context.document;
     let mut machines = Machines::new();
     for (name, written) in &document.migration.spec.machines {
@@ -70,10 +68,9 @@ fn machine(context: &mut Context<'_>, name: &str, written: &spec::Machine) -> Op
 
 /// Further steps of a machine are called `NAME.something`.
 fn check_dots(context: &mut Context<'_>, machines: &Machines) {
-    let is_kubeadm = context.document.migration.spec.cluster.distribution.kubeadm.is_some();
     for machine in machines.values() {
         let Some((beginning, _)) = machine.name.as_str().rsplit_once('.') else { continue };
-        let (expected, help) = if !is_kubeadm {
+        let (expected, help) = if !context.profile.allows_dots_in_names {
             ("a name without dots".to_owned(), "use the short name, which must be the node's name; dots are supported with `kubeadm` only")
         } else if MachineName::parse(beginning).is_ok_and(|other| machines.contains_key(&other)) {
             (format!("a name that does not look like a step of `{beginning}`"), "give the machine that joins another name")
@@ -86,9 +83,7 @@ fn check_dots(context: &mut Context<'_>, machines: &Machines) {
 
 /// A step is named after the machine that it acts on.
 fn refuse_taken(context: &mut Context<'_>, pointer: &str, name: &str) {
-    let is_kubeadm = context.document.migration.spec.cluster.distribution.kubeadm.is_some();
-    let further = if is_kubeadm { TAKEN_BY_KUBEADM } else { &[] };
-    let taken = [TAKEN, further].concat();
+    let taken = [TAKEN, context.profile.reserved_names].concat();
     if !taken.contains(&name) {
         return;
     }
@@ -100,28 +95,27 @@ fn refuse_taken(context: &mut Context<'_>, pointer: &str, name: &str) {
 
 /// What is not written is what the kubelet runs at most, where the spec says that elsewhere.
 fn capacity(context: &mut Context<'_>, pointer: &str, pods: spec::Pods) -> u32 {
-    let Some(kubean) = &context.document.migration.spec.cluster.distribution.kubean else { return pods.capacity };
+    let Some((most, limit)) = context.profile.max_pods else { return pods.capacity };
     let pointer = format!("{pointer}/pods/capacity");
     if !context.document.has(&pointer) {
-        return kubean.kubelet_max_pods;
+        return most;
     }
-    if pods.capacity > kubean.kubelet_max_pods {
-        let limit = "/spec/cluster/distribution/kubean/kubeletMaxPods";
-        let label = format!("expected at most {}, found {}", kubean.kubelet_max_pods, pods.capacity);
+    if pods.capacity > most {
+        let label = format!("expected at most {most}, found {}", pods.capacity);
         let diagnostic = Diagnostic::at(Code::M614, &context.place(&pointer), label)
-            .related(context.key(limit).span, format!("`kubeletMaxPods` is {}", kubean.kubelet_max_pods))
+            .related(context.key(limit).span, format!("`kubeletMaxPods` is {most}"))
             .why("the kubelet also counts the pods of DaemonSets: above its limit no pod starts, and drained pods stay pending.");
         context.find(diagnostic.help("remove `capacity`, or set `kubeletMaxPods` to the value that the kubelets use"));
     }
     pods.capacity
 }
 
-pub(super) fn parse_address(text: &str) -> Result<IpAddr, NameError> {
+pub fn parse_address(text: &str) -> Result<IpAddr, NameError> {
     text.parse().map_err(|_| NameError("expected an IPv4 or IPv6 address, such as 10.20.0.11".into()))
 }
 
 /// Refuses addresses that no other machine can use to reach this one.
-pub(super) fn check_usable(context: &mut Context<'_>, place: &Place, address: IpAddr) {
+pub fn check_usable(context: &mut Context<'_>, place: &Place, address: IpAddr) {
     let (link_local, broadcast, mapped) = match address {
         IpAddr::V4(four) => (four.is_link_local(), four.is_broadcast(), false),
         IpAddr::V6(six) => (six.is_unicast_link_local(), false, six.to_ipv4_mapped().is_some()),

@@ -6,52 +6,31 @@
 mod access;
 mod balancer;
 mod changes;
-mod cluster;
-mod context;
-mod embedded;
-mod etcd_flags;
-mod failed;
+pub mod cluster;
+pub mod context;
+pub mod endpoint_pods;
+pub mod etcd_flags;
+pub mod etcd_paths;
+pub mod etcd_pods;
+pub mod failed;
 mod hooks;
-mod k3s;
-mod k3s_addresses;
-mod k3s_config;
-pub mod k3s_keys;
-mod k3s_version;
-mod kubeadm;
-mod kubeadm_arguments;
-mod kubeadm_endpoint;
-mod kubeadm_front;
-mod kubeadm_join;
-mod kubeadm_stacked;
-mod kubeadm_workers;
-mod kubean;
-mod kubean_checks;
-mod kubean_machines;
-mod kubean_playbooks;
-mod kubean_variables;
-mod kubean_versions;
 mod limits;
-mod machines;
+pub mod machines;
 mod node_metadata;
-mod node_ports;
-mod ocboot;
-mod ocboot_checks;
-mod operating_systems;
-mod paths;
+pub mod operating_systems;
 mod policy;
-mod ports;
+pub mod ports;
+pub mod rules;
 mod schedule;
-mod static_pod;
-mod static_pods;
+pub mod stacked_etcd;
 mod storage;
-mod systemd;
-mod systemd_units;
-mod topology;
-mod virtual_ip;
+pub mod topology;
+pub mod virtual_ip;
 
 pub use etcd_flags::is_free_etcd_flag;
 
 use context::Context;
+use rules::{Resolved, Rules};
 
 use crate::diag::{Code, Findings};
 use crate::model::{Migration, MigrationName};
@@ -59,13 +38,14 @@ use crate::spec::Document;
 
 /// Resolves a document. On success the findings are warnings; otherwise at least one of them is an error. What follows from a limit of replank is
 /// not said beside it.
-pub fn resolve(document: &Document) -> Result<(Migration, Findings), Findings> {
+pub fn resolve<D: Rules>(document: &Document, section: &D::Written) -> Result<(Migration, D, Findings), Findings> {
     let mut context = Context::new(document);
-    let migration = resolve_parts(&mut context);
+    context.profile = D::profile(&context, section);
+    let migration = resolve_parts(&mut context, section);
     let mut findings = without_consequences(limits::first_alone(context.into_findings()));
     findings.sort_by_place();
     match migration {
-        Some(migration) if !findings.has_errors() => Ok((migration, findings)),
+        Some((migration, distribution)) if !findings.has_errors() => Ok((migration, distribution, findings)),
         Some(_) | None => Err(findings),
     }
 }
@@ -83,7 +63,7 @@ fn without_consequences(findings: Findings) -> Findings {
 }
 
 /// Every part is resolved before any is missed, so that one run reports them all.
-fn resolve_parts(context: &mut Context<'_>) -> Option<Migration> {
+fn resolve_parts<D: Rules>(context: &mut Context<'_>, section: &D::Written) -> Option<(Migration, D)> {
     let written = &context.document.migration;
     let name = context.parse("/metadata/name", &written.metadata.name.0, MigrationName::parse);
     let title = match &written.metadata.title {
@@ -95,12 +75,16 @@ fn resolve_parts(context: &mut Context<'_>) -> Option<Migration> {
     let target = topology::resolve(context, topology::End::Target, &machines);
     let temporary = changes::resolve(context, &machines);
     operating_systems::assign(context, &mut machines, [&source, &target], &temporary);
-    let cluster = cluster::resolve(context, &machines);
+    let cluster = cluster::resolve::<D>(context, section, &machines);
     topology::compare(context, &source, &target, &temporary, &machines);
     operating_systems::check(context, &machines, [&source, &target]);
     changes::check(context, &machines, [&source, &target], &temporary);
-    if let Some(cluster) = &cluster {
-        cluster::compare(context, cluster, &machines, [&source, &target], &temporary);
+    if let Some((cluster, distribution)) = &cluster {
+        cluster::compare(
+            context,
+            distribution,
+            &Resolved { cluster, machines: &machines, source: &source, target: &target, temporary: &temporary },
+        );
     }
     let policy = policy::resolve(context, cluster.as_ref());
     let acceptances = policy::acceptances(context);
@@ -113,12 +97,12 @@ fn resolve_parts(context: &mut Context<'_>) -> Option<Migration> {
     // A map has no order; what is listed later must not depend on how the spec was sorted.
     machines.sort_unstable_keys();
     let unsettled = written.spec.unsettled;
-    let cluster = cluster?;
+    let (cluster, distribution) = cluster?;
     let spec_version = match written.api_version {
         crate::spec::v1alpha1::ApiVersion::V1 => super::SpecVersion::V1,
         crate::spec::v1alpha1::ApiVersion::V1alpha1 => super::SpecVersion::V1alpha1,
     };
-    Some(Migration {
+    let migration = Migration {
         spec_version,
         name: name?,
         title,
@@ -135,5 +119,6 @@ fn resolve_parts(context: &mut Context<'_>) -> Option<Migration> {
         hooks,
         schedule,
         access: access::resolve(context),
-    })
+    };
+    Some((migration, distribution))
 }

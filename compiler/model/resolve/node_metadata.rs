@@ -4,7 +4,7 @@ use super::context::{Context, escape};
 use crate::model::{NameError, NodeMetadata};
 use crate::spec::v1alpha1 as spec;
 
-pub(super) fn resolve(context: &mut Context<'_>, pointer: &str, written: &spec::Node) -> NodeMetadata {
+pub fn resolve(context: &mut Context<'_>, pointer: &str, written: &spec::Node) -> NodeMetadata {
     let mut found = NodeMetadata { taints: written.taints.iter().map(|taint| taint.0.clone()).collect(), ..NodeMetadata::default() };
     for (key, value) in &written.labels {
         let value = context.parse(&format!("{pointer}/labels/{}", escape(&key.0)), &value.to_string(), label_value);

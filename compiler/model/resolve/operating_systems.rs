@@ -12,7 +12,7 @@ use crate::source::{Place, Span};
 use crate::spec::v1alpha1 as spec;
 
 /// A machine keeps the system of an end only where it has a role at that end. Temporary machines are installed as the target's are.
-pub(super) fn assign(context: &mut Context<'_>, machines: &mut Machines, ends: [&Roles; 2], temporary: &Temporary) {
+pub fn assign(context: &mut Context<'_>, machines: &mut Machines, ends: [&Roles; 2], temporary: &Temporary) {
     let document = context.document;
     let [source, target] = ends;
     let written = &document.migration.spec;
@@ -54,7 +54,7 @@ fn own(context: &mut Context<'_>, machine: &str, written: Option<&spec::MachineO
 }
 
 /// A machine that stays is rebuilt where its systems differ, which one that is not known cannot do.
-pub(super) fn check(context: &mut Context<'_>, machines: &Machines, ends: [&Roles; 2]) {
+pub fn check(context: &mut Context<'_>, machines: &Machines, ends: [&Roles; 2]) {
     let mut reported: BTreeSet<Span> = BTreeSet::new();
     for machine in machines.values().filter(|machine| ends.iter().all(|roles| roles.has(&machine.name))) {
         let (os, known, missing) = match (&machine.os.source, &machine.os.target) {
@@ -81,7 +81,7 @@ pub(super) fn check(context: &mut Context<'_>, machines: &Machines, ends: [&Role
 }
 
 /// Where the operating system of a machine at one end is written, or would be.
-pub(super) fn place(context: &Context<'_>, machine: &MachineName, end: End) -> Place {
+pub fn place(context: &Context<'_>, machine: &MachineName, end: End) -> Place {
     let own = format!("/spec/machines/{machine}/os");
     let candidates = [format!("{own}/{}", end.word()), own, format!("/spec/{}/os", end.word())];
     let written = candidates.iter().find(|pointer| context.document.has(pointer));

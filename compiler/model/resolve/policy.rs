@@ -3,12 +3,13 @@
 //! Does not know whether a risk's name exists; the verifier does.
 
 use super::context::Context;
+use super::rules::Rules;
 use crate::diag::{Code, Diagnostic};
-use crate::model::{Acceptance, AcceptanceScope, Cluster, Distribution, EtcdApi, EtcdDeployment, EtcdJoin, Order, Policy};
+use crate::model::{Acceptance, AcceptanceScope, Cluster, EtcdApi, EtcdJoin, Order, Policy};
 use crate::source::{Located, Place};
 use crate::spec::v1alpha1 as spec;
 
-pub(super) fn resolve(context: &mut Context<'_>, cluster: Option<&Cluster>) -> Policy {
+pub fn resolve(context: &mut Context<'_>, cluster: Option<&(Cluster, impl Rules)>) -> Policy {
     let written = context.document.migration.spec.policy.clone().unwrap_or_default();
     let order = match written.order {
         spec::Order::AddThenRemove => Order::AddThenRemove,
@@ -26,10 +27,10 @@ pub(super) fn resolve(context: &mut Context<'_>, cluster: Option<&Cluster>) -> P
 }
 
 /// Where the installer decides, its way; a policy that asks for the other is refused.
-fn etcd_join(context: &mut Context<'_>, written: EtcdJoin, cluster: Option<&Cluster>) -> Located<EtcdJoin> {
+fn etcd_join(context: &mut Context<'_>, written: EtcdJoin, cluster: Option<&(Cluster, impl Rules)>) -> Located<EtcdJoin> {
     let pointer = "/spec/policy/etcd/join";
     let at = place(context, pointer);
-    if cluster.is_some_and(|cluster| cluster.etcd.api == EtcdApi::V2) {
+    if cluster.is_some_and(|(cluster, _)| cluster.etcd.api == EtcdApi::V2) {
         if context.document.has(pointer) && written == EtcdJoin::Learner {
             let diagnostic = Diagnostic::at(Code::M612, &at, "expected `voter`, because etcd's v2 API has no learners; found `learner`")
                 .why("only the v3 API has learners, from etcd v3.4 on.");
@@ -37,16 +38,11 @@ fn etcd_join(context: &mut Context<'_>, written: EtcdJoin, cluster: Option<&Clus
         }
         return Located::new(EtcdJoin::Voter, at);
     }
-    let of_kubeadm = "kubeadm adds each member as a learner from Kubernetes v1.29 on, and as a voter before.";
-    let (is_learner, why) = match cluster.map(|cluster| &cluster.distribution) {
-        Some(Distribution::Kubean(kubean)) => match kubean.etcd_deployment {
-            EtcdDeployment::Host => (kubean.joins_as_learner(), "every kubespray release adds each member as a voter."),
-            EtcdDeployment::Kubeadm => (kubean.joins_as_learner(), of_kubeadm),
-        },
-        Some(Distribution::Kubeadm(kubeadm)) if kubeadm.moves_members() => (kubeadm.joins_as_learner(), of_kubeadm),
-        Some(Distribution::Kubeadm(_) | Distribution::K3s(_) | Distribution::Systemd(_)) | None => return Located::new(written, at),
+    let Some((join, why)) = cluster.and_then(|(_, distribution)| distribution.etcd_join()) else { return Located::new(written, at) };
+    let word = match join {
+        EtcdJoin::Learner => "learner",
+        EtcdJoin::Voter => "voter",
     };
-    let (join, word) = if is_learner { (EtcdJoin::Learner, "learner") } else { (EtcdJoin::Voter, "voter") };
     if join != written && context.document.has(pointer) {
         let diagnostic =
             Diagnostic::at(Code::M612, &at, format!("expected `{word}`, which this installer uses; found the other value")).why(why);
@@ -64,7 +60,7 @@ fn place(context: &Context<'_>, pointer: &str) -> Place {
     context.key(holder)
 }
 
-pub(super) fn acceptances(context: &mut Context<'_>) -> Vec<Acceptance> {
+pub fn acceptances(context: &mut Context<'_>) -> Vec<Acceptance> {
     let document = context.document;
     let mut acceptances = Vec::new();
     for (index, written) in document.migration.spec.accept.iter().enumerate() {
@@ -89,7 +85,7 @@ fn reason(context: &mut Context<'_>, pointer: &str, text: &str) -> String {
     context.line(pointer, text)
 }
 
-pub(super) fn accepted_findings(context: &mut Context<'_>) -> std::collections::BTreeMap<String, String> {
+pub fn accepted_findings(context: &mut Context<'_>) -> std::collections::BTreeMap<String, String> {
     let written = context.document.migration.spec.accept_findings.iter().enumerate();
     written
         .map(|(index, each)| (each.name.0.clone(), reason(context, &format!("/spec/acceptFindings/{index}/reason"), &each.reason.0)))

@@ -1,25 +1,22 @@
 //! Which services want the same port of one machine, at either end of the migration.
 //!
-//! Knows the ports that k3s and kubespray take without being asked. Does not know NodePorts; `k3s` warns about those.
+//! Each distribution adds the ports of its own services.
 
 use std::collections::BTreeMap;
 
 use indexmap::IndexSet;
 
-use super::context::{Context, Machines};
-use super::topology::Roles;
+use super::context::Context;
+use super::rules::{Resolved, Rules};
 use crate::diag::{Code, Diagnostic};
-use crate::model::{Cluster, Distribution, EtcdDeployment, EtcdProcess, Machine, MachineName, Port, WorkerAccess};
+use crate::model::{EtcdProcess, Machine, MachineName, Port, WorkerAccess};
 use crate::source::{Located, Place};
 
 const CLIENT: &str = "etcd's client port";
 const PEER: &str = "etcd's peers";
-const METRICS: &str = "etcd's metrics";
+pub const METRICS: &str = "etcd's metrics";
 const API: &str = "the API server";
 const SSH: &str = "ssh";
-
-/// On every node of k3s: the load balancer of an agent or the inner API of a server.
-const K3S_NODE: (u16, &str) = (6444, "k3s's inner API");
 
 /// On every node: the kubelet, its health, kube-proxy.
 const NODE: &[(u16, &str)] =
@@ -28,9 +25,6 @@ const NODE: &[(u16, &str)] =
 /// On servers.
 const SERVER: &[(u16, &str)] = &[(10257, "the controller manager"), (10259, "the scheduler")];
 
-/// On servers of k3s.
-const K3S_SERVER: (u16, &str) = (10258, "the cloud controller manager");
-
 /// On a worker that reaches the API through a proxy of its own.
 const PROXY: &str = "the API proxy";
 
@@ -38,7 +32,8 @@ const PROXY: &str = "the API proxy";
 const BALANCER: &str = "the load balancer";
 
 /// Both ends count together: a machine that takes over a role runs both services for a while.
-pub(super) fn check(context: &mut Context<'_>, cluster: &Cluster, machines: &Machines, source: &Roles, target: &Roles) {
+pub fn check(context: &mut Context<'_>, distribution: &impl Rules, resolved: &Resolved<'_>) {
+    let Resolved { cluster, machines, source, target, .. } = *resolved;
     let servers = names(&source.control_plane, &target.control_plane);
     let agents = names(&source.workers, &target.workers);
     let members = names(&source.etcd, &target.etcd);
@@ -53,17 +48,17 @@ pub(super) fn check(context: &mut Context<'_>, cluster: &Cluster, machines: &Mac
             });
         }
         if servers.contains(&machine.name) {
-            claims.push((cluster.distribution.facts().api_port.get(), API));
+            claims.push((cluster.architecture.api_port.get(), API));
             claims.extend(SERVER);
             claims.extend(
                 cluster.balancer.as_ref().filter(|balancer| !balancer.has_own_machines).map(|balancer| (balancer.port.get(), BALANCER)),
             );
-        } else if agents.contains(&machine.name) && cluster.distribution.facts().worker_access == WorkerAccess::OwnProxy {
-            claims.push((cluster.distribution.facts().api_port.get(), PROXY));
+        } else if agents.contains(&machine.name) && cluster.architecture.worker_access() == WorkerAccess::OwnProxy {
+            claims.push((cluster.architecture.api_port.get(), PROXY));
         }
         if servers.contains(&machine.name) || agents.contains(&machine.name) {
             claims.extend(NODE);
-            claims.extend(own(&cluster.distribution, servers.contains(&machine.name)));
+            claims.extend(distribution.ports(servers.contains(&machine.name)));
         }
         let mut owners: BTreeMap<u16, &'static str> = BTreeMap::new();
         for (port, service) in claims {
@@ -75,18 +70,6 @@ pub(super) fn check(context: &mut Context<'_>, cluster: &Cluster, machines: &Mac
                 report(context, machine, port, [other, service]);
             }
         }
-    }
-}
-
-/// What one distribution takes beyond that.
-fn own(distribution: &Distribution, is_server: bool) -> Vec<(u16, &'static str)> {
-    match (distribution, is_server) {
-        (Distribution::K3s(_), true) => vec![K3S_NODE, K3S_SERVER],
-        (Distribution::K3s(_), false) => vec![K3S_NODE],
-        (Distribution::Kubean(kubean), true) if kubean.etcd_deployment == EtcdDeployment::Kubeadm => {
-            vec![(Port::ETCD_METRICS.get(), METRICS)]
-        }
-        (Distribution::Kubean(_) | Distribution::Kubeadm(_) | Distribution::Systemd(_), _) => Vec::new(),
     }
 }
 
@@ -111,9 +94,7 @@ fn written(context: &Context<'_>, machine: &Machine, service: &str) -> Option<Pl
     let pointer = match service {
         CLIENT => "/spec/cluster/etcd/clientPort".to_owned(),
         PEER => "/spec/cluster/etcd/peerPort".to_owned(),
-        API if context.document.has("/spec/cluster/distribution/k3s") => "/spec/cluster/distribution/k3s/httpsListenPort".to_owned(),
-        API if context.document.has("/spec/cluster/distribution/systemd") => "/spec/cluster/distribution/systemd/apiServerPort".to_owned(),
-        API => "/spec/cluster/distribution/kubeadm/apiServerPort".to_owned(),
+        API => context.profile.api_port_key?.to_owned(),
         BALANCER => "/spec/cluster/loadBalancer/port".to_owned(),
         SSH => format!("/spec/machines/{}/ssh/port", machine.name),
         _ => return None,

@@ -4,7 +4,7 @@ use super::context::{Context, escape};
 use crate::model::{ChangeWindow, Schedule, Seconds};
 use crate::source::Located;
 
-pub(super) fn resolve(context: &mut Context<'_>) -> Schedule {
+pub fn resolve(context: &mut Context<'_>) -> Schedule {
     let Some(written) = &context.document.migration.spec.schedule else { return Schedule::default() };
     let change_window = written.change_window.as_ref().and_then(|window| {
         let begins = window.begins.as_ref().map(|text| context.line("/spec/schedule/changeWindow/begins", &text.0));

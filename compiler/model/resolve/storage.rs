@@ -13,7 +13,7 @@ use crate::spec::v1alpha1 as spec;
 
 const STORAGE: &str = "/spec/storage";
 
-pub(super) fn resolve(context: &mut Context<'_>, machines: &Machines) -> Vec<Application> {
+pub fn resolve(context: &mut Context<'_>, machines: &Machines) -> Vec<Application> {
     let document = context.document;
     let mut applications = Vec::new();
     for (index, written) in document.migration.spec.storage.iter().enumerate() {
@@ -205,7 +205,7 @@ fn twice(context: &mut Context<'_>, place: &Place, first: Option<&Place>, what: 
 }
 
 /// A volume that is bound to a machine is of use there only while the machine is a node.
-pub(super) fn check(context: &mut Context<'_>, applications: &[Application], source: &Topology) {
+pub fn check(context: &mut Context<'_>, applications: &[Application], source: &Topology) {
     let is_node = |machine: &MachineName| source.is_node(machine);
     for volume in applications.iter().flat_map(|application| &application.volumes).filter(|volume| !is_node(&volume.on.value)) {
         let label = format!("expected a machine of `source.controlPlane` or `source.workers`, found `{}`", volume.on.value);

@@ -5,20 +5,20 @@
 use indexmap::{IndexMap, IndexSet};
 
 use super::context::{Context, Machines};
-use super::embedded;
+use super::stacked_etcd;
 use crate::diag::{Code, Diagnostic};
 use crate::model::{JoinAddress, MachineName, Temporary, Topology};
 use crate::source::{Located, Place};
 use crate::spec::v1alpha1 as spec;
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(super) enum End {
+pub enum End {
     Source,
     Target,
 }
 
 impl End {
-    pub(super) fn word(self) -> &'static str {
+    pub fn word(self) -> &'static str {
         match self {
             End::Source => "source",
             End::Target => "target",
@@ -27,7 +27,7 @@ impl End {
 }
 
 /// One end while it is being resolved: what could be understood of it.
-pub(super) struct Roles {
+pub struct Roles {
     pub end: End,
     pub control_plane: Vec<Located<MachineName>>,
     pub workers: Vec<Located<MachineName>>,
@@ -40,27 +40,27 @@ pub(super) struct Roles {
 
 impl Roles {
     /// Whether the machine has a role at this end.
-    pub(super) fn has(&self, machine: &MachineName) -> bool {
+    pub fn has(&self, machine: &MachineName) -> bool {
         self.first_roles.contains_key(machine)
     }
 
     /// Where the machine's first role is listed.
-    pub(super) fn place_of(&self, machine: &MachineName) -> Place {
+    pub fn place_of(&self, machine: &MachineName) -> Place {
         self.first_roles.get(machine).unwrap_or(&self.place).clone()
     }
 
     /// Where clients reach the API at this end, as far as that could be understood.
-    pub(super) fn join_address(&self) -> Option<&Located<JoinAddress>> {
+    pub fn join_address(&self) -> Option<&Located<JoinAddress>> {
         self.join_address.as_ref()
     }
 
     /// Where it is written that clients are given a machine's own address at this end.
-    pub(super) fn joins_by_machine(&self) -> Option<&Place> {
+    pub fn joins_by_machine(&self) -> Option<&Place> {
         let join = self.join_address.as_ref()?;
         matches!(join.value, JoinAddress::Machine(_)).then_some(&join.place)
     }
 
-    pub(super) fn finish(self) -> Option<Topology> {
+    pub fn finish(self) -> Option<Topology> {
         let Self { control_plane, workers, etcd, virtual_ip, join_address, place, .. } = self;
         Some(Topology::new([control_plane, workers, etcd, virtual_ip], join_address?, place))
     }
@@ -68,19 +68,16 @@ impl Roles {
 
 /// With an embedded datastore the control planes are the members; elsewhere nobody can know.
 fn check_members_are_listed(context: &mut Context<'_>, roles: &Roles) {
-    if !roles.etcd.is_empty() || embedded::is_written(context) {
+    if !roles.etcd.is_empty() || context.profile.stacked_etcd.is_some() {
         return;
     }
     let place = roles.place.clone();
     let label = format!("expected machines in `{}.etcd`, found none", roles.end.word());
     let diagnostic = Diagnostic::at(Code::M114, &place, label).help("list the machines that run an etcd member");
-    context.find(match &context.document.migration.spec.cluster.distribution.k3s {
-        Some(_) => diagnostic.help("k3s with another datastore than etcd, such as PostgreSQL or MySQL, is not supported yet"),
-        None => diagnostic,
-    });
+    context.find(context.profile.other_datastores.into_iter().fold(diagnostic, Diagnostic::help));
 }
 
-pub(super) fn resolve(context: &mut Context<'_>, end: End, machines: &Machines) -> Roles {
+pub fn resolve(context: &mut Context<'_>, end: End, machines: &Machines) -> Roles {
     let document = context.document;
     let written = match end {
         End::Source => &document.migration.spec.source,
@@ -91,7 +88,7 @@ pub(super) fn resolve(context: &mut Context<'_>, end: End, machines: &Machines) 
     let listed = list(context, end.word(), "etcd", &written.etcd, machines);
     let mut roles = Roles {
         end,
-        etcd: embedded::members(context, end.word(), &control_plane, listed),
+        etcd: stacked_etcd::members(context, end.word(), &control_plane, listed),
         control_plane,
         workers,
         virtual_ip: list(context, end.word(), "virtualIp", &written.virtual_ip, machines),
@@ -110,7 +107,7 @@ pub(super) fn resolve(context: &mut Context<'_>, end: End, machines: &Machines) 
 }
 
 /// One list of `source`, `target` or `temporary`.
-pub(super) fn list(
+pub fn list(
     context: &mut Context<'_>,
     holder: &str,
     role: &str,
@@ -131,16 +128,14 @@ pub(super) fn list(
     seen.into_iter().map(|(name, place)| Located::new(name, place)).collect()
 }
 
-pub(super) fn check_one_node_role(context: &mut Context<'_>, control_plane: &[Located<MachineName>], workers: &[Located<MachineName>]) {
+pub fn check_one_node_role(context: &mut Context<'_>, control_plane: &[Located<MachineName>], workers: &[Located<MachineName>]) {
     let control_plane: IndexMap<&MachineName, &Place> = control_plane.iter().map(|role| (&role.value, &role.place)).collect();
     for worker in workers {
         if let Some(other) = control_plane.get(&worker.value) {
             let label = format!("expected `{}` in one of `controlPlane` and `workers`, found it in both", worker.value);
             let diagnostic = Diagnostic::at(Code::M103, &worker.place, label).related(other.span, "it is listed as a control plane here");
-            let help = match context.document.migration.spec.cluster.distribution.systemd {
-                Some(_) => "list it under one of them: with `systemd` a control plane is not a node",
-                None => "list it only under `controlPlane`: a control plane is also a node",
-            };
+            let help =
+                context.profile.control_plane_is_no_node.unwrap_or("list it only under `controlPlane`: a control plane is also a node");
             let diagnostic = diagnostic.help(help);
             context.find(diagnostic);
         }
@@ -160,7 +155,7 @@ fn join_address(context: &mut Context<'_>, written: &spec::End, roles: &Roles, m
         }
         return Some(Located::new(JoinAddress::VirtualIp, place));
     }
-    if name == "loadBalancer" && (k3s_balancer(context).is_some() || super::kubeadm_endpoint::join_address(context, roles).is_some()) {
+    if name == "loadBalancer" && endpoint(context, roles).is_some() {
         return Some(Located::new(JoinAddress::LoadBalancer, place));
     }
     let machine = context.machine(&pointer, name, machines)?;
@@ -173,41 +168,28 @@ fn join_address(context: &mut Context<'_>, written: &spec::End, roles: &Roles, m
     Some(Located::new(JoinAddress::Machine(machine.value), machine.place))
 }
 
-/// The address in front of k3s's servers that somebody else manages.
-fn k3s_balancer<'a>(context: &Context<'a>) -> Option<&'a spec::K3sLoadBalancer> {
-    context.document.migration.spec.cluster.distribution.k3s.as_ref()?.load_balancer.as_ref()
+/// The endpoint in the distribution's section, unless it is the virtual IP.
+fn endpoint(context: &Context<'_>, roles: &Roles) -> Option<Located<JoinAddress>> {
+    let endpoint = context.profile.endpoint.as_ref()?;
+    if roles.end == End::Source && endpoint.is_new {
+        return Some(Located::new(JoinAddress::FormerEndpoint, endpoint.place.clone()));
+    }
+    (!endpoint.may_be_virtual_ip || roles.virtual_ip.is_empty()).then(|| Located::new(JoinAddress::LoadBalancer, endpoint.place.clone()))
 }
 
 fn default_join_address(context: &Context<'_>, roles: &Roles) -> Option<Located<JoinAddress>> {
-    let distribution = &context.document.migration.spec.cluster.distribution;
-    if distribution.kubean.as_ref().is_some_and(|kubean| kubean.load_balancer.is_some()) {
-        let place = context.key("/spec/cluster/distribution/kubean/loadBalancer");
-        return Some(Located::new(JoinAddress::LoadBalancer, place));
-    }
-    if k3s_balancer(context).is_some() {
-        return Some(Located::new(JoinAddress::LoadBalancer, context.key("/spec/cluster/distribution/k3s/loadBalancer")));
-    }
-    if let Some(join) = super::kubeadm_endpoint::join_address(context, roles) {
+    if let Some(join) = endpoint(context, roles) {
         return Some(join);
     }
-    // kubeadm's nodes go by the endpoint of the cluster's own configuration, which is the virtual IP.
-    let goes_by_endpoint = distribution.kubeadm.is_some();
-    match (roles.end, roles.virtual_ip.is_empty()) {
-        (End::Source, false) if goes_by_endpoint => {
-            Some(Located::new(JoinAddress::VirtualIp, context.key(&format!("/spec/{}/virtualIp", roles.end.word()))))
-        }
-        (End::Target, false) => Some(Located::new(JoinAddress::VirtualIp, context.key(&format!("/spec/{}/virtualIp", roles.end.word())))),
-        (End::Target, true) | (End::Source, _) => {
-            roles.control_plane.first().map(|first| Located::new(JoinAddress::Machine(first.value.clone()), first.place.clone()))
-        }
+    if !roles.virtual_ip.is_empty() && (roles.end == End::Target || context.profile.nodes_use_virtual_ip) {
+        return Some(Located::new(JoinAddress::VirtualIp, context.key(&format!("/spec/{}/virtualIp", roles.end.word()))));
     }
+    roles.control_plane.first().map(|first| Located::new(JoinAddress::Machine(first.value.clone()), first.place.clone()))
 }
 
 /// What only both ends together show: changed roles, and machines without any.
-pub(super) fn compare(context: &mut Context<'_>, source: &Roles, target: &Roles, temporary: &Temporary, machines: &Machines) {
-    // Over an external etcd, nodes of kubeadm change their roles where they are; kubean's are looked at with all their roles.
-    let distribution = &context.document.migration.spec.cluster.distribution;
-    if distribution.kubeadm.is_none() && distribution.kubean.is_none() || super::kubeadm_stacked::is_written(context) {
+pub fn compare(context: &mut Context<'_>, source: &Roles, target: &Roles, temporary: &Temporary, machines: &Machines) {
+    if !context.profile.allows_role_changes {
         // One that has both roles at an end changes nothing: which of them is meant has been asked already.
         let of_both: IndexSet<&MachineName> = [source, target].into_iter().flat_map(with_both_roles).collect();
         check_roles_stay(context, &source.control_plane, &target.workers, ["a control plane", "a worker"], &of_both);

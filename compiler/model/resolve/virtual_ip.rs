@@ -5,12 +5,11 @@
 use std::collections::BTreeMap;
 use std::net::IpAddr;
 
-use indexmap::IndexSet;
+use indexmap::{IndexMap, IndexSet};
 
 use super::cluster::secret;
 use super::context::{Context, Machines};
 use super::machines::check_usable;
-use super::ocboot;
 use super::topology::{End, Roles};
 use crate::diag::{Code, Diagnostic};
 use crate::model::{Cidr, InterfaceName, MachineName, RouterId, Token, VirtualIp};
@@ -22,13 +21,13 @@ const VIRTUAL_IP: &str = "/spec/cluster/virtualIp";
 /// Each candidate has a priority of its own, and each step of the hand-over needs room between them.
 const MOST_CANDIDATES: usize = 7;
 
-pub(super) fn resolve(context: &mut Context<'_>, written: &spec::VirtualIp, machines: &Machines) -> Option<VirtualIp> {
+pub fn resolve(context: &mut Context<'_>, written: &spec::VirtualIp, machines: &Machines) -> Option<VirtualIp> {
     let at = format!("{VIRTUAL_IP}/address");
     let address = context.parse_address(&at, &written.address.0, Cidr::parse);
     let interface = context.parse(&format!("{VIRTUAL_IP}/interface"), &written.interface.0, InterfaceName::parse);
     let instance = context.parse(&format!("{VIRTUAL_IP}/instance"), &written.instance.0, Token::parse);
     let password = written.password.as_ref().map(|written| secret(context, &format!("{VIRTUAL_IP}/password"), written));
-    let mut source_priorities = ocboot::given_priorities(context);
+    let mut source_priorities = given_priorities(context);
     if !written.source_priorities.is_empty() {
         source_priorities.clear();
     }
@@ -38,7 +37,7 @@ pub(super) fn resolve(context: &mut Context<'_>, written: &spec::VirtualIp, mach
             source_priorities.insert(machine.value, *priority);
         }
     }
-    let manifest = super::static_pod::manifest(context, VIRTUAL_IP, written.runs.as_ref(), "keepalived");
+    let manifest = super::endpoint_pods::manifest(context, VIRTUAL_IP, written.runs.as_ref(), "keepalived");
     let place = context.place(&at);
     if let (Some(address), Some(_)) = (address, &written.password)
         && address.address.is_ipv6()
@@ -62,6 +61,14 @@ pub(super) fn resolve(context: &mut Context<'_>, written: &spec::VirtualIp, mach
         manifest,
         place: context.key(VIRTUAL_IP),
     })
+}
+
+/// The priorities of the source, where the installer sets them: the first of the list is the primary of today.
+fn given_priorities(context: &Context<'_>) -> IndexMap<MachineName, u8> {
+    let Some(priorities) = context.profile.keepalived_priorities else { return IndexMap::new() };
+    let candidates = &context.document.migration.spec.source.virtual_ip;
+    let given = |index: usize| if index == 0 { priorities.first } else { priorities.others };
+    candidates.iter().enumerate().filter_map(|(index, name)| Some((MachineName::parse(&name.0).ok()?, given(index)))).collect()
 }
 
 /// VRRP version 3, which IPv6 needs, has no passwords; keepalived would say so and run without.
@@ -91,7 +98,7 @@ fn check_host_address(context: &mut Context<'_>, cidr: Cidr) {
 }
 
 /// What the description and the candidates of both ends must agree on.
-pub(super) fn compare(context: &mut Context<'_>, described: Option<&VirtualIp>, source: &Roles, target: &Roles, machines: &Machines) {
+pub fn compare(context: &mut Context<'_>, described: Option<&VirtualIp>, source: &Roles, target: &Roles, machines: &Machines) {
     for roles in [source, target] {
         check_candidates(context, roles);
     }
@@ -193,7 +200,7 @@ fn check_priorities(context: &mut Context<'_>, described: &VirtualIp, source: &R
             context.find(Diagnostic::at(Code::M408, &context.key(&pointer), label));
         }
         // An installer that gives priorities gives the same to several, and lets their addresses decide.
-        if let Some(other) = owners.insert(*priority, machine).filter(|_| !ocboot::is_written(context)) {
+        if let Some(other) = owners.insert(*priority, machine).filter(|_| context.profile.keepalived_priorities.is_none()) {
             let there = context.place(&format!("{VIRTUAL_IP}/sourcePriorities/{other}"));
             let label = format!("expected a unique priority for `{machine}`, found {priority}, which `{other}` also has");
             context.find(

@@ -1,7 +1,7 @@
 //! New control planes join while all old ones serve. They keep their data on members that stay, so that no old member is named by
 //! anybody who will outlive it.
 
-use crate::ir::{Action, Phase};
+use crate::ir::{Action, NodeAction, Phase};
 use crate::model::MachineName;
 use crate::plan::change::Change;
 use crate::plan::draft::Draft;
@@ -15,7 +15,7 @@ pub fn apply(change: &Change<'_>, draft: &mut Draft) {
         }
         let has_joined = |name: &MachineName| draft.standing().api.contains(name);
         let cordoned = change.promoted().map(|role| role.value.clone()).filter(|name| !has_joined(name)).collect();
-        let action = Action::AddControlPlane { machine: role.value.clone(), datastore: datastore.clone(), cordoned };
+        let action = Action::Node(NodeAction::AddControlPlane { machine: role.value.clone(), datastore: datastore.clone(), cordoned });
         draft.then(Phase::AddControlPlane, role.value.as_str(), action, &role.place);
     }
 }

@@ -1,7 +1,7 @@
 //! Before the first change there is a snapshot of etcd, and a copy of what the datastore does not hold. etcd is asked on a member
 //! that stays if there is one, so that the copy survives the machines that leave.
 
-use crate::ir::{Action, Phase};
+use crate::ir::{Action, HostAction, Phase};
 use crate::model::MachineName;
 use crate::plan::change::Change;
 use crate::plan::draft::Draft;
@@ -9,7 +9,7 @@ use crate::source::Located;
 
 pub fn apply(change: &Change<'_>, draft: &mut Draft) {
     // Then only workers change, which no snapshot brings back.
-    if !change.migration.facts().control_plane_is_described {
+    if !change.migration.architecture().control_plane_is_described() {
         return;
     }
     let source = &change.migration.source;
@@ -17,9 +17,14 @@ pub fn apply(change: &Change<'_>, draft: &mut Draft) {
     let member = change.etcd.staying.iter().copied().find(answers).or(source.etcd.iter().find(answers));
     let server = change.control_plane.staying.iter().copied().find(answers).or(source.control_plane.iter().find(answers));
     if let Some(member) = member {
-        draft.then(Phase::BackUp, "etcd", Action::BackUpEtcd { member: member.value.clone() }, &source.place);
+        draft.then(Phase::BackUp, "etcd", Action::Host(HostAction::BackUpEtcd { member: member.value.clone() }), &source.place);
     }
     if let Some(server) = server {
-        draft.then(Phase::BackUp, "control-plane", Action::BackUpControlPlane { machine: server.value.clone() }, &source.place);
+        draft.then(
+            Phase::BackUp,
+            "control-plane",
+            Action::Host(HostAction::BackUpControlPlane { machine: server.value.clone() }),
+            &source.place,
+        );
     }
 }

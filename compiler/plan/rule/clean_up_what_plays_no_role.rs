@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use crate::ir::{Action, Phase};
+use crate::ir::{Action, HostAction, Phase};
 use crate::plan::change::Change;
 use crate::plan::draft::Draft;
 
@@ -11,7 +11,8 @@ pub fn apply(change: &Change<'_>, draft: &mut Draft) {
     let gone = [&change.workers.gone, &change.control_plane.gone, &change.etcd.gone, &change.virtual_ip.gone, &change.balancers.gone];
     let mut seen = BTreeSet::new();
     let machines = gone.into_iter().flatten().filter(|role| seen.insert(&role.value) && !target.has_role(&role.value));
-    let steps: Vec<_> =
-        machines.map(|role| (role.value.to_string(), Action::CleanUp { machine: role.value.clone() }, role.place.clone())).collect();
+    let steps: Vec<_> = machines
+        .map(|role| (role.value.to_string(), Action::Host(HostAction::CleanUp { machine: role.value.clone() }), role.place.clone()))
+        .collect();
     draft.side_by_side(Phase::CleanUp, steps);
 }

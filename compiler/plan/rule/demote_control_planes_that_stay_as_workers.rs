@@ -1,7 +1,7 @@
 //! A control plane that is a worker at the target stays a node: its API server ends when nobody is led to it any more, and before the
 //! members of etcd that it names leave.
 
-use crate::ir::{Action, Phase};
+use crate::ir::{Action, NodeAction, Phase};
 use crate::plan::change::Change;
 use crate::plan::draft::Draft;
 
@@ -10,7 +10,7 @@ pub fn apply(change: &Change<'_>, draft: &mut Draft) {
         draft.then(
             Phase::DemoteControlPlanes,
             role.value.as_str(),
-            Action::DemoteControlPlane { machine: role.value.clone() },
+            Action::Node(NodeAction::DemoteControlPlane { machine: role.value.clone() }),
             &role.place,
         );
     }

@@ -4,14 +4,14 @@
 //!
 //! Who stays alone, and who came when nobody was there that stays, is told when others have joined.
 
-use crate::ir::{Action, Phase};
+use crate::ir::{Action, NodeAction, Phase};
 use crate::model::{JoinAddress, MachineName};
 use crate::plan::change::Change;
 use crate::plan::draft::Draft;
 use crate::source::Located;
 
 pub fn apply(change: &Change<'_>, draft: &mut Draft) {
-    if change.migration.facts().servers_find_each_other() {
+    if change.migration.architecture().servers_find_each_other() {
         return;
     }
     let control_plane = &change.control_plane;
@@ -20,7 +20,7 @@ pub fn apply(change: &Change<'_>, draft: &mut Draft) {
         let machine = role.value.clone();
         if change.virtual_ip_is_new() {
             let datastore = vec![machine.clone()];
-            let action = Action::RepointControlPlane { machine: machine.clone(), datastore };
+            let action = Action::Node(NodeAction::RepointControlPlane { machine: machine.clone(), datastore });
             draft.then(Phase::RepointControlPlane, machine.as_str(), action, &role.place);
         } else if !control_plane.gone.is_empty() || change.migration.unsettled {
             describe(change, draft, Phase::RepointControlPlane, role);
@@ -31,7 +31,7 @@ pub fn apply(change: &Change<'_>, draft: &mut Draft) {
 /// Those that found nobody before.
 pub fn when_others_have_joined(change: &Change<'_>, draft: &mut Draft) {
     let target = &change.migration.target;
-    if change.control_plane.gone.is_empty() || change.migration.facts().servers_find_each_other() {
+    if change.control_plane.gone.is_empty() || change.migration.architecture().servers_find_each_other() {
         return;
     }
     for role in target.control_plane.iter().filter(|role| draft.standing().api.contains(&role.value)).collect::<Vec<_>>() {
@@ -44,7 +44,7 @@ pub fn when_others_have_joined(change: &Change<'_>, draft: &mut Draft) {
 fn describe(change: &Change<'_>, draft: &mut Draft, phase: Phase, role: &Located<MachineName>) {
     let machine = role.value.clone();
     if let Some(join) = others(change, draft, &machine) {
-        draft.then(phase, machine.as_str(), Action::DescribeServer { machine: machine.clone(), join }, &role.place);
+        draft.then(phase, machine.as_str(), Action::Node(NodeAction::RewriteServerConfig { machine: machine.clone(), join }), &role.place);
     }
 }
 

@@ -1,6 +1,6 @@
 //! Nodes leave one at a time, drained before they stop: workers first, then control planes in the source's order.
 
-use crate::ir::{Action, Phase};
+use crate::ir::{Action, NodeAction, Phase};
 use crate::model::{MachineName, Order};
 use crate::plan::change::Change;
 use crate::plan::draft::Draft;
@@ -26,7 +26,7 @@ pub fn remove(change: &Change<'_>, draft: &mut Draft, phase: Phase, leaving: &[&
     for (index, role) in leaving.iter().enumerate() {
         clear(change, draft, phase, &role.value, &format!("{}.volumes", role.value));
         let cordoned = leaving.iter().skip(index).chain(later).take(CORDONED).map(|role| role.value.clone()).collect();
-        let action = Action::RemoveNode { machine: role.value.clone(), cordoned };
+        let action = Action::Node(NodeAction::Remove { machine: role.value.clone(), cordoned });
         draft.then(phase, role.value.as_str(), action, &role.place);
     }
 }

@@ -4,7 +4,7 @@
 //! quorum and slows each write: the others are swapped in one by one later. Where nobody leaves, all join here; and where the pod network
 //! or the cluster's DNS names the members too, since those are restarted when their list changes, which should be done once.
 
-use crate::ir::{Action, Phase};
+use crate::ir::{Action, EtcdAction, Phase};
 use crate::model::Order;
 use crate::plan::change::Change;
 use crate::plan::draft::Draft;
@@ -18,7 +18,7 @@ const MOST_VOTERS: usize = 7;
 pub fn apply(change: &Change<'_>, draft: &mut Draft) {
     let join = change.migration.policy.etcd_join.value;
     for role in change.etcd.joining.iter().take(members_first(change)) {
-        let action = Action::AddEtcdMember { machine: role.value.clone(), join };
+        let action = Action::Etcd(EtcdAction::AddMember { machine: role.value.clone(), join });
         draft.then(Phase::GrowEtcd, role.value.as_str(), action, &role.place);
     }
 }
@@ -30,8 +30,8 @@ pub fn members_first(change: &Change<'_>) -> usize {
         return joining;
     }
     let all = joining + change.migration.source.etcd.len();
-    let distribution = &change.migration.cluster.distribution;
-    if (distribution.facts().network_is_in_etcd || distribution.facts().dns_is_in_etcd) && all <= MOST_VOTERS {
+    let architecture = change.migration.architecture();
+    if (architecture.etcd_clients.pod_network || architecture.etcd_clients.dns) && all <= MOST_VOTERS {
         return joining;
     }
     let wanted = match change.migration.policy.order.value {

@@ -31,7 +31,7 @@ const MOST_VOTERS: usize = 7;
 fn all_at_first(change: &Change<'_>) -> bool {
     let voters = change.migration.source.etcd.len() + change.etcd.joining.len();
     let stays = change.virtual_ip.is_nothing()
-        || change.migration.facts().virtual_ip_comes_with_servers()
+        || change.migration.architecture().virtual_ip_comes_with_servers()
         || change.migration.endpoint_follows_each_server();
     match (change.migration.policy.order.value, stays) {
         (Order::RemoveThenAdd, _) | (Order::AddThenRemove, true) => false,
@@ -48,7 +48,7 @@ fn is_needed_by_workers(change: &Change<'_>, draft: &Draft, role: &Located<Machi
 /// Whether the target is reached at this machine, where nobody keeps a list.
 fn is_asked(change: &Change<'_>, role: &Located<MachineName>) -> bool {
     let migration = change.migration;
-    !migration.facts().has_inventory() && migration.target.join_address.value == JoinAddress::Machine(role.value.clone())
+    !migration.architecture().has_inventory() && migration.target.join_address.value == JoinAddress::Machine(role.value.clone())
 }
 
 /// Who gets a role in etcd or serves the API, each once: those that only hold data before those that serve, so that who serves can

@@ -3,7 +3,7 @@
 //! own commands follow at once.
 
 use super::add_control_planes_before_others_leave::members_that_stay;
-use crate::ir::{Action, Phase};
+use crate::ir::{Action, CutoverAction, HostAction, Phase};
 use crate::plan::change::Change;
 use crate::plan::draft::Draft;
 
@@ -11,11 +11,20 @@ pub fn apply(change: &Change<'_>, draft: &mut Draft) {
     let datastore = members_that_stay(change, draft);
     for (from, to) in change.control_plane.leaving.iter().zip(&change.control_plane.joining) {
         let machine = to.value.clone();
-        let install = Action::InstallControlPlane { machine: machine.clone(), datastore: datastore.clone() };
+        let install = Action::Cutover(CutoverAction::InstallControlPlane { machine: machine.clone(), datastore: datastore.clone() });
         draft.then(Phase::AddControlPlane, machine.as_str(), install, &to.place);
-        let hand_over = Action::HandOverControlPlane { from: from.value.clone(), to: machine.clone(), datastore: datastore.clone() };
+        let hand_over = Action::Cutover(CutoverAction::HandOverControlPlane {
+            from: from.value.clone(),
+            to: machine.clone(),
+            datastore: datastore.clone(),
+        });
         draft.then(Phase::HandOverControlPlane, machine.as_str(), hand_over, &to.place);
         let join = change.migration.target.join_address.value.clone();
-        draft.then(Phase::RepointClients, "workstation", Action::RepointWorkstation { join }, &change.migration.target.place);
+        draft.then(
+            Phase::RepointClients,
+            "workstation",
+            Action::Host(HostAction::RepointWorkstation { join }),
+            &change.migration.target.place,
+        );
     }
 }

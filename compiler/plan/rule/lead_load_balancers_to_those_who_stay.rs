@@ -5,7 +5,7 @@
 //! Where one control plane was all there was, its load balancer is told earlier: while its API server restarts, it must lead to the new ones.
 
 use super::repoint_control_planes_before_members_leave as repoint;
-use crate::ir::{Action, Phase};
+use crate::ir::{Action, EndpointAction, Phase};
 use crate::model::MachineName;
 use crate::plan::change::Change;
 use crate::plan::draft::Draft;
@@ -18,7 +18,8 @@ pub fn before_the_only_server_restarts(change: &Change<'_>, draft: &mut Draft) {
         return;
     }
     for role in change.balancers.staying.iter().chain(&change.balancers.leaving) {
-        let action = Action::ReconfigureLoadBalancer { machine: role.value.clone(), upstreams: upstreams(change) };
+        let action =
+            Action::Endpoint(EndpointAction::ReconfigureLoadBalancer { machine: role.value.clone(), upstreams: upstreams(change) });
         draft.then(Phase::RepointControlPlane, &format!("{}.load-balancer", role.value), action, &role.place);
     }
     await_others(change, draft, Phase::RepointControlPlane);
@@ -31,8 +32,8 @@ fn is_early(change: &Change<'_>) -> bool {
 }
 
 fn await_others(change: &Change<'_>, draft: &mut Draft, phase: Phase) {
-    if change.migration.facts().load_balancer_is_awaited {
-        let action = Action::AwaitLoadBalancer { upstreams: upstreams(change) };
+    if change.migration.architecture().load_balancer_is_awaited() {
+        let action = Action::Endpoint(EndpointAction::AwaitLoadBalancer { upstreams: upstreams(change) });
         draft.then(phase, "cluster.load-balancer", action, &change.migration.target.join_address.place);
     }
 }
@@ -44,7 +45,7 @@ fn upstreams(change: &Change<'_>) -> Vec<MachineName> {
 pub fn apply(change: &Change<'_>, draft: &mut Draft) {
     for role in &change.balancers.joining {
         if !draft.balancers().contains_key(&role.value) {
-            let action = Action::StartLoadBalancer { machine: role.value.clone(), upstreams: upstreams(change) };
+            let action = Action::Endpoint(EndpointAction::StartLoadBalancer { machine: role.value.clone(), upstreams: upstreams(change) });
             draft.then(PHASE, role.value.as_str(), action, &role.place);
         }
     }
@@ -52,7 +53,8 @@ pub fn apply(change: &Change<'_>, draft: &mut Draft) {
         return;
     }
     for role in change.balancers.staying.iter().copied().chain(those_that_go_on(change)) {
-        let action = Action::ReconfigureLoadBalancer { machine: role.value.clone(), upstreams: upstreams(change) };
+        let action =
+            Action::Endpoint(EndpointAction::ReconfigureLoadBalancer { machine: role.value.clone(), upstreams: upstreams(change) });
         draft.then(PHASE, role.value.as_str(), action, &role.place);
     }
     await_others(change, draft, PHASE);

@@ -5,7 +5,7 @@
 //! candidates that rank too high are lowered, those that stay take their final priority, new ones start as backups, and then the
 //! old ones stop.
 
-use crate::ir::{Action, Phase};
+use crate::ir::{Action, EndpointAction, Phase};
 use crate::model::MachineName;
 use crate::plan::change::Change;
 use crate::plan::draft::Draft;
@@ -15,7 +15,7 @@ const PHASE: Phase = Phase::MoveVirtualIp;
 
 pub fn apply(change: &Change<'_>, draft: &mut Draft) {
     // Then it has moved with the servers, or moves when they leave.
-    if change.migration.facts().virtual_ip_comes_with_servers() || change.migration.endpoint_follows_each_server() {
+    if change.migration.architecture().virtual_ip_comes_with_servers() || change.migration.endpoint_follows_each_server() {
         return;
     }
     if change.virtual_ip.is_nothing() && !change.virtual_ip_is_reordered() {
@@ -35,7 +35,7 @@ pub fn apply(change: &Change<'_>, draft: &mut Draft) {
     }
     if let Some(first) = change.virtual_ip.leaving.first() {
         let leaving = change.virtual_ip.leaving.iter().map(|role| role.value.clone()).collect();
-        draft.then(PHASE, "hand-over", Action::HandOverVirtualIp { leaving }, &first.place);
+        draft.then(PHASE, "hand-over", Action::Endpoint(EndpointAction::HandOverVirtualIp { leaving }), &first.place);
     }
 }
 
@@ -50,7 +50,7 @@ pub fn give_priorities(change: &Change<'_>, draft: &mut Draft, phase: Phase) {
 
 /// Candidates that joined when the address had moved already, because old control planes had to go before they came.
 pub fn when_others_have_joined(change: &Change<'_>, draft: &mut Draft) {
-    let moves = !change.migration.facts().virtual_ip_comes_with_servers() && !change.migration.endpoint_follows_each_server();
+    let moves = !change.migration.architecture().virtual_ip_comes_with_servers() && !change.migration.endpoint_follows_each_server();
     for role in change.virtual_ip.joining.iter().filter(|_| moves) {
         let standing = draft.standing();
         if standing.api.contains(&role.value) && !standing.virtual_ip.contains(&role.value) {
@@ -60,7 +60,8 @@ pub fn when_others_have_joined(change: &Change<'_>, draft: &mut Draft) {
 }
 
 fn start(change: &Change<'_>, draft: &mut Draft, phase: Phase, step: &str, role: &Located<MachineName>) {
-    let action = Action::StartVirtualIp { machine: role.value.clone(), priority: final_priority(change, &role.value) };
+    let action =
+        Action::Endpoint(EndpointAction::StartVirtualIp { machine: role.value.clone(), priority: final_priority(change, &role.value) });
     draft.then(phase, step, action, &role.place);
 }
 
@@ -87,7 +88,7 @@ fn are_as_they_should_be(change: &Change<'_>, priorities: &Priorities) -> bool {
 
 /// The lowest priority that the plan gives to a candidate of the target, or what every candidate lies below where priorities are given.
 pub fn lowest_priority(change: &Change<'_>) -> u8 {
-    if let Some(given) = change.migration.facts().priorities_of_servers {
+    if let Some(given) = change.migration.architecture().keepalived_priorities() {
         return given.first.saturating_add(1);
     }
     let target = &change.migration.target.virtual_ip;
@@ -162,6 +163,6 @@ fn settle_those_who_stay(change: &Change<'_>, draft: &mut Draft, priorities: &mu
 /// `suffix` keeps apart two steps on one machine.
 fn reconfigure(draft: &mut Draft, priorities: &mut Priorities, machine: &MachineName, priority: u8, suffix: &str, because: &Place) {
     priorities.set(machine, priority);
-    let action = Action::ReconfigureVirtualIp { machine: machine.clone(), priority };
+    let action = Action::Endpoint(EndpointAction::ReconfigureVirtualIp { machine: machine.clone(), priority });
     draft.then(priorities.phase, &format!("{}{machine}{suffix}", priorities.folder), action, because);
 }

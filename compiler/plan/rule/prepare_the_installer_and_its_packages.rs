@@ -3,12 +3,12 @@
 
 use std::collections::BTreeMap;
 
-use crate::ir::{Action, Phase};
+use crate::ir::{Action, InventoryAction, Phase};
 use crate::plan::change::Change;
 use crate::plan::draft::Draft;
 
 pub fn apply(change: &Change<'_>, draft: &mut Draft) {
-    draft.then(Phase::Prepare, "inventory", Action::PrepareInstaller, &change.migration.source.place);
+    draft.then(Phase::Prepare, "inventory", Action::Inventory(InventoryAction::PrepareInstaller), &change.migration.source.place);
     let roles = [&change.control_plane, &change.workers, &change.etcd];
     let installed = roles.into_iter().flat_map(|role| role.joining.iter().chain(&role.rebuilt));
     let mut systems = BTreeMap::new();
@@ -18,7 +18,7 @@ pub fn apply(change: &Change<'_>, draft: &mut Draft) {
             systems.entry(os.clone()).or_insert_with(|| machine.os.target_place.as_ref().unwrap_or(&role.place));
         }
     }
-    for (os, place) in systems.into_iter().filter(|(os, _)| change.migration.facts().imports_packages_of(os)) {
-        draft.then(Phase::Prepare, &format!("packages-{}", os.label()), Action::ImportPackages { os }, place);
+    for (os, place) in systems.into_iter().filter(|(os, _)| change.migration.architecture().imports_packages_of(os)) {
+        draft.then(Phase::Prepare, &format!("packages-{}", os.label()), Action::Inventory(InventoryAction::ImportPackages { os }), place);
     }
 }

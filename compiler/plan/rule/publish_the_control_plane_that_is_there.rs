@@ -1,7 +1,7 @@
 //! When everybody is in place the cluster's own objects say so: machines that join later are sent to members and API servers that exist,
 //! and whoever watches the API servers finds them. Where the pod network was given fewer members than there are now, it gets them all.
 
-use crate::ir::{Action, Phase};
+use crate::ir::{Action, ConfigAction, Phase};
 use crate::model::MachineName;
 use crate::plan::change::Change;
 use crate::plan::draft::Draft;
@@ -11,14 +11,14 @@ use crate::source::Located;
 const PHASE: Phase = Phase::SettleControlPlane;
 
 pub fn apply(change: &Change<'_>, draft: &mut Draft) {
-    let (target, distribution) = (&change.migration.target, &change.migration.cluster.distribution);
+    let (target, architecture) = (&change.migration.target, change.migration.architecture());
     let names = |roles: &[Located<MachineName>]| roles.iter().map(|role| role.value.clone()).collect::<Vec<_>>();
     let (servers, datastore) = (names(&target.control_plane), names(&target.etcd));
-    if distribution.facts().network_is_in_etcd && members_first(change) != change.etcd.joining.len() {
-        draft.then(PHASE, "network", Action::RepointNetwork { datastore: datastore.clone() }, &target.place);
+    if architecture.etcd_clients.pod_network && members_first(change) != change.etcd.joining.len() {
+        draft.then(PHASE, "network", Action::Config(ConfigAction::RepointNetwork { datastore: datastore.clone() }), &target.place);
     }
     let changes = !change.control_plane.is_nothing() || !change.etcd.is_nothing() || change.migration.unsettled;
-    if distribution.facts().publishes_its_control_plane && changes {
-        draft.then(PHASE, "cluster", Action::PublishControlPlane { servers, datastore }, &target.place);
+    if architecture.publishes_control_plane() && changes {
+        draft.then(PHASE, "cluster", Action::Config(ConfigAction::PublishControlPlane { servers, datastore }), &target.place);
     }
 }

@@ -3,7 +3,7 @@
 
 use std::collections::BTreeSet;
 
-use crate::ir::{Action, Phase};
+use crate::ir::{Action, InventoryAction, Phase};
 use crate::plan::change::Change;
 use crate::plan::draft::Draft;
 use crate::plan::together::{Next, come_back, leave};
@@ -14,7 +14,7 @@ const PHASE: Phase = Phase::RecoverFailed;
 fn lead_newcomers_to_the_first(change: &Change<'_>, draft: &mut Draft) {
     let first = draft.standing().inventory.control_plane.first().cloned();
     if let (true, Some(_), Some(to)) = (change.migration.unsettled, draft.bootstrap(), first) {
-        draft.then(PHASE, "bootstrap", Action::RepointBootstrap { to }, &change.migration.source.place);
+        draft.then(PHASE, "bootstrap", Action::Inventory(InventoryAction::RepointBootstrap { to }), &change.migration.source.place);
     }
 }
 
@@ -27,7 +27,7 @@ pub fn apply(change: &Change<'_>, draft: &mut Draft) {
         draft.then(PHASE, &format!("{}.fence", role.value), Action::FenceMachine { machine: role.value.clone() }, &role.place);
     }
     for role in &failed {
-        if !change.migration.facts().has_inventory() {
+        if !change.migration.architecture().has_inventory() {
             // Without an installer between them a machine that comes up again speaks to the others at once.
             let fence = Action::FenceMachine { machine: role.value.clone() };
             draft.then(PHASE, &format!("{}.fence", role.value), fence, &role.place);
@@ -37,7 +37,7 @@ pub fn apply(change: &Change<'_>, draft: &mut Draft) {
     // While one of them was listed nothing could be told to everybody.
     let because = failed.first().map_or(&source.place, |first| &first.place);
     if !draft.is_applied() {
-        draft.then(PHASE, "inventory", Action::ApplyInventory, because);
+        draft.then(PHASE, "inventory", Action::Inventory(InventoryAction::Apply), because);
     }
     lead_newcomers_to_the_first(change, draft);
     for role in failed.into_iter().filter(|role| change.migration.is_rebuilt(&role.value)) {

@@ -6,7 +6,7 @@
 
 use std::collections::BTreeSet;
 
-use crate::ir::{Action, Phase};
+use crate::ir::{Action, EtcdAction, NodeAction, Phase};
 use crate::plan::change::Change;
 use crate::plan::draft::Draft;
 use crate::plan::rule::add_control_planes_before_others_leave::members_that_stay;
@@ -23,11 +23,11 @@ pub fn apply(change: &Change<'_>, draft: &mut Draft) {
     for role in change.failed_members() {
         let stays = members_that_stay(change, draft).into_iter().next();
         let Some(leader_to) = stays.or_else(|| draft.standing().etcd.first().cloned()) else { break };
-        let action = Action::RemoveEtcdMember { machine: role.value.clone(), leader_to };
+        let action = Action::Etcd(EtcdAction::RemoveMember { machine: role.value.clone(), leader_to });
         draft.then(PHASE, role.value.as_str(), action, &role.place);
     }
     for role in change.failed_nodes() {
-        let action = Action::RemoveNode { machine: role.value.clone(), cordoned: Vec::new() };
+        let action = Action::Node(NodeAction::Remove { machine: role.value.clone(), cordoned: Vec::new() });
         draft.then(PHASE, &format!("{}.node", role.value), action, &role.place);
     }
 }

@@ -8,7 +8,7 @@
 
 use std::collections::BTreeSet;
 
-use crate::ir::{Action, Phase};
+use crate::ir::{Action, ConfigAction, HostAction, NodeAction, Phase};
 use crate::model::{JoinAddress, MachineName};
 use crate::plan::change::Change;
 use crate::plan::draft::Draft;
@@ -36,12 +36,17 @@ pub fn apply(change: &Change<'_>, draft: &mut Draft) {
         // Whoever leaves meanwhile sends its clients to another one.
         return;
     }
-    draft.then(Phase::RepointClients, "workstation", Action::RepointWorkstation { join: join.clone() }, &target.place);
-    if change.migration.facts().publishes_its_control_plane {
-        draft.then(Phase::RepointClients, "service-proxies", Action::RepointServiceProxies { join: join.clone() }, &target.place);
+    draft.then(Phase::RepointClients, "workstation", Action::Host(HostAction::RepointWorkstation { join: join.clone() }), &target.place);
+    if change.migration.architecture().publishes_control_plane() {
+        draft.then(
+            Phase::RepointClients,
+            "service-proxies",
+            Action::Config(ConfigAction::RepointKubeProxy { join: join.clone() }),
+            &target.place,
+        );
     }
     for role in change.workers.staying.iter().copied().chain(servers_to_tell(change)) {
-        let action = Action::RepointWorker { machine: role.value.clone(), join: join.clone() };
+        let action = Action::Node(NodeAction::RepointWorker { machine: role.value.clone(), join: join.clone() });
         draft.then(Phase::RepointClients, role.value.as_str(), action, &target.place);
     }
 }
@@ -51,7 +56,7 @@ pub fn apply(change: &Change<'_>, draft: &mut Draft) {
 fn servers_to_tell<'m>(change: &Change<'m>) -> Vec<&'m Located<MachineName>> {
     let (source, target) = (&change.migration.source, &change.migration.target);
     let JoinAddress::Machine(server) = &source.join_address.value else { return Vec::new() };
-    if !change.migration.facts().control_planes_have_an_address {
+    if !change.migration.architecture().control_planes_use_endpoint() {
         return Vec::new();
     }
     let removed: Vec<_> = change.control_plane.leaving.iter().filter(|role| !target.is_node(&role.value)).collect();

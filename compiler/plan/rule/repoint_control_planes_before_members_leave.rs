@@ -2,7 +2,7 @@
 //! gives them a certificate for a virtual IP that is new.
 
 use super::add_control_planes_before_others_leave::members_that_stay;
-use crate::ir::{Action, Phase};
+use crate::ir::{Action, NodeAction, Phase};
 use crate::plan::change::Change;
 use crate::plan::draft::Draft;
 
@@ -17,7 +17,7 @@ pub fn apply(change: &Change<'_>, draft: &mut Draft) {
     }
     let datastore = members_that_stay(change, draft);
     for role in &change.control_plane.staying {
-        let action = Action::RepointControlPlane { machine: role.value.clone(), datastore: datastore.clone() };
+        let action = Action::Node(NodeAction::RepointControlPlane { machine: role.value.clone(), datastore: datastore.clone() });
         draft.then(Phase::RepointControlPlane, role.value.as_str(), action, &role.place);
     }
 }

@@ -1,7 +1,7 @@
 //! When members joined after the API servers were pointed at those that stay, every API server gets the full list, one at a time. The
 //! first candidate for the virtual IP, which holds it by now, comes last: the address moves at its restart, and then only once.
 
-use crate::ir::{Action, Phase};
+use crate::ir::{Action, NodeAction, Phase};
 use crate::plan::change::Change;
 use crate::plan::draft::Draft;
 use crate::plan::rule::grow_etcd_before_it_shrinks::members_first;
@@ -15,7 +15,7 @@ pub fn apply(change: &Change<'_>, draft: &mut Draft) {
     let holder = target.virtual_ip.first().map(|role| &role.value);
     let (last, first): (Vec<_>, Vec<_>) = target.control_plane.iter().partition(|role| Some(&role.value) == holder);
     for role in first.into_iter().chain(last) {
-        let action = Action::RepointControlPlane { machine: role.value.clone(), datastore: datastore.clone() };
+        let action = Action::Node(NodeAction::RepointControlPlane { machine: role.value.clone(), datastore: datastore.clone() });
         draft.then(Phase::SettleControlPlane, role.value.as_str(), action, &role.place);
     }
 }

@@ -1,7 +1,7 @@
 //! In the end the installer's list has the target's order, every proxy and API server knows who is there and nobody else, the
 //! operator's commands use the target's address, and the members of etcd hold the same data.
 
-use crate::ir::{Action, Phase};
+use crate::ir::{Action, EtcdAction, HostAction, InventoryAction, NodeAction, Phase};
 use crate::model::{MachineName, WorkerAccess};
 use crate::plan::change::Change;
 use crate::plan::draft::Draft;
@@ -14,29 +14,29 @@ pub fn apply(change: &Change<'_>, draft: &mut Draft) {
     let names = |roles: &[Located<MachineName>]| roles.iter().map(|role| role.value.clone()).collect::<Vec<_>>();
     let (control_plane, etcd) = (names(&target.control_plane), names(&target.etcd));
     let inventory = &draft.standing().inventory;
-    let has_inventory = change.migration.facts().has_inventory();
+    let has_inventory = change.migration.architecture().has_inventory();
     if has_inventory && (inventory.control_plane != control_plane || inventory.etcd != etcd) {
-        draft.then(PHASE, "order", Action::ReorderInventory { control_plane, etcd }, &target.place);
+        draft.then(PHASE, "order", Action::Inventory(InventoryAction::Reorder { control_plane, etcd }), &target.place);
     }
     let members_change = change.others_serve() || change.migration.unsettled;
     // One that failed and has come back is the same machine, and was unknown to the workers' proxies meanwhile.
-    let has_untold = change.migration.facts().worker_access == WorkerAccess::OwnProxy && draft.has_untold();
+    let has_untold = change.migration.architecture().worker_access() == WorkerAccess::OwnProxy && draft.has_untold();
     if has_inventory && (members_change || has_untold) {
-        draft.then(PHASE, "inventory", Action::ApplyInventory, &target.place);
+        draft.then(PHASE, "inventory", Action::Inventory(InventoryAction::Apply), &target.place);
     }
     let join = &target.join_address;
     if *draft.workstation() != join.value {
-        draft.then(PHASE, "workstation", Action::RepointWorkstation { join: join.value.clone() }, &join.place);
+        draft.then(PHASE, "workstation", Action::Host(HostAction::RepointWorkstation { join: join.value.clone() }), &join.place);
     }
-    let gives_addresses = change.migration.facts().worker_access == WorkerAccess::JoinAddress;
+    let gives_addresses = change.migration.architecture().worker_access() == WorkerAccess::JoinAddress;
     let moved = gives_addresses && *draft.workers() != join.value;
     let stays = |worker: &&&Located<MachineName>| moved && target.is_node(&worker.value);
     for worker in change.workers.staying.iter().chain(&change.workers.joining).filter(stays) {
-        let action = Action::RepointWorker { machine: worker.value.clone(), join: join.value.clone() };
+        let action = Action::Node(NodeAction::RepointWorker { machine: worker.value.clone(), join: join.value.clone() });
         draft.then(PHASE, worker.value.as_str(), action, &join.place);
     }
     let (Some(member), rebuilt) = (target.etcd.first(), !change.etcd.rebuilt.is_empty()) else { return };
     if members_change || rebuilt {
-        draft.then(Phase::SettleEtcd, "etcd", Action::ProveEtcd { member: member.value.clone() }, &member.place);
+        draft.then(Phase::SettleEtcd, "etcd", Action::Etcd(EtcdAction::Verify { member: member.value.clone() }), &member.place);
     }
 }

@@ -4,7 +4,7 @@
 //! failures as the policy asks and as the source did; otherwise the newcomer comes first. Under `removeThenAdd` the old one always
 //! goes first.
 
-use crate::ir::{Action, Phase};
+use crate::ir::{Action, EtcdAction, Phase};
 use crate::model::Order;
 use crate::plan::change::Change;
 use crate::plan::draft::Draft;
@@ -28,11 +28,11 @@ pub fn apply(change: &Change<'_>, draft: &mut Draft) {
         if just_removed {
             let Some(role) = leaving.next() else { break };
             let Some(leader_to) = members_that_stay(change, draft).into_iter().next() else { break };
-            let action = Action::RemoveEtcdMember { machine: role.value.clone(), leader_to };
+            let action = Action::Etcd(EtcdAction::RemoveMember { machine: role.value.clone(), leader_to });
             draft.then(Phase::SwapEtcd, role.value.as_str(), action, &role.place);
         } else {
             let Some(role) = joining.next() else { break };
-            let action = Action::AddEtcdMember { machine: role.value.clone(), join: policy.etcd_join.value };
+            let action = Action::Etcd(EtcdAction::AddMember { machine: role.value.clone(), join: policy.etcd_join.value });
             draft.then(Phase::SwapEtcd, role.value.as_str(), action, &role.place);
         }
     }

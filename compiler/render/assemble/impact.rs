@@ -3,7 +3,7 @@
 //! What only a tool's commands cause is declared beside them, in the template of the step.
 
 use super::Input;
-use crate::ir::{Action, NodeChange, Row, Step};
+use crate::ir::{Action, HostAction, NodeChange, Row, Step};
 use crate::model::{MachineName, Schedule};
 use crate::render::document::{ChangeWindowDocument, Disruption, Impact, Pause, ScheduleDocument, StepDocument};
 
@@ -24,7 +24,7 @@ pub fn impact(input: &Input<'_>, step: &Step, [before, row]: [&Row; 2], written:
         machines: step.action.machines().into_iter().map(ToString::to_string).collect(),
         joins: nodes(row, NodeChange::Joins),
         leaves: nodes(row, NodeChange::Leaves),
-        installs: if let Action::ReinstallMachine { os, .. } = &step.action { Some(os.to_string()) } else { None },
+        installs: if let Action::Host(HostAction::Reinstall { os, .. }) = &step.action { Some(os.to_string()) } else { None },
         pause: Pause::by_the_ledger(&written.after, usual, row.controllers_run),
         disruptions,
         estimated_seconds: migration.schedule.estimate(step.id.as_str()).map(|seconds| seconds.0),

@@ -4,18 +4,16 @@
 
 mod cluster;
 mod impact;
-mod ocboot;
 mod storage;
-mod systemd;
 
 use indexmap::IndexMap;
 
 use super::changes::Cluster;
 use super::document::{
-    AcceptedFinding, AcceptedRiskDocument, ArtifactDocument, Because, CandidateDocument, Changes, EtcdFrame, ExposureDocument,
-    FORMAT_VERSION, FrameDocument, Generator, LeftoversDocument, MachineDocument, OperationDocument, OperationLine, PlanDocument,
-    PolicyDocument, SshDocument, StateDocument, StepDocument, TemporaryDocument, Text, TopologyDocument, TopologyPair, VerdictDocument,
-    VirtualIpFrameDocument, Words,
+    AcceptedFinding, AcceptedRiskDocument, ArtifactDocument, Because, CandidateDocument, Changes, DistributionDocument, EtcdFrame,
+    ExposureDocument, FORMAT_VERSION, FrameDocument, Generator, LeftoversDocument, MachineDocument, OperationDocument, OperationLine,
+    PlanDocument, PolicyDocument, SshDocument, StateDocument, StepDocument, TemporaryDocument, Text, TopologyDocument, TopologyPair,
+    VerdictDocument, VirtualIpFrameDocument, Words,
 };
 use super::example::Own;
 use super::{Language, RenderError, digest, phase_titles};
@@ -30,6 +28,7 @@ use crate::source::{Located, SourceFile};
 pub struct Input<'a> {
     pub source: &'a SourceFile,
     pub migration: &'a Migration,
+    pub distribution: &'a DistributionDocument,
     pub plan: &'a Plan,
     pub ledger: &'a Ledger,
     pub lowered: &'a Lowered<'a>,
@@ -79,7 +78,8 @@ pub fn own(input: &Input<'_>, index: usize) -> Option<Own> {
 /// The document without its steps.
 pub fn document(input: &Input<'_>) -> Result<PlanDocument, RenderError> {
     let migration = input.migration;
-    let (topology, cluster, machines) = (topologies(migration), cluster::cluster(migration), machines(migration));
+    let (topology, cluster, machines) =
+        (topologies(migration), cluster::cluster(migration, input.distribution.clone()), machines(migration));
     Ok(PlanDocument {
         format_version: FORMAT_VERSION.into(),
         generator: Generator { name: "replank".into(), version: env!("CARGO_PKG_VERSION").into() },
@@ -109,8 +109,11 @@ pub fn document(input: &Input<'_>) -> Result<PlanDocument, RenderError> {
 }
 
 /// The field `changes` of plan.json, without rendering the plan.
-pub fn summary(migration: &Migration, plan: &Plan) -> Changes {
-    changes(Cluster { topology: &topologies(migration), settings: &cluster::cluster(migration), machines: &machines(migration) }, plan)
+pub fn summary(migration: &Migration, distribution: DistributionDocument, plan: &Plan) -> Changes {
+    changes(
+        Cluster { topology: &topologies(migration), settings: &cluster::cluster(migration, distribution), machines: &machines(migration) },
+        plan,
+    )
 }
 
 fn changes(cluster: Cluster<'_>, plan: &Plan) -> Changes {

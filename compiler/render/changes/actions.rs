@@ -170,7 +170,18 @@ mod tests {
     fn every_action_has_a_declared_effect() {
         let plan: PlanDocument = serde_json::from_str(include_str!("../../../examples/kubeadm-workers/plan/plan.json")).unwrap();
         let cluster = Cluster { topology: &plan.topology, settings: &plan.cluster, machines: &plan.machines };
-        let verbs = include_str!("../../ir/action.rs").lines().filter_map(|line| line.split_once("=> \"")?.1.strip_suffix("\","));
+        let sources = [
+            include_str!("../../ir/action/mod.rs"),
+            include_str!("../../ir/action/config.rs"),
+            include_str!("../../ir/action/cutover.rs"),
+            include_str!("../../ir/action/endpoint.rs"),
+            include_str!("../../ir/action/etcd.rs"),
+            include_str!("../../ir/action/host.rs"),
+            include_str!("../../ir/action/inventory.rs"),
+            include_str!("../../ir/action/node.rs"),
+        ];
+        let source = sources.concat();
+        let verbs = source.lines().filter_map(|line| line.split_once("=> \"")?.1.strip_suffix("\","));
         assert!(verbs.clone().count() > 40);
         let unknown: Vec<&str> = verbs.filter(|verb| !Outcome::default().apply(cluster, verb, &[])).collect();
         assert!(unknown.is_empty(), "add these verbs to `Outcome::apply`: {unknown:?}");

@@ -2,11 +2,10 @@
 
 use std::collections::BTreeSet;
 
-use replank::ir::Action;
+use super::Example;
+use replank::ir::{Action, NodeAction};
 use replank::source::SourceFile;
 use replank::{pipeline, verify};
-
-use super::Example;
 
 fn actions(text: &str) -> BTreeSet<String> {
     let judged = pipeline::judge(&SourceFile::new("migration.yaml", text)).unwrap_or_else(|refusal| panic!("{refusal:?}\n{text}"));
@@ -47,7 +46,9 @@ fn a_control_plane_that_is_not_told_is_found() {
     let text = unsettled(Example::named("k3s-replace-one").spec.text());
     let judged = pipeline::judge(&SourceFile::new("migration.yaml", text)).ok().unwrap();
     let mut plan = judged.plan.clone();
-    plan.steps.retain(|step| !matches!(&step.action, Action::RepointControlPlane { machine, .. } if machine.as_str() == "node-2"));
+    plan.steps.retain(
+        |step| !matches!(&step.action, Action::Node(NodeAction::RepointControlPlane { machine, .. }) if machine.as_str() == "node-2"),
+    );
     let (_, findings) = verify::judge(&judged.migration, &plan);
     let told = findings.iter().any(|finding| finding.label.text.ends_with("configured again; not configured: node-2"));
     assert!(told, "{findings:?}");

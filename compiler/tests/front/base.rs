@@ -2,8 +2,11 @@
 
 use replank::diag::Findings;
 use replank::diag::render::{Format, Style, render};
+use replank::distribution::Backend;
 use replank::model::Migration;
+use replank::model::resolve::rules::Rules;
 use replank::source::SourceFile;
+use replank::spec::v1alpha1::Distribution;
 
 pub const BASE: &str = include_str!("base.yaml");
 
@@ -22,7 +25,20 @@ pub const BASE_SYSTEMD: &str = include_str!("base-systemd.yaml");
 /// Reads and resolves a text, as `replank check` begins.
 pub fn resolve(text: &str) -> Result<(Migration, Findings), Findings> {
     let document = replank::spec::read(&SourceFile::new("migration.yaml", text))?;
-    replank::model::resolve(&document)
+    replank::distribution::resolve(&document).map(|(migration, _, warnings)| (migration, warnings))
+}
+
+/// The distribution of a valid spec.
+pub fn backend(text: &str) -> Box<dyn Backend> {
+    let document = replank::spec::read(&SourceFile::new("migration.yaml", text)).unwrap();
+    replank::distribution::resolve(&document).unwrap().1
+}
+
+/// The same as its own type. `written` selects its section.
+pub fn section<D: Rules>(text: &str, written: impl Fn(&Distribution) -> &Option<D::Written>) -> D {
+    let document = replank::spec::read(&SourceFile::new("migration.yaml", text)).unwrap();
+    let written = written(&document.migration.spec.cluster.distribution).as_ref().unwrap();
+    replank::model::resolve::resolve(&document, written).unwrap().1
 }
 
 /// The base with replacements, each of which must match once.

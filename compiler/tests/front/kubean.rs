@@ -2,10 +2,8 @@
 
 use std::net::IpAddr;
 
-use replank::model::{
-    Around, Distribution, EtcdJoin, HookScope, ImportTool, JoinAddress, Kubean, MachineName, MachineState, Migration, PlaybookMoment,
-    Release, RoleTravel, WorkerAccess,
-};
+use replank::distribution::kubean::model::{Around, HookScope, ImportTool, Kubean, PlaybookMoment};
+use replank::model::{EtcdJoin, JoinAddress, MachineName, MachineState, Membership, Migration, Release, WorkerAccess};
 
 use super::base::{BASE_KUBEAN, edited_kubean, human, resolve};
 
@@ -16,9 +14,8 @@ fn resolved(edits: &[(&str, &str)]) -> Migration {
     }
 }
 
-fn kubean(migration: &Migration) -> &Kubean {
-    let Distribution::Kubean(kubean) = &migration.cluster.distribution else { panic!("kubean is written") };
-    kubean
+fn kubean(edits: &[(&str, &str)]) -> Kubean {
+    super::base::section(&edited_kubean(edits), |written| &written.kubean)
 }
 
 /// Of one machine, at the source and at the target.
@@ -35,8 +32,7 @@ fn the_base_is_read_without_a_finding() {
 
 #[test]
 fn what_is_not_written_is_derived() {
-    let migration = resolved(&[]);
-    let kubean = kubean(&migration);
+    let (migration, kubean) = (resolved(&[]), kubean(&[]));
     assert_eq!(kubean.kubespray.value, Release::new(2, 23, 0));
     assert_eq!(&*kubean.kubespray.place.pointer, "/spec/cluster/distribution/kubean/image");
     assert_eq!(kubean.kube_version.to_string(), "v1.27.5");
@@ -45,15 +41,15 @@ fn what_is_not_written_is_derived() {
     assert_eq!(names, ["centos", "centos-hosts-conf", "centos-vars-conf", "centos-ssh-auth"]);
     assert_eq!((kubean.kubelet_max_pods, kubean.operations_limit.value), (110, 5));
     assert!(kubean.variables.keys().is_sorted());
-    assert_eq!(migration.facts().worker_access, WorkerAccess::OwnProxy);
-    assert_eq!(migration.facts().role_travel, RoleTravel::Together);
+    assert_eq!(migration.architecture().worker_access(), WorkerAccess::OwnProxy);
+    assert_eq!(migration.architecture().membership(), Membership::Inventory);
     assert_eq!(migration.target.join_address.value, JoinAddress::Machine(MachineName::parse("master-1").unwrap()));
     assert_eq!(migration.policy.etcd_join.value, EtcdJoin::Voter);
 }
 
 #[test]
 fn what_is_written_wins() {
-    let migration = resolved(&[
+    let edits = [
         (
             "        skipTags",
             "        resource: prod\n        varsConf: mine\n        namespace: ops\n        kubelethMaxPods: 1\n        skipTags",
@@ -61,15 +57,15 @@ fn what_is_written_wins() {
         ("        kubelethMaxPods: 1\n", "        loadBalancer: {address: 10.6.0.100, port: 8443}\n"),
         ("spray-job:v0.12.2", "spray-job:ours\n        kubespray: 2.28.1"),
         ("1.27.5", "v1.31.6"),
-    ]);
-    let kubean = kubean(&migration);
+    ];
+    let (migration, kubean) = (resolved(&edits), kubean(&edits));
     let names = [&kubean.namespace, &kubean.resource, &kubean.hosts_conf, &kubean.vars_conf].map(|name| name.as_str());
     assert_eq!(names, ["ops", "prod", "prod-hosts-conf", "mine"]);
     assert_eq!(kubean.kubespray.value, Release::new(2, 28, 1));
     assert_eq!(kubean.kube_version.to_string(), "1.31.6");
     let balancer = kubean.load_balancer.as_ref().unwrap();
     assert_eq!((balancer.address, balancer.port.get()), (IpAddr::from([10, 6, 0, 100]), 8443));
-    assert_eq!(migration.facts().worker_access, WorkerAccess::LoadBalancer);
+    assert_eq!(migration.architecture().worker_access(), WorkerAccess::LoadBalancer);
 }
 
 #[test]
@@ -147,8 +143,7 @@ fn room_that_is_not_declared_is_what_the_kubelet_runs() {
 
 #[test]
 fn packages_and_hooks_are_kept_in_order() {
-    let migration = resolved(&[]);
-    let kubean = kubean(&migration);
+    let kubean = kubean(&[]);
     let offline = kubean.offline.as_ref().unwrap();
     assert_eq!(offline.repository, "http://10.6.0.5:9000");
     let (os, import) = &offline.imports[0];

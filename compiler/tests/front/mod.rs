@@ -3,7 +3,7 @@
 #![allow(clippy::unwrap_used, clippy::expect_used, clippy::panic, clippy::indexing_slicing, reason = "a test fails loudly")]
 
 mod annotations;
-mod base;
+pub mod base;
 mod cases;
 mod causes;
 mod embedded_judgement;

@@ -2,7 +2,7 @@
 
 use replank::diag::Code;
 use replank::lower;
-use replank::model::{Distribution, MachineName, Migration};
+use replank::model::{MachineName, Migration};
 use replank::plan::plan;
 
 use super::base::{codes, edited_ocboot, human, resolve};
@@ -145,9 +145,10 @@ fn a_plan_that_tells_ocboot_of_one_server_is_refused() {
         ),
     ];
     let migration = resolved(&edits);
-    assert!(matches!(&migration.cluster.distribution, Distribution::K3s(k3s) if k3s.ocboot.is_some()));
+    assert!(migration.architecture().virtual_ip_comes_with_servers());
+    let backend = super::base::backend(&edited_ocboot(&edits));
     let plan = plan(&migration).unwrap();
-    let findings = lower::examine(&migration, &plan, &replank::verify::judge(&migration, &plan).0).unwrap();
+    let findings = lower::validate(&migration, &*backend, &plan, &replank::verify::judge(&migration, &plan).0).unwrap();
     let found: Vec<_> = findings.iter().map(|finding| finding.code).collect();
     assert_eq!(found, [Code::L111]);
     let text = edited_ocboot(&edits);

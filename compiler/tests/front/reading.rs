@@ -1,9 +1,10 @@
 //! What a right spec means: defaults made explicit, order kept, places remembered.
 
-use replank::model::{Distribution, EtcdJoin, EtcdTls, HookPlace, JoinAddress, MachineName, Order};
+use replank::model::{EtcdJoin, EtcdTls, HookPlace, JoinAddress, MachineName, Order};
 use replank::source::{Located, Place};
 
 use super::base::{BASE, edited, human, resolve};
+use replank::distribution::k3s::model::K3s;
 
 fn names(roles: &[Located<MachineName>]) -> Vec<&str> {
     roles.iter().map(|role| role.value.as_str()).collect()
@@ -27,7 +28,7 @@ fn the_fullest_example_of_the_design_is_read() {
     assert_eq!(names(&migration.target.control_plane), ["phy-1", "phy-2", "phy-3"]);
     assert_eq!(migration.target.join_address.value, JoinAddress::VirtualIp);
     assert_eq!(migration.hooks[0].on, HookPlace::Workstation);
-    let Distribution::K3s(k3s) = &migration.cluster.distribution else { panic!("k3s is written") };
+    let k3s: K3s = super::base::section(include_str!("design.yaml"), |written| &written.k3s);
     assert_eq!(k3s.https_listen_port.get(), 10443);
 }
 
@@ -46,9 +47,9 @@ fn what_is_not_written_has_its_default() {
     assert_eq!(migration.policy.minimum_etcd_tolerance.value, 1);
     let machine = &migration.machines[0];
     assert_eq!((machine.ssh.user.as_str(), machine.ssh.port.get()), ("root", 22));
-    let Distribution::K3s(k3s) = &migration.cluster.distribution else { panic!("k3s is written") };
+    let k3s: K3s = super::base::section(include_str!("least.yaml"), |written| &written.k3s);
     assert_eq!(k3s.binary.as_str(), "/opt/k3s/vendor/k3s");
-    assert_eq!(migration.facts().api_port.get(), 6443);
+    assert_eq!(migration.architecture().api_port.get(), 6443);
 }
 
 /// Agents of today may have been joined as k3s's own documentation shows it, even where there is a virtual IP.

@@ -10,6 +10,8 @@ use serde_json::Value;
 
 use super::base::{BASE, findings, resolve};
 use super::cases;
+use replank::distribution::k3s::model::K3sVersion;
+use replank::distribution::k3s::ocboot::{ImageRepository, OcbootRelease};
 
 fn is_current(name: &str, schema: &Value) {
     let path = std::path::Path::new(env!("CARGO_MANIFEST_DIR")).join("schemas").join(name);
@@ -91,8 +93,8 @@ proptest! {
         agree("ImageReference", &text, model::Image::parse(&text).is_ok())?;
         agree("OperatingSystem", &text, model::OperatingSystem::parse(&text).is_ok())?;
         agree("HostName", &text, model::HostName::parse(&text).is_ok())?;
-        agree("ImageRepository", &text, model::ImageRepository::parse(&text).is_ok())?;
-        agree("OcbootRelease", &text, model::OcbootRelease::parse(&text).is_ok())?;
+        agree("ImageRepository", &text, ImageRepository::parse(&text).is_ok())?;
+        agree("OcbootRelease", &text, OcbootRelease::parse(&text).is_ok())?;
     }
 
     #[test]
@@ -105,7 +107,7 @@ proptest! {
     fn releases_read_alike(text in "v[0-9]{1,5}\\.[0-9]{1,3}\\.[0-9]{1,3}\\+k3s[0-9]{0,3}") {
         let big = text.split(['v', '.', '+']).any(|number| number.len() > 4 && number.bytes().all(|byte| byte.is_ascii_digit()));
         if !big {
-            agree("K3sVersion", &text, model::K3sVersion::parse(&text).is_ok())?;
+            agree("K3sVersion", &text, K3sVersion::parse(&text).is_ok())?;
         }
     }
 }

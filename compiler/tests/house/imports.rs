@@ -15,12 +15,13 @@ const ROOMS: &[(&str, &[&str])] = &[
     ("lower", &["source", "diag", "model", "ir"]),
     ("render/assemble", &["source", "diag", "model", "ir", "lower"]),
     ("render", &["source", "diag", "ir", "lower"]),
+    ("distribution", &["source", "diag", "spec", "model", "ir", "verify", "lower", "render"]),
     ("diff", &["render"]),
     ("page", &["render"]),
     ("repository", &[]),
     ("write", &["diag", "render"]),
     ("rehearse", &["render"]),
-    ("import", &["source", "diag", "spec", "model", "render"]),
+    ("import", &["source", "diag", "spec", "model", "distribution", "render"]),
     ("pipeline", ALL),
     ("continuation", ALL),
     ("cli", ALL),
@@ -36,6 +37,7 @@ const ALL: &[&str] = &[
     "verify",
     "lower",
     "render",
+    "distribution",
     "diff",
     "page",
     "repository",
@@ -45,8 +47,6 @@ const ALL: &[&str] = &[
     "continuation",
     "import",
 ];
-
-const BACKENDS: &[&str] = &["k3s", "kubean", "kubeadm", "systemd"];
 
 /// Package as it is written in code, and the files that may use it.
 const PACKAGES: &[(&str, &[&str])] = &[
@@ -94,18 +94,46 @@ fn rooms_import_only_what_the_table_allows() {
     assert_none(&findings, "data walks in one direction: a room that knows a later one cannot be understood or tested alone", mend);
 }
 
+/// The folders of `compiler/distribution`.
+fn distributions() -> Vec<String> {
+    let folder = |(path, _): (String, String)| Some(path.strip_prefix("distribution/")?.strip_suffix("/model.rs")?.to_owned());
+    rooms().into_iter().filter_map(folder).collect()
+}
+
 #[test]
-fn no_backend_imports_another() {
-    let mut findings = Vec::new();
+fn no_distribution_imports_another() {
+    let (mut findings, all) = (Vec::new(), distributions());
+    assert!(all.len() >= 4, "{all:?}");
     for (path, code) in rooms() {
-        let Some(own) = BACKENDS.iter().find(|backend| path.starts_with(&format!("lower/{backend}/"))) else { continue };
-        for other in BACKENDS.iter().filter(|other| *other != own) {
-            if code.contains(&format!("lower::{other}")) {
+        let Some(own) = all.iter().find(|name| path.starts_with(&format!("distribution/{name}/"))) else { continue };
+        for other in all.iter().filter(|other| *other != own) {
+            if [format!("distribution::{other}"), format!("super::{other}")].iter().any(|import| code.contains(import)) {
                 findings.push(format!("compiler/{path}: `{own}` imports `{other}`"));
             }
         }
     }
-    assert_none(&findings, "a change for one tool must not change the plans of another", "move what both need up, into `lower/`");
+    assert_none(
+        &findings,
+        "a change for one distribution must not change the plans of another",
+        "move what both need into `model` or `lower`",
+    );
+}
+
+#[test]
+fn shared_code_does_not_read_the_section_of_a_distribution() {
+    let (mut findings, all) = (Vec::new(), distributions());
+    let is_shared = |path: &str| ["model", "ir", "plan", "verify", "lower"].iter().any(|module| is_below(path, module));
+    for (path, code) in rooms().into_iter().filter(|(path, _)| is_shared(path)) {
+        let accesses = all.iter().flat_map(|name| [format!("distribution.{name}"), format!("/distribution/{name}")]);
+        findings.extend(accesses.filter(|access| code.contains(access)).map(|access| format!("compiler/{path}: `{access}`")));
+    }
+    assert_none(&findings, "a new distribution would have to edit this file", "add a field to `Profile` or `Architecture`");
+}
+
+#[test]
+fn each_distribution_has_a_folder_of_step_templates() {
+    let missing: Vec<_> = distributions().into_iter().filter(|name| !root().join("templates/steps").join(name).is_dir()).collect();
+    assert_none(&missing, "code and templates are found under one name", "create `templates/steps/<distribution>`");
 }
 
 #[test]

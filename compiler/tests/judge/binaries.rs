@@ -1,6 +1,7 @@
 //! A cluster of binaries under systemd, for stories: its pod network and its DNS keep their data in etcd.
 
 use indexmap::IndexMap;
+use replank::distribution::systemd::model::*;
 use replank::model::*;
 use replank::source::Located;
 

@@ -6,7 +6,12 @@ use std::net::IpAddr;
 use std::sync::Arc;
 
 use indexmap::IndexMap;
-use replank::ir::{Action, Inventory, MachineRole, Phase, Plan, Standing, Step, StepId};
+use replank::distribution::k3s::model::*;
+use replank::distribution::kubeadm::model::*;
+use replank::ir::{
+    Action, CutoverAction, EndpointAction, EtcdAction, Inventory, InventoryAction, MachineRole, NodeAction, Phase, Plan, Standing, Step,
+    StepId,
+};
 use replank::model::*;
 use replank::source::{Located, Place, Span};
 
@@ -131,11 +136,11 @@ impl Story {
             controllers_deployment: label("calico-kube-controllers"),
         };
         let kubeadm = Kubeadm {
-            join: replank::model::JoinSettings::default(),
+            join: replank::distribution::kubeadm::model::JoinSettings::default(),
             workers_only: false,
             is_stacked: false,
             endpoint: None,
-            front: replank::model::Front::Keepalived,
+            front: replank::distribution::kubeadm::model::Front::Keepalived,
             change: None,
             cri_socket: None,
             version: book.located("/spec/cluster/distribution", "v1.27.16", Release::new(1, 27, 16)),
@@ -156,7 +161,7 @@ impl Story {
             place: book.place("/spec/cluster/loadBalancer", "{port: 443}"),
         };
         self.text = book.0;
-        self.migration.cluster.distribution = Distribution::Kubeadm(Box::new(kubeadm));
+        self.migration.cluster.architecture = kubeadm.architecture();
         self.migration.cluster.balancer = Some(balancer);
         self
     }
@@ -166,7 +171,7 @@ impl Story {
         let mut book = Book(std::mem::take(&mut self.text));
         let version = book.located("/spec/cluster/distribution", "v1.2.4", Release::new(1, 2, 4));
         self.text = book.0;
-        self.migration.cluster.distribution = Distribution::Systemd(Box::new(super::binaries::systemd(version)));
+        self.migration.cluster.architecture = super::binaries::systemd(version).architecture();
         self.migration.cluster.virtual_ip = None;
         self.migration.cluster.etcd.api = EtcdApi::V2;
         self.migration.policy.etcd_join.value = EtcdJoin::Voter;
@@ -235,7 +240,7 @@ fn cluster(book: &mut Book) -> Cluster {
         admin_certificate: format!("{data_dir}/server/tls/client-admin"),
         data_dirs: DataDirs { server: data_dir.clone(), agent: data_dir },
         version: book.located("/spec/cluster/version", "v1.24.17+k3s1", K3sVersion::parse("v1.24.17+k3s1").unwrap()),
-        datastore: Datastore::External,
+        datastore: EtcdMode::External,
         runtime: Runtime::Containerd,
         https_listen_port: Port::new(6443).unwrap(),
         token: secret("/etc/token"),
@@ -274,7 +279,7 @@ fn cluster(book: &mut Book) -> Cluster {
     };
     Cluster {
         name: ClusterName::parse("story").unwrap(),
-        distribution: Distribution::K3s(Box::new(k3s)),
+        architecture: k3s.architecture(),
         etcd,
         virtual_ip: Some(virtual_ip),
         balancer: None,
@@ -305,7 +310,7 @@ impl Draft {
 pub fn plan(migration: &Migration, drafts: &[Draft]) -> Plan {
     let mut standing = at_source(migration);
     let places = places(migration);
-    let has_inventory = migration.facts().has_inventory();
+    let has_inventory = migration.architecture().has_inventory();
     let ids: std::collections::BTreeSet<_> = drafts.iter().map(Draft::id).collect();
     let steps = drafts.iter().map(|draft| {
         let step = Step {
@@ -338,9 +343,9 @@ fn at_source(migration: &Migration) -> Standing {
     let source = &migration.source;
     let names = |roles: &[Located<MachineName>]| roles.iter().map(|role| role.value.clone()).collect::<Vec<_>>();
     let alive = |roles| names(roles).into_iter().filter(|name| !migration.is_failed(name)).collect();
-    let inventory = match migration.facts().role_travel {
-        RoleTravel::Apart | RoleTravel::WithTheServer => Inventory::default(),
-        RoleTravel::Together => {
+    let inventory = match migration.architecture().membership() {
+        Membership::Separate | Membership::Stacked => Inventory::default(),
+        Membership::Inventory => {
             Inventory { control_plane: names(&source.control_plane), workers: names(&source.workers), etcd: names(&source.etcd) }
         }
     };
@@ -354,32 +359,32 @@ fn advance(standing: &mut Standing, action: &Action, has_inventory: bool) {
         }
     };
     match action {
-        Action::AddEtcdMember { machine, .. } => add(&mut standing.etcd, machine),
-        Action::RemoveEtcdMember { machine, .. } => standing.etcd.retain(|name| name != machine),
-        Action::AddControlPlane { machine, .. } => add(&mut standing.api, machine),
-        Action::HandOverControlPlane { from, to, .. } => {
+        Action::Etcd(EtcdAction::AddMember { machine, .. }) => add(&mut standing.etcd, machine),
+        Action::Etcd(EtcdAction::RemoveMember { machine, .. }) => standing.etcd.retain(|name| name != machine),
+        Action::Node(NodeAction::AddControlPlane { machine, .. }) => add(&mut standing.api, machine),
+        Action::Cutover(CutoverAction::HandOverControlPlane { from, to, .. }) => {
             standing.api.retain(|name| name != from);
             add(&mut standing.api, to);
         }
-        Action::StartVirtualIp { machine, .. } => add(&mut standing.virtual_ip, machine),
-        Action::HandOverVirtualIp { leaving } => standing.virtual_ip.retain(|name| !leaving.contains(name)),
-        Action::RemoveNode { machine, .. } | Action::DemoteControlPlane { machine } => {
+        Action::Endpoint(EndpointAction::StartVirtualIp { machine, .. }) => add(&mut standing.virtual_ip, machine),
+        Action::Endpoint(EndpointAction::HandOverVirtualIp { leaving }) => standing.virtual_ip.retain(|name| !leaving.contains(name)),
+        Action::Node(NodeAction::Remove { machine, .. } | NodeAction::DemoteControlPlane { machine }) => {
             standing.api.retain(|name| name != machine);
             standing.virtual_ip.retain(|name| name != machine);
         }
-        Action::JoinCluster { machine, roles, .. } => {
+        Action::Node(NodeAction::Join { machine, roles, .. }) => {
             if has_inventory {
                 standing.inventory.list(machine, roles);
             }
             roles.contains(&MachineRole::EtcdMember).then(|| add(&mut standing.etcd, machine));
             roles.contains(&MachineRole::ControlPlane).then(|| add(&mut standing.api, machine));
         }
-        Action::LeaveCluster { machine, unlisted, .. } => {
+        Action::Node(NodeAction::Leave { machine, unlisted, .. }) => {
             standing.etcd.retain(|name| name != machine);
             standing.api.retain(|name| name != machine);
             unlisted.iter().for_each(|name| standing.inventory.unlist(name));
         }
-        Action::ReorderInventory { control_plane, etcd } => {
+        Action::Inventory(InventoryAction::Reorder { control_plane, etcd }) => {
             standing.inventory.control_plane.clone_from(control_plane);
             standing.inventory.etcd.clone_from(etcd);
         }

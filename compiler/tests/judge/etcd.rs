@@ -1,12 +1,11 @@
 //! Mistakes about etcd.
 
-use replank::diag::Code;
-use replank::ir::{Action, Phase};
-use replank::model::EtcdJoin;
-
 use super::builder::{Draft, End, Story, machine, machines, plan};
 use super::flagship::{action_mut, drafts, drafts_with_etcd, insert_after, remove, story, story_with_etcd};
 use super::show::{clean, exactly, exactly_in};
+use replank::diag::Code;
+use replank::ir::{Action, EtcdAction, HostAction, NodeAction, Phase};
+use replank::model::EtcdJoin;
 
 /// One machine has everything, and etcd grows to three.
 fn growing() -> (Story, impl Fn(EtcdJoin) -> Vec<Draft>) {
@@ -14,22 +13,22 @@ fn growing() -> (Story, impl Fn(EtcdJoin) -> Vec<Draft>) {
     let target = End { etcd: vec!["a", "b", "c"], ..source.clone() };
     let drafts = |join| {
         let on = |phase, name: &str, action| Draft::new(phase, name, action, &[]);
-        let add = |name| on(Phase::GrowEtcd, name, Action::AddEtcdMember { machine: machine(name), join });
-        let rewrite = |name| on(Phase::SettleEtcd, name, Action::RewriteEtcdUnit { machine: machine(name) });
-        let repoint = Action::RepointControlPlane { machine: machine("a"), datastore: machines(&["a", "b", "c"]) };
+        let add = |name| on(Phase::GrowEtcd, name, Action::Etcd(EtcdAction::AddMember { machine: machine(name), join }));
+        let rewrite = |name| on(Phase::SettleEtcd, name, Action::Etcd(EtcdAction::RewriteUnit { machine: machine(name) }));
+        let repoint = Action::Node(NodeAction::RepointControlPlane { machine: machine("a"), datastore: machines(&["a", "b", "c"]) });
         vec![
-            on(Phase::Prepare, "workstation", Action::PrepareWorkstation),
-            on(Phase::Prepare, "b", Action::PrepareMachine { machine: machine("b") }),
-            on(Phase::Prepare, "c", Action::PrepareMachine { machine: machine("c") }),
-            on(Phase::BackUp, "etcd", Action::BackUpEtcd { member: machine("a") }),
-            on(Phase::BackUp, "control-plane", Action::BackUpControlPlane { machine: machine("a") }),
+            on(Phase::Prepare, "workstation", Action::Host(HostAction::PrepareWorkstation)),
+            on(Phase::Prepare, "b", Action::Host(HostAction::PrepareMachine { machine: machine("b") })),
+            on(Phase::Prepare, "c", Action::Host(HostAction::PrepareMachine { machine: machine("c") })),
+            on(Phase::BackUp, "etcd", Action::Host(HostAction::BackUpEtcd { member: machine("a") })),
+            on(Phase::BackUp, "control-plane", Action::Host(HostAction::BackUpControlPlane { machine: machine("a") })),
             add("b"),
             add("c"),
             on(Phase::SettleControlPlane, "a", repoint),
             rewrite("a"),
             rewrite("b"),
             rewrite("c"),
-            on(Phase::SettleEtcd, "prove", Action::ProveEtcd { member: machine("a") }),
+            on(Phase::SettleEtcd, "prove", Action::Etcd(EtcdAction::Verify { member: machine("a") })),
         ]
     };
     (Story::new(&source, &target).accepting("api-outage", "85-settle-control-plane").asking_for(0), drafts)
@@ -58,7 +57,8 @@ fn a_single_member_may_grow_by_learners() {
 #[test]
 fn a_fourth_member_that_votes_before_it_starts_spends_all_tolerance() {
     let mut drafts = drafts();
-    *action_mut(&mut drafts, "30-grow-etcd/phy-1") = Action::AddEtcdMember { machine: machine("phy-1"), join: EtcdJoin::Voter };
+    *action_mut(&mut drafts, "30-grow-etcd/phy-1") =
+        Action::Etcd(EtcdAction::AddMember { machine: machine("phy-1"), join: EtcdJoin::Voter });
     let ledger = exactly(Code::V202, &story(), &drafts);
     assert_eq!(ledger.lowest_at.iter().map(|step| step.as_str()).collect::<Vec<_>>(), ["30-grow-etcd/phy-1"]);
 }
@@ -110,7 +110,7 @@ fn a_backup_after_the_first_change_is_too_late() {
 #[test]
 fn the_leader_does_not_move_to_a_member_that_leaves() {
     let mut drafts = drafts();
-    let action = Action::RemoveEtcdMember { machine: machine("vm-1"), leader_to: machine("vm-2") };
+    let action = Action::Etcd(EtcdAction::RemoveMember { machine: machine("vm-1"), leader_to: machine("vm-2") });
     *action_mut(&mut drafts, "80-swap-etcd/vm-1") = action;
     exactly(Code::V208, &story(), &drafts);
 }
@@ -118,7 +118,11 @@ fn the_leader_does_not_move_to_a_member_that_leaves() {
 #[test]
 fn an_api_server_cannot_use_a_member_that_joins_later() {
     let mut drafts = drafts();
-    let action = Action::AddControlPlane { machine: machine("phy-1"), datastore: machines(&["phy-1", "phy-3"]), cordoned: Vec::new() };
+    let action = Action::Node(NodeAction::AddControlPlane {
+        machine: machine("phy-1"),
+        datastore: machines(&["phy-1", "phy-3"]),
+        cordoned: Vec::new(),
+    });
     *action_mut(&mut drafts, "40-add-control-plane/phy-1") = action;
     exactly(Code::V209, &story(), &drafts);
 }
@@ -127,8 +131,8 @@ fn an_api_server_cannot_use_a_member_that_joins_later() {
 fn a_member_that_left_cannot_come_back_onto_its_old_data() {
     let mut drafts = drafts();
     let on = |name: &str, action| Draft::new(Phase::SwapEtcd, name, action, &[]);
-    let leave = on("vm-1-first", Action::RemoveEtcdMember { machine: machine("vm-1"), leader_to: machine("phy-1") });
-    let back = on("vm-1-back", Action::AddEtcdMember { machine: machine("vm-1"), join: EtcdJoin::Learner });
+    let leave = on("vm-1-first", Action::Etcd(EtcdAction::RemoveMember { machine: machine("vm-1"), leader_to: machine("phy-1") }));
+    let back = on("vm-1-back", Action::Etcd(EtcdAction::AddMember { machine: machine("vm-1"), join: EtcdJoin::Learner }));
     insert_after(&mut drafts, "80-swap-etcd/phy-3", leave);
     insert_after(&mut drafts, "80-swap-etcd/vm-1-first", back);
     let story = story();

@@ -2,10 +2,9 @@
 //!
 //! The drafts are a correct plan, written by hand; tests break one thing of it at a time.
 
-use replank::ir::{Action, Phase};
-use replank::model::{EtcdJoin, JoinAddress};
-
 use super::builder::{Draft, End, Story, machine, machines};
+use replank::ir::{Action, EndpointAction, EtcdAction, HostAction, NodeAction, Phase};
+use replank::model::{EtcdJoin, JoinAddress};
 
 pub const OLD: [&str; 3] = ["vm-1", "vm-2", "vm-3"];
 pub const NEW: [&str; 3] = ["phy-1", "phy-2", "phy-3"];
@@ -44,7 +43,7 @@ pub fn drafts_with_etcd(etcd: &[&str]) -> Vec<Draft> {
     settle(&mut drafts, etcd);
     let needs: Vec<_> = drafts.iter().filter(|draft| draft.phase >= Phase::RemoveNodes).cloned().collect();
     for name in OLD {
-        push(&mut drafts, Phase::CleanUp, name, Action::CleanUp { machine: machine(name) }, &needs);
+        push(&mut drafts, Phase::CleanUp, name, Action::Host(HostAction::CleanUp { machine: machine(name) }), &needs);
     }
     drafts
 }
@@ -65,14 +64,20 @@ fn of_phase(drafts: &[Draft], phase: Phase) -> Vec<Draft> {
 
 fn beginning() -> Vec<Draft> {
     let mut drafts = Vec::new();
-    push(&mut drafts, Phase::Prepare, "workstation", Action::PrepareWorkstation, &[]);
+    push(&mut drafts, Phase::Prepare, "workstation", Action::Host(HostAction::PrepareWorkstation), &[]);
     let first = drafts.clone();
     for name in NEW.iter().chain(&WORKERS) {
-        push(&mut drafts, Phase::Prepare, name, Action::PrepareMachine { machine: machine(name) }, &first);
+        push(&mut drafts, Phase::Prepare, name, Action::Host(HostAction::PrepareMachine { machine: machine(name) }), &first);
     }
-    push(&mut drafts, Phase::Prepare, "virtual-ip", Action::ProveVirtualIp { candidates: machines(&OLD), below: 150 }, &first);
-    push(&mut drafts, Phase::BackUp, "etcd", Action::BackUpEtcd { member: machine("vm-1") }, &first);
-    push(&mut drafts, Phase::BackUp, "control-plane", Action::BackUpControlPlane { machine: machine("vm-1") }, &first);
+    push(
+        &mut drafts,
+        Phase::Prepare,
+        "virtual-ip",
+        Action::Endpoint(EndpointAction::VerifyVirtualIp { candidates: machines(&OLD), below: 150 }),
+        &first,
+    );
+    push(&mut drafts, Phase::BackUp, "etcd", Action::Host(HostAction::BackUpEtcd { member: machine("vm-1") }), &first);
+    push(&mut drafts, Phase::BackUp, "control-plane", Action::Host(HostAction::BackUpControlPlane { machine: machine("vm-1") }), &first);
     drafts
 }
 
@@ -80,7 +85,13 @@ fn grow(drafts: &mut Vec<Draft>, etcd: &[&str]) {
     for name in etcd.iter().take(2) {
         let mut needs = find(drafts, &["20-back-up/etcd", &format!("10-prepare/{name}")]);
         needs.extend(drafts.last().cloned());
-        push(drafts, Phase::GrowEtcd, name, Action::AddEtcdMember { machine: machine(name), join: EtcdJoin::Learner }, &needs);
+        push(
+            drafts,
+            Phase::GrowEtcd,
+            name,
+            Action::Etcd(EtcdAction::AddMember { machine: machine(name), join: EtcdJoin::Learner }),
+            &needs,
+        );
     }
 }
 
@@ -88,7 +99,8 @@ fn control_planes(drafts: &mut Vec<Draft>) {
     for name in NEW {
         let mut needs = of_phase(drafts, Phase::GrowEtcd);
         needs.extend(find(drafts, &["20-back-up/control-plane", &format!("10-prepare/{name}")]));
-        let action = Action::AddControlPlane { machine: machine(name), datastore: machines(&NEW[..2]), cordoned: Vec::new() };
+        let action =
+            Action::Node(NodeAction::AddControlPlane { machine: machine(name), datastore: machines(&NEW[..2]), cordoned: Vec::new() });
         push(drafts, Phase::AddControlPlane, name, action, &needs);
     }
 }
@@ -96,22 +108,46 @@ fn control_planes(drafts: &mut Vec<Draft>) {
 fn virtual_ip(drafts: &mut Vec<Draft>) {
     for (name, priority) in NEW.iter().zip([250, 200, 150]) {
         let needs = find(drafts, &[&format!("40-add-control-plane/{name}")]);
-        push(drafts, Phase::MoveVirtualIp, name, Action::StartVirtualIp { machine: machine(name), priority }, &needs);
+        push(
+            drafts,
+            Phase::MoveVirtualIp,
+            name,
+            Action::Endpoint(EndpointAction::StartVirtualIp { machine: machine(name), priority }),
+            &needs,
+        );
     }
     let mut needs = of_phase(drafts, Phase::MoveVirtualIp);
     needs.extend(find(drafts, &["10-prepare/virtual-ip"]));
-    push(drafts, Phase::MoveVirtualIp, "hand-over", Action::HandOverVirtualIp { leaving: machines(&OLD) }, &needs);
+    push(
+        drafts,
+        Phase::MoveVirtualIp,
+        "hand-over",
+        Action::Endpoint(EndpointAction::HandOverVirtualIp { leaving: machines(&OLD) }),
+        &needs,
+    );
 }
 
 fn nodes(drafts: &mut Vec<Draft>) {
     for name in WORKERS {
         let needs = find(drafts, &[&format!("10-prepare/{name}"), "50-move-virtual-ip/hand-over"]);
-        push(drafts, Phase::AddWorkers, name, Action::AddWorker { machine: machine(name), join: JoinAddress::VirtualIp }, &needs);
+        push(
+            drafts,
+            Phase::AddWorkers,
+            name,
+            Action::Node(NodeAction::AddWorker { machine: machine(name), join: JoinAddress::VirtualIp }),
+            &needs,
+        );
     }
     for name in OLD {
         let mut needs = of_phase(drafts, Phase::AddWorkers);
         needs.extend(find(drafts, &["50-move-virtual-ip/hand-over"]));
-        push(drafts, Phase::RemoveNodes, name, Action::RemoveNode { machine: machine(name), cordoned: vec![machine(name)] }, &needs);
+        push(
+            drafts,
+            Phase::RemoveNodes,
+            name,
+            Action::Node(NodeAction::Remove { machine: machine(name), cordoned: vec![machine(name)] }),
+            &needs,
+        );
     }
 }
 
@@ -121,11 +157,11 @@ fn swap(drafts: &mut Vec<Draft>, etcd: &[&str]) {
         if let Some(newcomer) = newcomers.next() {
             let mut needs = of_phase(drafts, Phase::RemoveNodes);
             needs.extend(drafts.last().cloned());
-            let action = Action::AddEtcdMember { machine: machine(newcomer), join: EtcdJoin::Learner };
+            let action = Action::Etcd(EtcdAction::AddMember { machine: machine(newcomer), join: EtcdJoin::Learner });
             push(drafts, Phase::SwapEtcd, newcomer, action, &needs);
         }
         let needs: Vec<_> = drafts.last().cloned().into_iter().collect();
-        let action = Action::RemoveEtcdMember { machine: machine(name), leader_to: machine("phy-1") };
+        let action = Action::Etcd(EtcdAction::RemoveMember { machine: machine(name), leader_to: machine("phy-1") });
         push(drafts, Phase::SwapEtcd, name, action, &needs);
     }
 }
@@ -133,13 +169,13 @@ fn swap(drafts: &mut Vec<Draft>, etcd: &[&str]) {
 fn settle(drafts: &mut Vec<Draft>, etcd: &[&str]) {
     let swapped = of_phase(drafts, Phase::SwapEtcd);
     for name in NEW {
-        let action = Action::RepointControlPlane { machine: machine(name), datastore: machines(etcd) };
+        let action = Action::Node(NodeAction::RepointControlPlane { machine: machine(name), datastore: machines(etcd) });
         push(drafts, Phase::SettleControlPlane, name, action, &swapped);
     }
     for name in etcd {
-        push(drafts, Phase::SettleEtcd, name, Action::RewriteEtcdUnit { machine: machine(name) }, &swapped);
+        push(drafts, Phase::SettleEtcd, name, Action::Etcd(EtcdAction::RewriteUnit { machine: machine(name) }), &swapped);
     }
-    push(drafts, Phase::SettleEtcd, "prove", Action::ProveEtcd { member: machine("phy-1") }, &swapped);
+    push(drafts, Phase::SettleEtcd, "prove", Action::Etcd(EtcdAction::Verify { member: machine("phy-1") }), &swapped);
 }
 
 /// Puts a draft behind the one with this path.

@@ -4,14 +4,13 @@
 
 use std::collections::BTreeSet;
 
-use replank::diag::Code;
-use replank::ir::{Action, Phase};
-use replank::model::{EtcdJoin, JoinAddress};
-use replank::verify::judge;
-
 use super::builder::{Draft, End, Story, machine, machines, plan};
 use super::flagship::{action_mut, insert_after, remove};
 use super::show::{clean, codes, each_is_missed, exactly, only};
+use replank::diag::Code;
+use replank::ir::{Action, CutoverAction, EtcdAction, HostAction, NodeAction, Phase};
+use replank::model::{EtcdJoin, JoinAddress};
+use replank::verify::judge;
 
 const OLD: [&str; 3] = ["old-1", "old-2", "old-3"];
 const NEW: [&str; 3] = ["new-1", "new-2", "new-3"];
@@ -35,39 +34,59 @@ fn push(drafts: &mut Vec<Draft>, phase: Phase, name: &str, action: Action) {
 
 fn drafts() -> Vec<Draft> {
     let mut drafts = Vec::new();
-    push(&mut drafts, Phase::Prepare, "workstation", Action::PrepareWorkstation);
+    push(&mut drafts, Phase::Prepare, "workstation", Action::Host(HostAction::PrepareWorkstation));
     for name in ["new", "new-1", "new-2", "new-3"] {
-        push(&mut drafts, Phase::Prepare, name, Action::PrepareMachine { machine: machine(name) });
+        push(&mut drafts, Phase::Prepare, name, Action::Host(HostAction::PrepareMachine { machine: machine(name) }));
     }
-    push(&mut drafts, Phase::BackUp, "etcd", Action::BackUpEtcd { member: machine("old-1") });
-    push(&mut drafts, Phase::BackUp, "control-plane", Action::BackUpControlPlane { machine: machine("old") });
+    push(&mut drafts, Phase::BackUp, "etcd", Action::Host(HostAction::BackUpEtcd { member: machine("old-1") }));
+    push(&mut drafts, Phase::BackUp, "control-plane", Action::Host(HostAction::BackUpControlPlane { machine: machine("old") }));
     for name in NEW {
-        push(&mut drafts, Phase::GrowEtcd, name, Action::AddEtcdMember { machine: machine(name), join: EtcdJoin::Voter });
+        push(&mut drafts, Phase::GrowEtcd, name, Action::Etcd(EtcdAction::AddMember { machine: machine(name), join: EtcdJoin::Voter }));
     }
     let (new, datastore) = (machine("new"), machines(&NEW));
-    push(&mut drafts, Phase::AddControlPlane, "new", Action::InstallControlPlane { machine: new.clone(), datastore: datastore.clone() });
-    let hand_over = Action::HandOverControlPlane { from: machine("old"), to: new.clone(), datastore: datastore.clone() };
+    push(
+        &mut drafts,
+        Phase::AddControlPlane,
+        "new",
+        Action::Cutover(CutoverAction::InstallControlPlane { machine: new.clone(), datastore: datastore.clone() }),
+    );
+    let hand_over =
+        Action::Cutover(CutoverAction::HandOverControlPlane { from: machine("old"), to: new.clone(), datastore: datastore.clone() });
     push(&mut drafts, Phase::HandOverControlPlane, "new", hand_over);
-    push(&mut drafts, Phase::RepointClients, "workstation", Action::RepointWorkstation { join: JoinAddress::Machine(new.clone()) });
+    push(
+        &mut drafts,
+        Phase::RepointClients,
+        "workstation",
+        Action::Host(HostAction::RepointWorkstation { join: JoinAddress::Machine(new.clone()) }),
+    );
     push(&mut drafts, Phase::RepointClients, "node-1", batch(&["node-1", "node-2"], &NEW));
     push(&mut drafts, Phase::RepointClients, "node-3", batch(&["node-3"], &NEW));
-    push(&mut drafts, Phase::StartControllers, "new", Action::StartControllers { machine: new.clone() });
-    push(&mut drafts, Phase::RollDns, "dns", Action::RollDns { server: new, datastore });
+    push(&mut drafts, Phase::StartControllers, "new", Action::Cutover(CutoverAction::StartControllers { machine: new.clone() }));
+    push(&mut drafts, Phase::RollDns, "dns", Action::Cutover(CutoverAction::RollDns { server: new, datastore }));
     for name in OLD {
-        push(&mut drafts, Phase::SwapEtcd, name, Action::RemoveEtcdMember { machine: machine(name), leader_to: machine("new-1") });
+        push(
+            &mut drafts,
+            Phase::SwapEtcd,
+            name,
+            Action::Etcd(EtcdAction::RemoveMember { machine: machine(name), leader_to: machine("new-1") }),
+        );
     }
     for name in NEW {
-        push(&mut drafts, Phase::SettleEtcd, name, Action::RewriteEtcdUnit { machine: machine(name) });
+        push(&mut drafts, Phase::SettleEtcd, name, Action::Etcd(EtcdAction::RewriteUnit { machine: machine(name) }));
     }
-    push(&mut drafts, Phase::SettleEtcd, "etcd", Action::ProveEtcd { member: machine("new-1") });
+    push(&mut drafts, Phase::SettleEtcd, "etcd", Action::Etcd(EtcdAction::Verify { member: machine("new-1") }));
     for name in ["old", "old-1", "old-2", "old-3"] {
-        push(&mut drafts, Phase::CleanUp, name, Action::CleanUp { machine: machine(name) });
+        push(&mut drafts, Phase::CleanUp, name, Action::Host(HostAction::CleanUp { machine: machine(name) }));
     }
     drafts
 }
 
 fn batch(nodes: &[&str], datastore: &[&str]) -> Action {
-    Action::RepointNodes { nodes: machines(nodes), join: JoinAddress::Machine(machine("new")), datastore: machines(datastore) }
+    Action::Cutover(CutoverAction::RepointNodes {
+        nodes: machines(nodes),
+        join: JoinAddress::Machine(machine("new")),
+        datastore: machines(datastore),
+    })
 }
 
 /// Puts a draft of the plan behind another one, as a step of that one's phase.
@@ -111,7 +130,7 @@ fn a_hand_over_to_a_machine_on_which_nothing_lies_ready_is_found() {
 #[test]
 fn a_hand_over_to_another_list_of_members_than_the_one_that_lies_ready_is_found() {
     let mut drafts = drafts();
-    let install = Action::InstallControlPlane { machine: machine("new"), datastore: machines(&NEW[..2]) };
+    let install = Action::Cutover(CutoverAction::InstallControlPlane { machine: machine("new"), datastore: machines(&NEW[..2]) });
     *action_mut(&mut drafts, "40-add-control-plane/new") = install;
     only(Code::V405, &story(), &drafts);
 }
@@ -119,7 +138,7 @@ fn a_hand_over_to_another_list_of_members_than_the_one_that_lies_ready_is_found(
 #[test]
 fn a_control_plane_that_starts_beside_the_old_one_is_found() {
     let mut drafts = drafts();
-    let beside = Action::AddControlPlane { machine: machine("new"), datastore: machines(&NEW), cordoned: Vec::new() };
+    let beside = Action::Node(NodeAction::AddControlPlane { machine: machine("new"), datastore: machines(&NEW), cordoned: Vec::new() });
     insert_after(&mut drafts, "40-add-control-plane/new", Draft::new(Phase::StartLoadBalancers, "new", beside, &[]));
     // Nobody is without an API then, which is why it is tempting.
     let mut story = story();
@@ -166,7 +185,7 @@ fn a_batch_that_is_told_of_a_member_that_leaves_is_found() {
 fn a_batch_that_keeps_the_old_address_is_found() {
     let mut drafts = drafts();
     let join = JoinAddress::Machine(machine("old"));
-    let stays = Action::RepointNodes { nodes: machines(&["node-3"]), join, datastore: machines(&NEW) };
+    let stays = Action::Cutover(CutoverAction::RepointNodes { nodes: machines(&["node-3"]), join, datastore: machines(&NEW) });
     *action_mut(&mut drafts, "65-repoint-clients/node-3") = stays;
     all_of(&[Code::V101, Code::V106, Code::V405, Code::V501], &drafts);
 }
@@ -189,7 +208,8 @@ fn a_dns_that_is_never_rolled_is_found() {
 #[test]
 fn a_dns_that_goes_by_a_member_that_leaves_is_found() {
     let mut drafts = drafts();
-    *action_mut(&mut drafts, "69-roll-dns/dns") = Action::RollDns { server: machine("new"), datastore: machines(&["new-1", "old-1"]) };
+    *action_mut(&mut drafts, "69-roll-dns/dns") =
+        Action::Cutover(CutoverAction::RollDns { server: machine("new"), datastore: machines(&["new-1", "old-1"]) });
     all_of(&[Code::V101, Code::V501], &drafts);
 }
 
@@ -233,8 +253,9 @@ fn an_old_control_plane_that_still_serves_is_not_cleaned_up() {
 #[test]
 fn a_dns_that_goes_by_some_of_the_members_only_is_found() {
     let mut drafts = drafts();
-    *action_mut(&mut drafts, "69-roll-dns/dns") = Action::RollDns { server: machine("new"), datastore: machines(&NEW[..2]) };
+    *action_mut(&mut drafts, "69-roll-dns/dns") =
+        Action::Cutover(CutoverAction::RollDns { server: machine("new"), datastore: machines(&NEW[..2]) });
     only(Code::V501, &story(), &drafts);
-    *action_mut(&mut drafts, "69-roll-dns/dns") = Action::RollDns { server: machine("new"), datastore: Vec::new() };
+    *action_mut(&mut drafts, "69-roll-dns/dns") = Action::Cutover(CutoverAction::RollDns { server: machine("new"), datastore: Vec::new() });
     all_of(&[Code::V209, Code::V501], &drafts);
 }

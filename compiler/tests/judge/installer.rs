@@ -2,21 +2,20 @@
 //!
 //! The plans come from the planner, because they are long; what is changed in them is changed by hand.
 
-use replank::diag::Code;
-use replank::ir::{Action, Ledger, Phase, Plan};
-use replank::model::{self, Migration, OperatingSystem};
-use replank::source::SourceFile;
-use replank::{plan as planner, spec};
-
 use super::builder::{Draft, Story, machine, machines};
 use super::show::{clean, exactly, only};
+use replank::diag::Code;
+use replank::ir::{Action, HostAction, InventoryAction, Ledger, NodeAction, Phase, Plan};
+use replank::model::{Migration, OperatingSystem};
+use replank::source::SourceFile;
+use replank::{plan as planner, spec};
 
 const IN_PLACE: &str = include_str!("../../../examples/kubean-os-in-place/migration.yaml");
 const REPLACE: &str = include_str!("../../../examples/kubean-replace-nodes/migration.yaml");
 
 fn migration(text: &str) -> Migration {
     let document = spec::read(&SourceFile::new("story.yaml", text)).expect("the form is right");
-    model::resolve(&document).expect("the spec is right").0
+    replank::distribution::resolve(&document).expect("the spec is right").0
 }
 
 /// The planner's own steps, without their needs: a step that is taken out must leave no trace.
@@ -90,7 +89,7 @@ fn machines_of_every_kind_are_replaced_and_one_that_does_not_answer_leaves_first
     let (story, drafts) = told(REPLACE);
     let ledger = clean(&story, &drafts);
     let first_change =
-        drafts.iter().find(|draft| matches!(draft.action, Action::LeaveCluster { .. } | Action::JoinCluster { .. })).unwrap();
+        drafts.iter().find(|draft| matches!(draft.action, Action::Node(NodeAction::Leave { .. } | NodeAction::Join { .. }))).unwrap();
     assert_eq!(first_change.id().as_str(), "25-recover-failed/worker-2");
     let last = &ledger.rows.last().unwrap().after;
     assert_eq!(last.upstreams, machines(&["master-3", "master-4", "master-5"]));
@@ -125,7 +124,8 @@ fn a_worker_that_is_a_member_of_etcd_leaves_once() {
     let source = "    controlPlane: [m-1]\n    etcd: [e-2, e-3, worker-1]\n    workers: [worker-1, worker-2]\n";
     let target = "    controlPlane: [m-1]\n    etcd: [e-2, e-3, e-1]\n    workers: [worker-2]\n";
     let (_, drafts) = shared(source, target);
-    let left: Vec<_> = drafts.iter().filter(|draft| matches!(&draft.action, Action::LeaveCluster { .. })).map(|draft| draft.id()).collect();
+    let left: Vec<_> =
+        drafts.iter().filter(|draft| matches!(&draft.action, Action::Node(NodeAction::Leave { .. }))).map(|draft| draft.id()).collect();
     assert_eq!(left.iter().map(|id| id.as_str()).collect::<Vec<_>>(), ["75-swap-control-plane/worker-1"]);
 }
 
@@ -163,7 +163,7 @@ fn the_key_for_control_planes_is_looked_for_where_it_is_uploaded() {
     let (story, mut drafts) = told(IN_PLACE);
     let order = machines(&["centos-master3", "centos-master2", "centos-master1"]);
     let aside = at(&mut drafts, "68-rebuild-control-plane/centos-master1.aside/inventory");
-    aside.action = Action::ReorderInventory { control_plane: order.clone(), etcd: order };
+    aside.action = Action::Inventory(InventoryAction::Reorder { control_plane: order.clone(), etcd: order });
     only(Code::V601, &story, &drafts);
 }
 
@@ -172,7 +172,7 @@ fn whoever_has_left_for_good_is_not_listed_when_the_whole_list_is_applied() {
     let accepted = "    - {risk: etcd-restart, at: 75-swap-control-plane/apply, reason: agreed}\n";
     let (story, mut drafts) = told(&format!("{REPLACE}{accepted}"));
     let next = drafts.iter().position(|draft| draft.id().as_str() == "75-swap-control-plane/etcd-1").unwrap();
-    drafts.insert(next, Draft::new(Phase::SwapControlPlane, "apply", Action::ApplyInventory, &[]));
+    drafts.insert(next, Draft::new(Phase::SwapControlPlane, "apply", Action::Inventory(InventoryAction::Apply), &[]));
     exactly(Code::V602, &story, &drafts);
 }
 
@@ -210,7 +210,8 @@ fn a_machine_that_is_not_reinstalled_does_not_join_again() {
 fn the_right_operating_system_is_installed() {
     let (story, mut drafts) = told(IN_PLACE);
     let step = at(&mut drafts, "62-rebuild-workers/centos-worker2/reinstall");
-    step.action = Action::ReinstallMachine { machine: machine("centos-worker2"), os: OperatingSystem::parse("ubuntu-20.04").unwrap() };
+    step.action =
+        Action::Host(HostAction::Reinstall { machine: machine("centos-worker2"), os: OperatingSystem::parse("ubuntu-20.04").unwrap() });
     only(Code::V501, &story, &drafts);
 }
 

@@ -1,12 +1,11 @@
 //! Mistakes about nodes, machines and hooks.
 
-use replank::diag::Code;
-use replank::ir::{Action, Phase};
-use replank::model::{HookId, HookMoment};
-
 use super::builder::{Draft, machine};
 use super::flagship::{NEW, OLD, WORKERS, action_mut, drafts, insert_after, remove, story};
 use super::show::{clean, exactly};
+use replank::diag::Code;
+use replank::ir::{Action, EndpointAction, HostAction, NodeAction, Phase};
+use replank::model::{HookId, HookMoment};
 
 #[test]
 fn a_machine_does_not_join_unprepared() {
@@ -25,7 +24,7 @@ fn what_is_drained_must_find_room() {
 #[test]
 fn what_is_drained_must_find_a_node_that_takes_pods() {
     let mut drafts = drafts();
-    let Action::RemoveNode { cordoned, .. } = action_mut(&mut drafts, "70-remove-nodes/vm-3") else { panic!() };
+    let Action::Node(NodeAction::Remove { cordoned, .. }) = action_mut(&mut drafts, "70-remove-nodes/vm-3") else { panic!() };
     cordoned.extend(NEW.into_iter().chain(WORKERS).map(machine));
     let story = story();
     let (_, findings) = replank::verify::judge(&story.migration, &super::builder::plan(&story.migration, &drafts));
@@ -45,7 +44,7 @@ fn a_machine_without_a_role_is_cleaned_up() {
 #[test]
 fn a_machine_with_a_role_is_not_cleaned_up() {
     let mut drafts = drafts();
-    let action = Action::CleanUp { machine: machine("phy-1") };
+    let action = Action::Host(HostAction::CleanUp { machine: machine("phy-1") });
     insert_after(&mut drafts, "90-clean-up/vm-3", Draft::new(Phase::CleanUp, "phy-1", action, &[]));
     let story = story();
     let (_, findings) = replank::verify::judge(&story.migration, &super::builder::plan(&story.migration, &drafts));
@@ -85,7 +84,7 @@ fn a_hook_stands_next_to_its_anchor() {
 #[test]
 fn a_step_acts_on_what_is_there() {
     let mut drafts = drafts();
-    if let Action::ProveVirtualIp { candidates, .. } = action_mut(&mut drafts, "10-prepare/virtual-ip") {
+    if let Action::Endpoint(EndpointAction::VerifyVirtualIp { candidates, .. }) = action_mut(&mut drafts, "10-prepare/virtual-ip") {
         candidates.push(machine("phy-1"));
     }
     exactly(Code::V405, &story(), &drafts);

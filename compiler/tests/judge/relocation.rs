@@ -2,13 +2,12 @@
 //!
 //! The drafts are a correct plan, written by hand; tests break one thing of it at a time.
 
-use replank::diag::Code;
-use replank::ir::{Action, Phase};
-use replank::model::{EtcdJoin, JoinAddress};
-
 use super::builder::{Draft, End, Story, machine, machines, plan};
 use super::flagship::{action_mut, insert_after, remove};
 use super::show::{clean, each_is_missed, exactly, only};
+use replank::diag::Code;
+use replank::ir::{Action, ConfigAction, EndpointAction, EtcdAction, HostAction, NodeAction, Phase};
+use replank::model::{EtcdJoin, JoinAddress};
 
 const OLD: [&str; 3] = ["old-1", "old-2", "old-3"];
 const NEW: [&str; 3] = ["new-1", "new-2", "new-3"];
@@ -35,18 +34,27 @@ fn push(drafts: &mut Vec<Draft>, phase: Phase, name: &str, action: Action) {
 
 pub fn drafts() -> Vec<Draft> {
     let mut drafts = Vec::new();
-    push(&mut drafts, Phase::Prepare, "workstation", Action::PrepareWorkstation);
-    push(&mut drafts, Phase::Prepare, "virtual-ip", Action::ProveVirtualIp { candidates: machines(&OLD), below: 150 });
+    push(&mut drafts, Phase::Prepare, "workstation", Action::Host(HostAction::PrepareWorkstation));
+    push(
+        &mut drafts,
+        Phase::Prepare,
+        "virtual-ip",
+        Action::Endpoint(EndpointAction::VerifyVirtualIp { candidates: machines(&OLD), below: 150 }),
+    );
     for name in NEW {
-        push(&mut drafts, Phase::Prepare, name, Action::PrepareMachine { machine: machine(name) });
+        push(&mut drafts, Phase::Prepare, name, Action::Host(HostAction::PrepareMachine { machine: machine(name) }));
     }
-    push(&mut drafts, Phase::BackUp, "etcd", Action::BackUpEtcd { member: machine("old-1") });
-    push(&mut drafts, Phase::BackUp, "control-plane", Action::BackUpControlPlane { machine: machine("old-1") });
+    push(&mut drafts, Phase::BackUp, "etcd", Action::Host(HostAction::BackUpEtcd { member: machine("old-1") }));
+    push(&mut drafts, Phase::BackUp, "control-plane", Action::Host(HostAction::BackUpControlPlane { machine: machine("old-1") }));
     for name in NEW {
-        push(&mut drafts, Phase::GrowEtcd, name, Action::AddEtcdMember { machine: machine(name), join: EtcdJoin::Learner });
+        push(&mut drafts, Phase::GrowEtcd, name, Action::Etcd(EtcdAction::AddMember { machine: machine(name), join: EtcdJoin::Learner }));
     }
     for (index, name) in NEW.iter().enumerate() {
-        let action = Action::AddControlPlane { machine: machine(name), datastore: machines(&NEW), cordoned: machines(&NEW[index..]) };
+        let action = Action::Node(NodeAction::AddControlPlane {
+            machine: machine(name),
+            datastore: machines(&NEW),
+            cordoned: machines(&NEW[index..]),
+        });
         push(&mut drafts, Phase::AddControlPlane, name, action);
     }
     for name in NEW {
@@ -58,40 +66,40 @@ pub fn drafts() -> Vec<Draft> {
 }
 
 fn start(name: &str, upstreams: &[&str]) -> Action {
-    Action::StartLoadBalancer { machine: machine(name), upstreams: machines(upstreams) }
+    Action::Endpoint(EndpointAction::StartLoadBalancer { machine: machine(name), upstreams: machines(upstreams) })
 }
 
 fn lead(name: &str, upstreams: &[&str]) -> Action {
-    Action::ReconfigureLoadBalancer { machine: machine(name), upstreams: machines(upstreams) }
+    Action::Endpoint(EndpointAction::ReconfigureLoadBalancer { machine: machine(name), upstreams: machines(upstreams) })
 }
 
 fn address_and_clients(drafts: &mut Vec<Draft>) {
     for (name, priority) in NEW.iter().zip([250, 200, 150]) {
-        push(drafts, Phase::MoveVirtualIp, name, Action::StartVirtualIp { machine: machine(name), priority });
+        push(drafts, Phase::MoveVirtualIp, name, Action::Endpoint(EndpointAction::StartVirtualIp { machine: machine(name), priority }));
     }
-    push(drafts, Phase::MoveVirtualIp, "hand-over", Action::HandOverVirtualIp { leaving: machines(&OLD) });
+    push(drafts, Phase::MoveVirtualIp, "hand-over", Action::Endpoint(EndpointAction::HandOverVirtualIp { leaving: machines(&OLD) }));
     let join = JoinAddress::VirtualIp;
-    push(drafts, Phase::RepointClients, "workstation", Action::RepointWorkstation { join: join.clone() });
-    push(drafts, Phase::RepointClients, "service-proxies", Action::RepointServiceProxies { join: join.clone() });
+    push(drafts, Phase::RepointClients, "workstation", Action::Host(HostAction::RepointWorkstation { join: join.clone() }));
+    push(drafts, Phase::RepointClients, "service-proxies", Action::Config(ConfigAction::RepointKubeProxy { join: join.clone() }));
     for name in ["node-1", "node-2", "old-2", "old-3"] {
-        push(drafts, Phase::RepointClients, name, Action::RepointWorker { machine: machine(name), join: join.clone() });
+        push(drafts, Phase::RepointClients, name, Action::Node(NodeAction::RepointWorker { machine: machine(name), join: join.clone() }));
     }
-    push(drafts, Phase::RepointNetwork, "network", Action::RepointNetwork { datastore: machines(&NEW) });
+    push(drafts, Phase::RepointNetwork, "network", Action::Config(ConfigAction::RepointNetwork { datastore: machines(&NEW) }));
 }
 
 fn the_old_ones(drafts: &mut Vec<Draft>) {
     for name in OLD {
-        push(drafts, Phase::DemoteControlPlanes, name, Action::DemoteControlPlane { machine: machine(name) });
+        push(drafts, Phase::DemoteControlPlanes, name, Action::Node(NodeAction::DemoteControlPlane { machine: machine(name) }));
     }
     for name in OLD {
-        push(drafts, Phase::SwapEtcd, name, Action::RemoveEtcdMember { machine: machine(name), leader_to: machine("new-1") });
+        push(drafts, Phase::SwapEtcd, name, Action::Etcd(EtcdAction::RemoveMember { machine: machine(name), leader_to: machine("new-1") }));
     }
-    let published = Action::PublishControlPlane { servers: machines(&NEW), datastore: machines(&NEW) };
+    let published = Action::Config(ConfigAction::PublishControlPlane { servers: machines(&NEW), datastore: machines(&NEW) });
     push(drafts, Phase::SettleControlPlane, "cluster", published);
     for name in NEW {
-        push(drafts, Phase::SettleEtcd, name, Action::RewriteEtcdUnit { machine: machine(name) });
+        push(drafts, Phase::SettleEtcd, name, Action::Etcd(EtcdAction::RewriteUnit { machine: machine(name) }));
     }
-    push(drafts, Phase::SettleEtcd, "etcd", Action::ProveEtcd { member: machine("new-1") });
+    push(drafts, Phase::SettleEtcd, "etcd", Action::Etcd(EtcdAction::Verify { member: machine("new-1") }));
 }
 
 /// Puts a draft of the plan behind another one.
@@ -163,8 +171,9 @@ fn a_network_that_is_told_after_a_member_has_left_is_found() {
 #[test]
 fn a_network_on_a_machine_that_is_no_member_is_found() {
     let mut drafts = drafts();
-    *action_mut(&mut drafts, "67-repoint-network/network") = Action::RepointNetwork { datastore: machines(&["node-1"]) };
-    let mend = Draft::new(Phase::RepointNetwork, "again", Action::RepointNetwork { datastore: machines(&NEW) }, &[]);
+    *action_mut(&mut drafts, "67-repoint-network/network") =
+        Action::Config(ConfigAction::RepointNetwork { datastore: machines(&["node-1"]) });
+    let mend = Draft::new(Phase::RepointNetwork, "again", Action::Config(ConfigAction::RepointNetwork { datastore: machines(&NEW) }), &[]);
     insert_after(&mut drafts, "67-repoint-network/network", mend);
     only(Code::V209, &story(), &drafts);
 }
@@ -202,14 +211,16 @@ fn a_candidate_is_not_demoted_before_the_address_is_handed_over() {
     for name in ["old-1", "old-2"] {
         insert_after(&mut drafts, path, Draft::new(Phase::StartLoadBalancers, name, lead(name, &NEW), &[]));
     }
-    *action_mut(&mut drafts, "50-move-virtual-ip/hand-over") = Action::HandOverVirtualIp { leaving: machines(&OLD[..2]) };
+    *action_mut(&mut drafts, "50-move-virtual-ip/hand-over") =
+        Action::Endpoint(EndpointAction::HandOverVirtualIp { leaving: machines(&OLD[..2]) });
     only(Code::V306, &story(), &drafts);
 }
 
 #[test]
 fn a_cluster_that_names_a_control_plane_that_is_gone_is_found() {
     let mut drafts = drafts();
-    let published = Action::PublishControlPlane { servers: machines(&["old-1", "new-2", "new-3"]), datastore: machines(&NEW) };
+    let published =
+        Action::Config(ConfigAction::PublishControlPlane { servers: machines(&["old-1", "new-2", "new-3"]), datastore: machines(&NEW) });
     *action_mut(&mut drafts, "85-settle-control-plane/cluster") = published;
     only(Code::V501, &story(), &drafts);
 }
@@ -217,7 +228,8 @@ fn a_cluster_that_names_a_control_plane_that_is_gone_is_found() {
 #[test]
 fn a_cluster_that_names_a_member_that_is_gone_is_found() {
     let mut drafts = drafts();
-    let published = Action::PublishControlPlane { servers: machines(&NEW), datastore: machines(&["old-1", "new-2", "new-3"]) };
+    let published =
+        Action::Config(ConfigAction::PublishControlPlane { servers: machines(&NEW), datastore: machines(&["old-1", "new-2", "new-3"]) });
     *action_mut(&mut drafts, "85-settle-control-plane/cluster") = published;
     only(Code::V501, &story(), &drafts);
 }
@@ -225,7 +237,8 @@ fn a_cluster_that_names_a_member_that_is_gone_is_found() {
 #[test]
 fn pods_do_not_move_to_a_node_that_is_drained_next() {
     let mut drafts = drafts();
-    let forgetful = Action::AddControlPlane { machine: machine("new-1"), datastore: machines(&NEW), cordoned: machines(&["new-1"]) };
+    let forgetful =
+        Action::Node(NodeAction::AddControlPlane { machine: machine("new-1"), datastore: machines(&NEW), cordoned: machines(&["new-1"]) });
     *action_mut(&mut drafts, "40-add-control-plane/new-1") = forgetful;
     only(Code::V402, &story(), &drafts);
 }
@@ -233,7 +246,9 @@ fn pods_do_not_move_to_a_node_that_is_drained_next() {
 #[test]
 fn a_node_that_nobody_opens_again_is_found() {
     let mut drafts = drafts();
-    let Action::AddControlPlane { cordoned, .. } = action_mut(&mut drafts, "40-add-control-plane/new-1") else { panic!() };
+    let Action::Node(NodeAction::AddControlPlane { cordoned, .. }) = action_mut(&mut drafts, "40-add-control-plane/new-1") else {
+        panic!()
+    };
     cordoned.push(machine("node-1"));
     only(Code::V501, &story(), &drafts);
 }
@@ -260,13 +275,18 @@ fn service_proxies_that_stay_with_a_control_plane_are_found_although_it_stays_to
     let story = Story::new(&source, &End { join: None, ..source.clone() }).behind_load_balancers().asking_for(0);
     let join = JoinAddress::VirtualIp;
     let mut drafts = vec![
-        Draft::new(Phase::Prepare, "workstation", Action::PrepareWorkstation, &[]),
-        Draft::new(Phase::BackUp, "etcd", Action::BackUpEtcd { member: machine("old-1") }, &[]),
-        Draft::new(Phase::BackUp, "control-plane", Action::BackUpControlPlane { machine: machine("old-1") }, &[]),
-        Draft::new(Phase::RepointClients, "workstation", Action::RepointWorkstation { join: join.clone() }, &[]),
-        Draft::new(Phase::RepointClients, "service-proxies", Action::RepointServiceProxies { join: join.clone() }, &[]),
-        Draft::new(Phase::RepointClients, "node-1", Action::RepointWorker { machine: machine("node-1"), join: join.clone() }, &[]),
-        Draft::new(Phase::RepointClients, "old-2", Action::RepointWorker { machine: machine("old-2"), join }, &[]),
+        Draft::new(Phase::Prepare, "workstation", Action::Host(HostAction::PrepareWorkstation), &[]),
+        Draft::new(Phase::BackUp, "etcd", Action::Host(HostAction::BackUpEtcd { member: machine("old-1") }), &[]),
+        Draft::new(Phase::BackUp, "control-plane", Action::Host(HostAction::BackUpControlPlane { machine: machine("old-1") }), &[]),
+        Draft::new(Phase::RepointClients, "workstation", Action::Host(HostAction::RepointWorkstation { join: join.clone() }), &[]),
+        Draft::new(Phase::RepointClients, "service-proxies", Action::Config(ConfigAction::RepointKubeProxy { join: join.clone() }), &[]),
+        Draft::new(
+            Phase::RepointClients,
+            "node-1",
+            Action::Node(NodeAction::RepointWorker { machine: machine("node-1"), join: join.clone() }),
+            &[],
+        ),
+        Draft::new(Phase::RepointClients, "old-2", Action::Node(NodeAction::RepointWorker { machine: machine("old-2"), join }), &[]),
     ];
     clean(&story, &drafts);
     remove(&mut drafts, "65-repoint-clients/service-proxies");
@@ -276,7 +296,7 @@ fn service_proxies_that_stay_with_a_control_plane_are_found_although_it_stays_to
 #[test]
 fn the_address_stays_where_a_load_balancer_goes_on_while_the_api_server_beside_it_restarts() {
     let mut drafts = drafts();
-    let again = Action::RepointControlPlane { machine: machine("new-1"), datastore: machines(&NEW) };
+    let again = Action::Node(NodeAction::RepointControlPlane { machine: machine("new-1"), datastore: machines(&NEW) });
     insert_after(&mut drafts, "80-swap-etcd/old-3", Draft::new(Phase::SettleControlPlane, "new-1", again, &[]));
     let ledger = clean(&story(), &drafts);
     let last = ledger.rows.last().unwrap().after.virtual_ip.clone().unwrap();

@@ -1,16 +1,16 @@
 //! Risks that a spec takes, and entries that take none.
 
-use replank::diag::Code;
-use replank::ir::Action;
-use replank::model::EtcdJoin;
-
 use super::builder::machine;
 use super::flagship::{action_mut, drafts, story};
 use super::show::{clean, exactly};
+use replank::diag::Code;
+use replank::ir::{Action, EtcdAction};
+use replank::model::EtcdJoin;
 
 fn with_a_voter() -> Vec<super::builder::Draft> {
     let mut drafts = drafts();
-    *action_mut(&mut drafts, "30-grow-etcd/phy-1") = Action::AddEtcdMember { machine: machine("phy-1"), join: EtcdJoin::Voter };
+    *action_mut(&mut drafts, "30-grow-etcd/phy-1") =
+        Action::Etcd(EtcdAction::AddMember { machine: machine("phy-1"), join: EtcdJoin::Voter });
     drafts
 }
 

@@ -3,14 +3,13 @@
 //!
 //! The plans come from the planner, because they are long; what is changed in them is changed by hand.
 
-use replank::diag::Code;
-use replank::ir::{Action, Ledger, Phase};
-use replank::model::{EtcdJoin, JoinAddress, MachineState};
-use replank::verify::judge;
-
 use super::builder::{Draft, End, Story, machine, machines, plan};
 use super::installer::{at, told, without};
 use super::show::{clean, codes, exactly, only, text};
+use replank::diag::Code;
+use replank::ir::{Action, EtcdAction, Ledger, NodeAction, Phase};
+use replank::model::{EtcdJoin, JoinAddress, MachineState};
+use replank::verify::judge;
 
 /// The first of three died with its disk; another machine takes its part.
 const DEAD: &str = include_str!("../k3s/dead.yaml");
@@ -123,7 +122,8 @@ fn who_stays_is_told_of_somebody_who_stays() {
     let (story, mut drafts) = told(DEAD);
     let itself = machine("lzx-ha-env-3");
     let join = JoinAddress::Machine(itself.clone());
-    at(&mut drafts, "45-repoint-control-plane/lzx-ha-env-3").action = Action::DescribeServer { machine: itself, join };
+    at(&mut drafts, "45-repoint-control-plane/lzx-ha-env-3").action =
+        Action::Node(NodeAction::RewriteServerConfig { machine: itself, join });
     only(Code::V501, &story, &drafts);
 }
 
@@ -131,7 +131,8 @@ fn who_stays_is_told_of_somebody_who_stays() {
 fn a_server_is_not_told_of_one_that_has_yet_to_come() {
     let (story, mut drafts) = told(DEAD);
     let join = JoinAddress::Machine(machine("lzx-test-add-node"));
-    at(&mut drafts, "45-repoint-control-plane/lzx-ha-env-2").action = Action::DescribeServer { machine: machine("lzx-ha-env-2"), join };
+    at(&mut drafts, "45-repoint-control-plane/lzx-ha-env-2").action =
+        Action::Node(NodeAction::RewriteServerConfig { machine: machine("lzx-ha-env-2"), join });
     clean(&story, &drafts);
     before(&mut drafts, "45-repoint-control-plane/lzx-ha-env-2", NEWCOMER);
     only(Code::V405, &story, &drafts);
@@ -139,7 +140,7 @@ fn a_server_is_not_told_of_one_that_has_yet_to_come() {
 
 /// Inserts a restart of a server before a step.
 fn restarting(drafts: &mut Vec<Draft>, name: &str, step: &str) {
-    let action = Action::RepointControlPlane { machine: machine(name), datastore: vec![machine(name)] };
+    let action = Action::Node(NodeAction::RepointControlPlane { machine: machine(name), datastore: vec![machine(name)] });
     let place = drafts.iter().position(|draft| draft.id().as_str() == step).unwrap_or_else(|| panic!("no step {step}"));
     drafts.insert(place, Draft::new(Phase::RecoverFailed, format!("{name}.restart"), action, &[]));
 }
@@ -185,12 +186,12 @@ fn a_certificate_covers_the_address_before_the_server_holds_it() {
 fn the_leader_moves_to_one_that_stays() {
     let (story, mut drafts) = told(SWAP);
     let id = "75-swap-control-plane/server-2";
-    let leaving = Action::LeaveCluster {
+    let leaving = Action::Node(NodeAction::Leave {
         machine: machine("server-2"),
         leader_to: Some(machine("server-2")),
         unlisted: Vec::new(),
         cordoned: Vec::new(),
-    };
+    });
     at(&mut drafts, id).action = leaving;
     only(Code::V208, &story, &drafts);
 }
@@ -211,8 +212,8 @@ fn elsewhere_an_api_server_restarts_without_a_member() {
     let end = |etcd: &[&'static str]| End { control_plane: vec!["a"], etcd: etcd.to_vec(), join: Some("a"), ..End::default() };
     let mut story = Story::new(&end(&["a"]), &end(&["b"]));
     story.migration.machines.get_mut(&machine("a")).unwrap().state = MachineState::Failed;
-    let joins = Action::AddEtcdMember { machine: machine("b"), join: EtcdJoin::Voter };
-    let restarts = Action::RepointControlPlane { machine: machine("a"), datastore: machines(&["b"]) };
+    let joins = Action::Etcd(EtcdAction::AddMember { machine: machine("b"), join: EtcdJoin::Voter });
+    let restarts = Action::Node(NodeAction::RepointControlPlane { machine: machine("a"), datastore: machines(&["b"]) });
     let drafts = [Draft::new(Phase::GrowEtcd, "b", joins, &[]), Draft::new(Phase::RepointControlPlane, "a", restarts, &[])];
     let (ledger, findings) = judge(&story.migration, &plan(&story.migration, &drafts));
     assert_eq!(ledger.rows[2].after.etcd_started, 1, "nobody has started the member on a");

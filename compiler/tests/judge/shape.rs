@@ -1,13 +1,12 @@
 //! Mistakes in the shape of a plan, and its end.
 
-use replank::diag::Code;
-use replank::ir::{Plan, StepId};
-use replank::model::JoinAddress;
-use replank::verify::judge;
-
 use super::builder::{End, Story, plan};
 use super::flagship::{OLD, action_mut, drafts, remove, story};
 use super::show::{codes, exactly, exactly_in};
+use replank::diag::Code;
+use replank::ir::{NodeAction, Plan, StepId};
+use replank::model::JoinAddress;
+use replank::verify::judge;
 
 #[test]
 fn the_flagship_is_clean() {
@@ -32,7 +31,7 @@ fn a_worker_that_never_joins_is_missed() {
 fn a_worker_at_another_address_than_the_target_s_is_found() {
     let mut drafts = drafts();
     let action = action_mut(&mut drafts, "60-add-workers/phy-6");
-    if let replank::ir::Action::AddWorker { join, .. } = action {
+    if let replank::ir::Action::Node(NodeAction::AddWorker { join, .. }) = action {
         *join = JoinAddress::Machine(super::builder::machine("phy-1"));
     }
     let story = story();

@@ -1,13 +1,12 @@
 //! Members of etcd that live only where their machines are nodes, and restart when they are described anew.
 
-use replank::diag::Code;
-use replank::ir::{Action, Phase};
-use replank::model::{AbsolutePath, EtcdProcess, Image, StaticPod};
-
 use super::builder::{Draft, Story, machine, machines};
 use super::flagship;
 use super::relocation::{drafts, story};
 use super::show::{clean, only};
+use replank::diag::Code;
+use replank::ir::{Action, NodeAction, Phase};
+use replank::model::{AbsolutePath, EtcdProcess, Image, StaticPod};
 
 fn with_pods(mut story: Story) -> Story {
     let image = Image::parse("registry.k8s.io/etcd:3.5.9-0").unwrap();
@@ -44,7 +43,7 @@ fn a_member_on_a_machine_that_is_no_node_never_starts() {
 fn a_node_is_not_removed_while_it_runs_a_member() {
     let mut drafts = drafts();
     let at = drafts.iter().position(|draft| draft.phase == Phase::SwapEtcd).unwrap();
-    let removal = Action::RemoveNode { machine: machine("old-3"), cordoned: machines(&["old-3"]) };
+    let removal = Action::Node(NodeAction::Remove { machine: machine("old-3"), cordoned: machines(&["old-3"]) });
     drafts.insert(at, Draft::new(Phase::RemoveNodes, "old-3", removal, &[]));
     let story = with_pods(story()).asking_for(0);
     let (_, findings) = replank::verify::judge(&story.migration, &super::builder::plan(&story.migration, &drafts));

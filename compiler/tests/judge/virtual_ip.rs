@@ -1,22 +1,21 @@
 //! Mistakes about the virtual IP.
 
-use replank::diag::Code;
-use replank::ir::{Action, Phase};
-use replank::model::JoinAddress;
-
 use super::builder::{Draft, End, Story, machine, machines};
 use super::flagship::{OLD, action_mut, drafts, insert_after, remove, story};
 use super::show::{clean, exactly};
+use replank::diag::Code;
+use replank::ir::{Action, EndpointAction, HostAction, NodeAction, Phase};
+use replank::model::JoinAddress;
 
 fn start(name: &str, priority: u8) -> Action {
-    Action::StartVirtualIp { machine: machine(name), priority }
+    Action::Endpoint(EndpointAction::StartVirtualIp { machine: machine(name), priority })
 }
 
 #[test]
 fn two_candidates_with_one_priority_are_found() {
     let mut drafts = drafts();
     *action_mut(&mut drafts, "50-move-virtual-ip/phy-3") = start("phy-3", 200);
-    let action = Action::ReconfigureVirtualIp { machine: machine("phy-3"), priority: 150 };
+    let action = Action::Endpoint(EndpointAction::ReconfigureVirtualIp { machine: machine("phy-3"), priority: 150 });
     insert_after(&mut drafts, "50-move-virtual-ip/phy-3", Draft::new(Phase::MoveVirtualIp, "phy-3-again", action, &[]));
     exactly(Code::V301, &story(), &drafts);
 }
@@ -44,13 +43,14 @@ fn a_hand_over_without_a_proof_of_the_old_priorities_is_found() {
     let mut drafts = drafts();
     let mut late = remove(&mut drafts, "10-prepare/virtual-ip");
     (late.phase, late.name) = (Phase::MoveVirtualIp, "late-proof".into());
-    late.action = Action::ProveVirtualIp { candidates: machines(&OLD), below: 150 };
+    late.action = Action::Endpoint(EndpointAction::VerifyVirtualIp { candidates: machines(&OLD), below: 150 });
     insert_after(&mut drafts, "50-move-virtual-ip/hand-over", late);
     let (_, findings) = replank::verify::judge(&story().migration, &super::builder::plan(&story().migration, &drafts));
     assert!(super::show::codes(&findings).contains(&Code::V305));
     // Whatever else is wrong with a proof that comes too late, a proof of nobody is found too.
     let mut drafts = super::flagship::drafts();
-    *action_mut(&mut drafts, "10-prepare/virtual-ip") = Action::ProveVirtualIp { candidates: machines(&OLD[..2]), below: 150 };
+    *action_mut(&mut drafts, "10-prepare/virtual-ip") =
+        Action::Endpoint(EndpointAction::VerifyVirtualIp { candidates: machines(&OLD[..2]), below: 150 });
     let (_, findings) = replank::verify::judge(&story().migration, &super::builder::plan(&story().migration, &drafts));
     assert_eq!(super::show::codes(&findings), [Code::V305, Code::V501].into());
 }
@@ -64,7 +64,8 @@ fn the_address_does_not_go_to_lower_priorities() {
 #[test]
 fn a_control_plane_that_may_hold_the_address_is_not_removed() {
     let mut drafts = drafts();
-    *action_mut(&mut drafts, "50-move-virtual-ip/hand-over") = Action::HandOverVirtualIp { leaving: machines(&["vm-2", "vm-3"]) };
+    *action_mut(&mut drafts, "50-move-virtual-ip/hand-over") =
+        Action::Endpoint(EndpointAction::HandOverVirtualIp { leaving: machines(&["vm-2", "vm-3"]) });
     let story = story().with_source_priorities(&[("vm-1", 100), ("vm-2", 90), ("vm-3", 80)]);
     exactly(Code::V306, &story, &drafts);
 }
@@ -87,23 +88,23 @@ fn first_virtual_ip() -> (Story, Vec<Draft>) {
     let target = End { virtual_ip: names.to_vec(), join: None, ..source.clone() };
     let on = |phase, name: &str, action| Draft::new(phase, name, action, &[]);
     let mut drafts = vec![
-        on(Phase::Prepare, "workstation", Action::PrepareWorkstation),
-        on(Phase::Prepare, "a", Action::PrepareMachine { machine: machine("a") }),
-        on(Phase::Prepare, "b", Action::PrepareMachine { machine: machine("b") }),
-        on(Phase::Prepare, "c", Action::PrepareMachine { machine: machine("c") }),
-        on(Phase::BackUp, "etcd", Action::BackUpEtcd { member: machine("a") }),
-        on(Phase::BackUp, "control-plane", Action::BackUpControlPlane { machine: machine("a") }),
+        on(Phase::Prepare, "workstation", Action::Host(HostAction::PrepareWorkstation)),
+        on(Phase::Prepare, "a", Action::Host(HostAction::PrepareMachine { machine: machine("a") })),
+        on(Phase::Prepare, "b", Action::Host(HostAction::PrepareMachine { machine: machine("b") })),
+        on(Phase::Prepare, "c", Action::Host(HostAction::PrepareMachine { machine: machine("c") })),
+        on(Phase::BackUp, "etcd", Action::Host(HostAction::BackUpEtcd { member: machine("a") })),
+        on(Phase::BackUp, "control-plane", Action::Host(HostAction::BackUpControlPlane { machine: machine("a") })),
     ];
     for name in names {
-        let action = Action::RepointControlPlane { machine: machine(name), datastore: machines(&names) };
+        let action = Action::Node(NodeAction::RepointControlPlane { machine: machine(name), datastore: machines(&names) });
         drafts.push(on(Phase::RepointControlPlane, name, action));
     }
     for (name, priority) in names.iter().zip([250, 200, 150]) {
         drafts.push(on(Phase::MoveVirtualIp, name, start(name, priority)));
     }
     let join = JoinAddress::VirtualIp;
-    drafts.push(on(Phase::RepointClients, "w", Action::RepointWorker { machine: machine("w"), join: join.clone() }));
-    drafts.push(on(Phase::RepointClients, "workstation", Action::RepointWorkstation { join }));
+    drafts.push(on(Phase::RepointClients, "w", Action::Node(NodeAction::RepointWorker { machine: machine("w"), join: join.clone() })));
+    drafts.push(on(Phase::RepointClients, "workstation", Action::Host(HostAction::RepointWorkstation { join })));
     (Story::new(&source, &target), drafts)
 }
 
@@ -122,24 +123,24 @@ fn only_the_address(target: End, middle: Vec<Draft>) -> (Story, Vec<Draft>) {
     let source = End { control_plane: OLD.to_vec(), etcd: OLD.to_vec(), virtual_ip: OLD.to_vec(), ..End::default() };
     let on = |phase, name: &str, action| Draft::new(phase, name, action, &[]);
     let mut drafts = vec![
-        on(Phase::Prepare, "workstation", Action::PrepareWorkstation),
-        on(Phase::Prepare, "virtual-ip", Action::ProveVirtualIp { candidates: machines(&OLD), below: 150 }),
-        on(Phase::BackUp, "etcd", Action::BackUpEtcd { member: machine("vm-1") }),
-        on(Phase::BackUp, "control-plane", Action::BackUpControlPlane { machine: machine("vm-1") }),
+        on(Phase::Prepare, "workstation", Action::Host(HostAction::PrepareWorkstation)),
+        on(Phase::Prepare, "virtual-ip", Action::Endpoint(EndpointAction::VerifyVirtualIp { candidates: machines(&OLD), below: 150 })),
+        on(Phase::BackUp, "etcd", Action::Host(HostAction::BackUpEtcd { member: machine("vm-1") })),
+        on(Phase::BackUp, "control-plane", Action::Host(HostAction::BackUpControlPlane { machine: machine("vm-1") })),
     ];
     drafts.extend(middle);
     (Story::new(&source, &target), drafts)
 }
 
 fn hand_over(leaving: &[&str]) -> Draft {
-    Draft::new(Phase::MoveVirtualIp, "hand-over", Action::HandOverVirtualIp { leaving: machines(leaving) }, &[])
+    Draft::new(Phase::MoveVirtualIp, "hand-over", Action::Endpoint(EndpointAction::HandOverVirtualIp { leaving: machines(leaving) }), &[])
 }
 
 #[test]
 fn the_address_can_be_given_up_once_nobody_uses_it() {
     let target = End { control_plane: OLD.to_vec(), etcd: OLD.to_vec(), join: Some("vm-1"), ..End::default() };
     let join = JoinAddress::Machine(machine("vm-1"));
-    let move_away = Draft::new(Phase::MoveVirtualIp, "workstation", Action::RepointWorkstation { join }, &[]);
+    let move_away = Draft::new(Phase::MoveVirtualIp, "workstation", Action::Host(HostAction::RepointWorkstation { join }), &[]);
     let (story, drafts) = only_the_address(target.clone(), vec![move_away.clone(), hand_over(&OLD)]);
     clean(&story, &drafts);
     let (story, drafts) = only_the_address(target, vec![hand_over(&OLD), move_away]);

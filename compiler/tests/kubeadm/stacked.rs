@@ -1,17 +1,16 @@
 //! Control planes with stacked etcd join and leave one at a time, behind every kind of endpoint.
 
-use proptest::prelude::*;
-use replank::diag::Code;
-use replank::ir::{Action, Phase, Plan};
-use replank::source::SourceFile;
-use replank::{pipeline, verify};
-use serde_json::{Value, json};
-
 use super::clusters::{Cluster, FRONTS, Front, cluster, random};
 use super::compiled::{in_order, of};
 use super::machine::Machine;
 use super::schemas::complaints;
 use super::workers::codes;
+use proptest::prelude::*;
+use replank::diag::Code;
+use replank::ir::{Action, ConfigAction, Phase, Plan};
+use replank::source::SourceFile;
+use replank::{pipeline, verify};
+use serde_json::{Value, json};
 
 pub const SPEC: &str = include_str!("../../../examples/kubeadm-stacked-replace/migration.yaml");
 
@@ -50,7 +49,9 @@ fn each_change_of_the_endpoint_or_of_who_is_behind_it_is_missed_when_it_is_left_
             plan.steps.iter_mut().for_each(|step| step.needs.clear());
             let (_, findings) = verify::judge(&judged.migration, &plan);
             assert!(findings.has_errors(), "{front:?}: nobody missed {}", step.id);
-            assert!(step.action != Action::PublishEndpoint || findings.iter().any(|finding| finding.code == Code::V107));
+            assert!(
+                step.action != Action::Config(ConfigAction::PublishEndpoint) || findings.iter().any(|finding| finding.code == Code::V107)
+            );
         }
     }
 }
@@ -60,7 +61,7 @@ fn clients_are_not_told_before_every_certificate_covers_the_endpoint() {
     use replank::diag::render::{Format, Style, render};
     let file = SourceFile::new("migration.yaml", cluster(Front::Unmanaged, "a", "a").new_endpoint().text());
     let mut judged = pipeline::judge(&file).unwrap();
-    judged.plan.steps.retain(|step| !matches!(step.action, Action::IssueCertificate { .. }));
+    judged.plan.steps.retain(|step| !matches!(step.action, Action::Config(ConfigAction::IssueCertificate { .. })));
     judged.plan.steps.iter_mut().for_each(|step| step.needs.clear());
     let (_, findings) = verify::judge(&judged.migration, &judged.plan);
     crate::judge::show::keep("diagnostics", "V107-endpoint-out-of-order", &render(&findings, &file, Format::Human, Style::Plain));

@@ -1,11 +1,10 @@
 //! Where the virtual IP goes when servers come with it: what the ledger shows, and that nothing else moves it.
 
-use replank::ir::{Action, Row};
-
 use super::played::Machine;
 use super::spec::{SEED, Servers, compiled};
 use crate::calls::FAST_CLOCK;
 use crate::compiled::document;
+use replank::ir::{Action, EndpointAction, NodeAction, Row};
 
 fn holders(row: &Row) -> Vec<String> {
     row.after.virtual_ip.iter().flat_map(|frame| &frame.possible_holders).map(ToString::to_string).collect()
@@ -14,7 +13,7 @@ fn holders(row: &Row) -> Vec<String> {
 #[test]
 fn a_run_of_ocboot_takes_the_address_to_the_first_candidate() {
     let plan = compiled(SEED);
-    let join = plan.plan.steps.iter().position(|step| matches!(step.action, Action::JoinCluster { .. })).unwrap();
+    let join = plan.plan.steps.iter().position(|step| matches!(step.action, Action::Node(NodeAction::Join { .. }))).unwrap();
     assert_eq!(holders(&plan.ledger.rows[join]), ["lzx-ha-env-2", "lzx-ha-env-3"]);
     assert_eq!(holders(&plan.ledger.rows[join + 1]), ["lzx-ha-env-2"]);
     let given = plan.ledger.rows[join + 1].after.virtual_ip.as_ref().unwrap().candidates.iter();
@@ -30,10 +29,11 @@ fn no_step_of_the_plan_moves_the_address_by_itself() {
     let moves = |action: &Action| {
         matches!(
             action,
-            Action::StartVirtualIp { .. }
-                | Action::ReconfigureVirtualIp { .. }
-                | Action::HandOverVirtualIp { .. }
-                | Action::DescribeServer { .. }
+            Action::Endpoint(
+                EndpointAction::StartVirtualIp { .. }
+                    | EndpointAction::ReconfigureVirtualIp { .. }
+                    | EndpointAction::HandOverVirtualIp { .. }
+            ) | Action::Node(NodeAction::RewriteServerConfig { .. })
         )
     };
     for plan in [&plan, &compiled(SEED)] {
@@ -54,7 +54,7 @@ fn no_step_of_the_plan_moves_the_address_by_itself() {
 #[test]
 fn of_equals_the_higher_address_takes_over() {
     let plan = compiled(&Servers { failed: 0, leaving: 1, staying: 3, joining: 0, stack: "virt", order: "addThenRemove" }.text());
-    let leave = plan.plan.steps.iter().position(|step| matches!(step.action, Action::LeaveCluster { .. })).unwrap();
+    let leave = plan.plan.steps.iter().position(|step| matches!(step.action, Action::Node(NodeAction::Leave { .. }))).unwrap();
     assert!(holders(&plan.ledger.rows[leave]).contains(&"leaving-0".to_owned()));
     let after = holders(&plan.ledger.rows[leave + 1]);
     assert!(!after.contains(&"leaving-0".to_owned()) && after.contains(&"staying-2".to_owned()), "{after:?}");

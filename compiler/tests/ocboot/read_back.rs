@@ -1,16 +1,15 @@
 //! Every configuration of a plan is read back at its own moment: of the published case, of random ones, and of those that somebody writes
 //! by hand.
 
-use proptest::prelude::*;
-use replank::ir::Action;
-use replank::model::MachineName;
-use replank::pipeline::{Compiled, Refusal};
-
 use super::played::Machine;
 use super::reader::{Truth, read};
 use super::spec::{SEED, Servers, compiled, joining, try_compile};
 use crate::calls::{is_call_of, script};
 use crate::compiled::document;
+use proptest::prelude::*;
+use replank::ir::{Action, NodeAction};
+use replank::model::MachineName;
+use replank::pipeline::{Compiled, Refusal};
 
 /// Each configuration of a plan with what is true when ocboot runs.
 fn configurations(plan: &Compiled) -> Vec<(String, Truth<'static>)> {
@@ -18,7 +17,7 @@ fn configurations(plan: &Compiled) -> Vec<(String, Truth<'static>)> {
     let failed: Vec<_> = plan.migration.machines.keys().filter(|name| plan.migration.is_failed(name)).map(address).collect();
     let virtual_ip = plan.migration.cluster.virtual_ip.as_ref().unwrap().address.value.address.to_string();
     let of_step = |(index, step): (usize, &replank::ir::Step)| {
-        let Action::JoinCluster { machine, .. } = &step.action else { return None };
+        let Action::Node(NodeAction::Join { machine, .. }) = &step.action else { return None };
         let text = plan.tree.files.get(&format!("steps/{}/ocboot.yaml", step.id)).expect("each server is added by a configuration");
         // The judge's row before this step, and not what the planner thought.
         let serving = plan.ledger.rows[index].after.api_servers.iter().map(address).collect();

@@ -1,15 +1,17 @@
 //! A random plan of any distribution, by its number.
 
+use super::generate::spec;
+use super::safety::accepting;
+use super::spec::Spec;
+use super::{embedded, systemd};
+use crate::proof::kubean::generate;
 use proptest::strategy::{Strategy, ValueTree};
 use proptest::test_runner::{Config, RngAlgorithm, TestRng, TestRunner};
-use replank::ir::{Action, Step};
+use replank::ir::{Action, EndpointAction, Step};
 use replank::pipeline::{Compiled, compile};
 use replank::render::document::{DistributionDocument, PlanDocument};
 use replank::source::SourceFile;
 use serde_json::json;
-
-use super::{embedded, generate::spec, safety::accepting, spec::Spec, systemd};
-use crate::proof::kubean::generate;
 
 /// What is drawn: k3s with an etcd of its own or inside its servers, kubeadm, binaries, kubean.
 const KINDS: [&str; 5] = ["k3s, external", "k3s, embedded", "kubeadm", "systemd", "kubean"];
@@ -52,7 +54,7 @@ pub fn drawn(number: usize, most: usize) -> (String, Compiled) {
             }
         };
         let Ok(compiled) = compile(&SourceFile::new("migration.yaml", &text), &[]) else { continue };
-        let works = |step: &&Step| !matches!(step.action, Action::AwaitLoadBalancer { .. });
+        let works = |step: &&Step| !matches!(step.action, Action::Endpoint(EndpointAction::AwaitLoadBalancer { .. }));
         if (3..=most).contains(&compiled.plan.steps.iter().filter(works).count()) {
             let plan = compiled.tree.document().unwrap();
             if plan.machines.len() <= MACHINES && ([KINDS[1], STACKED].contains(&wanted) || kind(&plan) == wanted) {

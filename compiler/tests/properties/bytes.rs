@@ -2,16 +2,15 @@
 
 use std::collections::BTreeMap;
 
-use proptest::prelude::*;
-use replank::pipeline::compile;
-use replank::render::Language;
-use replank::render::is_artifact;
-
 use super::generate::spec;
 use super::safety::accepting;
 use super::simulate::Cluster;
 use super::spec::{End, Machine, Spec};
 use super::{cases, file, planned};
+use proptest::prelude::*;
+use replank::ir::Action;
+use replank::pipeline::compile;
+use replank::render::{Language, is_artifact};
 
 fn tree(text: &str) -> Option<BTreeMap<String, String>> {
     match compile(&file(text), &[Language::English, Language::Chinese]) {
@@ -122,8 +121,8 @@ proptest! {
         // What the plan made of the candidates is what the next spec declares.
         again.priorities.clear();
         for step in &plan.steps {
-            use replank::ir::Action::{ReconfigureVirtualIp, StartVirtualIp};
-            if let StartVirtualIp { machine, priority } | ReconfigureVirtualIp { machine, priority } = &step.action
+            use replank::ir::EndpointAction::{ReconfigureVirtualIp, StartVirtualIp};
+            if let Action::Endpoint(StartVirtualIp { machine, priority } | ReconfigureVirtualIp { machine, priority }) = &step.action
                 && migration.target.is_virtual_ip_candidate(machine)
             {
                 again.priorities.retain(|(name, _)| name != machine.as_str());

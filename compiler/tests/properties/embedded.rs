@@ -3,17 +3,16 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use super::kubeadm::bracketed;
+use super::{cases, file, planned, resolved};
 use proptest::prelude::*;
 use replank::diag::{Code, Findings, Severity};
-use replank::ir::{Action, MachineRole, Plan};
+use replank::ir::{Action, EtcdAction, HostAction, MachineRole, NodeAction, Plan};
 use replank::model::{EtcdJoin, JoinAddress, Migration, Order};
 use replank::pipeline::{Refusal, compile};
 use replank::render::Language;
 use replank::verify::judge;
 use serde_json::{Value, json};
-
-use super::kubeadm::bracketed;
-use super::{cases, file, planned, resolved};
 
 const SERVERS: [&str; 7] = ["s-1", "s-10", "s-2", "s", "etcd-0", "virtual", "k3s"];
 const AGENTS: [&str; 3] = ["w-1", "w-10", "agent"];
@@ -250,8 +249,8 @@ fn wrong(migration: &Migration, plan: &Plan) -> Vec<String> {
     for step in &plan.steps {
         match &step.action {
             Action::FenceMachine { machine } => drop(fenced.insert(machine.clone())),
-            Action::ReinstallMachine { machine, .. } => drop(installed.insert(machine.clone())),
-            Action::JoinCluster { machine, roles, .. } => {
+            Action::Host(HostAction::Reinstall { machine, .. }) => drop(installed.insert(machine.clone())),
+            Action::Node(NodeAction::Join { machine, roles, .. }) => {
                 let list = if roles.contains(&MachineRole::ControlPlane) { &mut servers } else { &mut agents };
                 if !list.insert(machine.clone()) {
                     wrong.push(format!("{}: it is there", step.id));
@@ -262,7 +261,7 @@ fn wrong(migration: &Migration, plan: &Plan) -> Vec<String> {
                     wrong.push(format!("{}: a dead member is still counted", step.id));
                 }
             }
-            Action::LeaveCluster { machine, .. } => {
+            Action::Node(NodeAction::Leave { machine, .. }) => {
                 if !servers.remove(machine) && !agents.remove(machine) {
                     wrong.push(format!("{}: it is not there", step.id));
                 }
@@ -270,10 +269,11 @@ fn wrong(migration: &Migration, plan: &Plan) -> Vec<String> {
                     wrong.push(format!("{}: nobody has made sure that it is off", step.id));
                 }
             }
-            Action::RepointWorker { machine, join: JoinAddress::Machine(server) } if !servers.contains(server) => {
+            Action::Node(NodeAction::RepointWorker { machine, join: JoinAddress::Machine(server) }) if !servers.contains(server) => {
                 wrong.push(format!("{}: {machine} is sent to {server}, which is no server", step.id));
             }
-            Action::AddControlPlane { .. } | Action::AddWorker { .. } | Action::RemoveNode { .. } | Action::AddEtcdMember { .. } => {
+            Action::Node(NodeAction::AddControlPlane { .. } | NodeAction::AddWorker { .. } | NodeAction::Remove { .. })
+            | Action::Etcd(EtcdAction::AddMember { .. }) => {
                 wrong.push(format!("{}: roles do not travel apart", step.id));
             }
             _ => {}

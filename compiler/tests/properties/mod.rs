@@ -38,7 +38,7 @@ fn file(text: &str) -> SourceFile {
 /// What the spec means; `None` where it is wrong.
 fn resolved(text: &str) -> Option<Migration> {
     let document = replank::spec::read(&file(text)).ok()?;
-    replank::model::resolve(&document).ok().map(|(migration, _)| migration)
+    replank::distribution::resolve(&document).ok().map(|(migration, ..)| migration)
 }
 
 fn planned(text: &str) -> Option<(Migration, Plan)> {

@@ -49,7 +49,7 @@ fn some_node_takes_pods_throughout(migration: &Migration) -> bool {
     migration.machines.keys().filter(|name| source.is_node(name) && target.is_node(name)).any(|name| {
         let is_worker = !source.is_control_plane(name) && !target.is_control_plane(name);
         is_worker
-            || match migration.facts().pods_on_control_planes {
+            || match migration.architecture().pods_on_control_planes {
                 PodsOnControlPlanes::Always => true,
                 PodsOnControlPlanes::Never => false,
                 PodsOnControlPlanes::Source => source.is_control_plane(name),
@@ -126,7 +126,7 @@ proptest! {
     fn neighbours_that_need_one_another_cannot_change_places(spec in spec()) {
         let Some((migration, plan, text)) = compiled(&spec) else { return Ok(()) };
         // There steps follow one another that are independent, so that one that fails ends the rest; see `systemd`.
-        if migration.facts().one_api_server_writes { return Ok(()) }
+        if migration.architecture().has_single_api_server() { return Ok(()) }
         for later in 1..plan.steps.len() {
             if plan.steps[later].needs.contains(&plan.steps[later - 1].id) {
                 let mut swapped = plan.clone();

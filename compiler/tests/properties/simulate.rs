@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
-use replank::ir::{Action, Plan, Standing};
+use replank::ir::{Action, CutoverAction, EndpointAction, EtcdAction, NodeAction, Plan, Standing};
 use replank::model::{EtcdJoin, JoinAddress, MachineName, Migration, Topology};
 use replank::source::Located;
 
@@ -60,9 +60,9 @@ pub fn walk(migration: &Migration, plan: &Plan) -> Walk {
         if !migration.source.virtual_ip.is_empty() && now.virtual_ip.is_empty() {
             wrong.push(format!("{}: nobody can hold the virtual IP", step.id));
         }
-        if let Action::AddWorker { join: JoinAddress::Machine(server), .. }
-        | Action::RepointNodes { join: JoinAddress::Machine(server), .. }
-        | Action::RepointWorker { join: JoinAddress::Machine(server), .. } = &step.action
+        if let Action::Node(NodeAction::AddWorker { join: JoinAddress::Machine(server), .. })
+        | Action::Cutover(CutoverAction::RepointNodes { join: JoinAddress::Machine(server), .. })
+        | Action::Node(NodeAction::RepointWorker { join: JoinAddress::Machine(server), .. }) = &step.action
             && !migration.target.is_control_plane(server)
         {
             wrong.push(format!("{}: {server} leaves", step.id));
@@ -74,7 +74,7 @@ pub fn walk(migration: &Migration, plan: &Plan) -> Walk {
 /// A voter that is registered and has not started counts for quorum and not for life.
 fn during(action: &Action, voters: usize) -> i64 {
     match action {
-        Action::AddEtcdMember { join: EtcdJoin::Voter, .. } => {
+        Action::Etcd(EtcdAction::AddMember { join: EtcdJoin::Voter, .. }) => {
             let quorum = voters.div_ceil(2) + 1;
             i64::try_from(voters).unwrap() - i64::try_from(quorum).unwrap()
         }
@@ -84,30 +84,30 @@ fn during(action: &Action, voters: usize) -> i64 {
 
 fn apply(action: &Action, now: &mut Cluster, stores: &mut Vec<(MachineName, Names)>) {
     match action {
-        Action::AddEtcdMember { machine, .. } => drop(now.etcd.insert(machine.clone())),
-        Action::RemoveEtcdMember { machine, .. } => drop(now.etcd.remove(machine)),
-        Action::AddControlPlane { machine, datastore, .. } | Action::RepointControlPlane { machine, datastore } => {
+        Action::Etcd(EtcdAction::AddMember { machine, .. }) => drop(now.etcd.insert(machine.clone())),
+        Action::Etcd(EtcdAction::RemoveMember { machine, .. }) => drop(now.etcd.remove(machine)),
+        Action::Node(NodeAction::AddControlPlane { machine, datastore, .. } | NodeAction::RepointControlPlane { machine, datastore }) => {
             now.api.insert(machine.clone());
             now.workers.remove(machine);
             stores.retain(|(server, _)| server != machine);
             stores.push((machine.clone(), datastore.iter().cloned().collect()));
         }
-        Action::HandOverControlPlane { from, to, datastore } => {
+        Action::Cutover(CutoverAction::HandOverControlPlane { from, to, datastore }) => {
             now.api.remove(from);
             now.api.insert(to.clone());
             stores.push((to.clone(), datastore.iter().cloned().collect()));
         }
-        Action::AddWorker { machine, .. } => drop(now.workers.insert(machine.clone())),
-        Action::RemoveNode { machine, .. } => {
+        Action::Node(NodeAction::AddWorker { machine, .. }) => drop(now.workers.insert(machine.clone())),
+        Action::Node(NodeAction::Remove { machine, .. }) => {
             now.api.remove(machine);
             now.workers.remove(machine);
         }
-        Action::DemoteControlPlane { machine } => {
+        Action::Node(NodeAction::DemoteControlPlane { machine }) => {
             now.api.remove(machine);
             now.workers.insert(machine.clone());
         }
-        Action::StartVirtualIp { machine, .. } => drop(now.virtual_ip.insert(machine.clone())),
-        Action::HandOverVirtualIp { leaving } => now.virtual_ip.retain(|name| !leaving.contains(name)),
+        Action::Endpoint(EndpointAction::StartVirtualIp { machine, .. }) => drop(now.virtual_ip.insert(machine.clone())),
+        Action::Endpoint(EndpointAction::HandOverVirtualIp { leaving }) => now.virtual_ip.retain(|name| !leaving.contains(name)),
         _ => {}
     }
 }
@@ -132,19 +132,21 @@ pub fn restood(migration: &Migration, plan: &Plan) -> Plan {
             }
         };
         match &step.action {
-            Action::AddEtcdMember { machine, .. } => join(&mut now.etcd, machine),
-            Action::RemoveEtcdMember { machine, .. } => now.etcd.retain(|name| name != machine),
-            Action::AddControlPlane { machine, .. } => join(&mut now.api, machine),
-            Action::HandOverControlPlane { from, to, .. } => {
+            Action::Etcd(EtcdAction::AddMember { machine, .. }) => join(&mut now.etcd, machine),
+            Action::Etcd(EtcdAction::RemoveMember { machine, .. }) => now.etcd.retain(|name| name != machine),
+            Action::Node(NodeAction::AddControlPlane { machine, .. }) => join(&mut now.api, machine),
+            Action::Cutover(CutoverAction::HandOverControlPlane { from, to, .. }) => {
                 now.api.retain(|name| name != from);
                 join(&mut now.api, to);
             }
-            Action::RemoveNode { machine, .. } | Action::DemoteControlPlane { machine } => {
+            Action::Node(NodeAction::Remove { machine, .. } | NodeAction::DemoteControlPlane { machine }) => {
                 now.api.retain(|name| name != machine);
                 now.virtual_ip.retain(|name| name != machine);
             }
-            Action::StartVirtualIp { machine, .. } | Action::ReconfigureVirtualIp { machine, .. } => join(&mut now.virtual_ip, machine),
-            Action::HandOverVirtualIp { leaving } => now.virtual_ip.retain(|name| !leaving.contains(name)),
+            Action::Endpoint(EndpointAction::StartVirtualIp { machine, .. } | EndpointAction::ReconfigureVirtualIp { machine, .. }) => {
+                join(&mut now.virtual_ip, machine)
+            }
+            Action::Endpoint(EndpointAction::HandOverVirtualIp { leaving }) => now.virtual_ip.retain(|name| !leaving.contains(name)),
             _ => {}
         }
     }

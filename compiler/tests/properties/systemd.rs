@@ -1,13 +1,12 @@
 //! What a random spec has of clusters of binaries: one control plane, nodes that are told in batches, flannel and DNS or neither.
 
+use super::generate::spec;
+use super::spec::{Machine, Spec, Tls};
 use proptest::prelude::*;
-use replank::ir::{Action, Phase, Plan};
+use replank::ir::{Action, CutoverAction, EtcdAction, HostAction, Phase, Plan};
 use replank::model::Migration;
 use replank::verify::judge;
 use serde_json::{Value, json};
-
-use super::generate::spec;
-use super::spec::{Machine, Spec, Tls};
 
 #[derive(Debug, Clone)]
 pub struct Systemd {
@@ -111,13 +110,16 @@ pub fn of_binaries(mut spec: Spec, drawn: &Drawn) -> Spec {
 fn must_come_before(first: (Phase, &Action), second: (Phase, &Action), migration: &Migration) -> bool {
     let moves = migration.source.join_address.value != migration.target.join_address.value;
     match (first.1, second.1) {
-        (Action::InstallControlPlane { .. }, Action::HandOverControlPlane { .. })
-        | (Action::HandOverControlPlane { .. }, Action::RepointWorkstation { .. })
-        | (Action::StartControllers { .. }, Action::RollDns { .. })
-        | (Action::RollDns { .. }, Action::RemoveEtcdMember { .. })
-        | (Action::HandOverControlPlane { .. } | Action::RepointNodes { .. }, Action::StartControllers { .. }) => true,
-        (Action::HandOverControlPlane { .. }, Action::RepointNodes { .. }) => moves,
-        (Action::RepointNodes { datastore, .. }, Action::RemoveEtcdMember { .. }) => {
+        (Action::Cutover(CutoverAction::InstallControlPlane { .. }), Action::Cutover(CutoverAction::HandOverControlPlane { .. }))
+        | (Action::Cutover(CutoverAction::HandOverControlPlane { .. }), Action::Host(HostAction::RepointWorkstation { .. }))
+        | (Action::Cutover(CutoverAction::StartControllers { .. }), Action::Cutover(CutoverAction::RollDns { .. }))
+        | (Action::Cutover(CutoverAction::RollDns { .. }), Action::Etcd(EtcdAction::RemoveMember { .. }))
+        | (
+            Action::Cutover(CutoverAction::HandOverControlPlane { .. } | CutoverAction::RepointNodes { .. }),
+            Action::Cutover(CutoverAction::StartControllers { .. }),
+        ) => true,
+        (Action::Cutover(CutoverAction::HandOverControlPlane { .. }), Action::Cutover(CutoverAction::RepointNodes { .. })) => moves,
+        (Action::Cutover(CutoverAction::RepointNodes { datastore, .. }), Action::Etcd(EtcdAction::RemoveMember { .. })) => {
             first.0 == Phase::RepointClients && !datastore.is_empty()
         }
         _ => false,
@@ -154,7 +156,7 @@ proptest! {
         let Some((migration, plan)) = super::planned(&spec.text()) else { return Ok(()) };
         for phase in [Phase::RepointClients, Phase::SettleControlPlane] {
             let batches: Vec<_> = plan.steps.iter().filter(|step| step.phase == phase).filter_map(|step| match &step.action {
-                Action::RepointNodes { nodes, .. } => Some(nodes),
+                Action::Cutover(CutoverAction::RepointNodes { nodes, .. }) => Some(nodes),
                 _ => None,
             }).collect();
             let size = usize::from(spec.systemd.as_ref().unwrap().in_batches_of);

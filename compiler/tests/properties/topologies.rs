@@ -1,13 +1,12 @@
 //! Named moves, kept as snapshots to be read: the steps in their order, and how much the cluster can bear after each.
 
-use replank::ir::{Action, Phase};
-use replank::pipeline::{Refusal, compile};
-use replank::render::Language;
-use replank::verify::{judge, ledger_text};
-
 use super::spec::{End, Spec};
 use super::{file, planned};
 use crate::judge::show::keep;
+use replank::ir::{Action, NodeAction, Phase};
+use replank::pipeline::{Refusal, compile};
+use replank::render::Language;
+use replank::verify::{judge, ledger_text};
 
 pub fn names(text: &str) -> Vec<String> {
     text.split_whitespace().map(str::to_owned).collect()
@@ -116,7 +115,7 @@ fn cordoned_before_new_workers(source: End, target: End) -> Vec<String> {
     let (_, plan) = planned(&spec.text()).unwrap();
     let removals = plan.steps.iter().filter(|step| step.phase == Phase::RemoveWorkersFirst);
     let listed = removals.map(|step| match &step.action {
-        Action::RemoveNode { cordoned, .. } => cordoned.iter().map(|name| name.as_str()).collect::<Vec<_>>().join(" "),
+        Action::Node(NodeAction::Remove { cordoned, .. }) => cordoned.iter().map(|name| name.as_str()).collect::<Vec<_>>().join(" "),
         other => panic!("{other:?}"),
     });
     listed.collect()

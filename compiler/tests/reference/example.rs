@@ -22,7 +22,7 @@ static SPECS: LazyLock<[Vec<Value>; 3]> = LazyLock::new(|| {
         }
         let document =
             replank::spec::read(&SourceFile::new(path.clone(), text.clone())).unwrap_or_else(|findings| panic!("{path}: {findings:?}"));
-        replank::model::resolve(&document).unwrap_or_else(|findings| panic!("{path}: {findings:?}"));
+        replank::distribution::resolve(&document).unwrap_or_else(|findings| panic!("{path}: {findings:?}"));
         let spec: Value = serde_yaml::from_str(&text).unwrap();
         let is_last = spec.pointer("/spec/cluster/distribution/systemd").is_some();
         specs[if is_last { 2 } else { usize::from(!path.starts_with("examples")) }].push((path, spec));

@@ -3,32 +3,31 @@
 
 use std::collections::BTreeSet;
 
-use replank::lower::{
-    holdings,
-    removal::{Item, Part as Declared, Role},
-};
+use replank::lower::removal::{Item, Part as Declared, Role};
 use replank::model::MachineName;
 use replank::pipeline::Compiled;
 
 use super::acts::Act;
 use super::losses::{Part, Taken};
+use replank::distribution::Backend;
+use replank::lower::shared::footprint::removals;
 
 const OF_OCBOOT: [&str; 3] = ["calico.yaml", "traefik-config.yaml", "traefik-ds.yaml"];
 
 /// Every thing that some role needs on its machine, that a command takes away, and that is declared nowhere.
-pub fn missing(compiled: &Compiled, taken: &[Taken]) -> BTreeSet<String> {
-    let holdings = holdings(&compiled.migration);
+pub fn missing(compiled: &Compiled, backend: &dyn Backend, taken: &[Taken]) -> BTreeSet<String> {
+    let footprint = backend.footprint(&compiled.migration);
     let mut missing = BTreeSet::new();
     for Taken { step, part, on, act } in taken {
         let (Some(item), Ok(machine)) = (item(act), MachineName::parse(on)) else { continue };
-        let is_needed = Role::ALL.iter().any(|role| holdings.needs(&machine, *role).iter().any(|need| item.touches(need)));
+        let is_needed = Role::ALL.iter().any(|role| footprint.needs(&machine, *role).iter().any(|need| item.touches(need)));
         let Some(step) = compiled.plan.steps.iter().find(|planned| planned.id.as_str() == step) else { continue };
         let is_of_part = |declared| match part {
             Part::Run | Part::Verify => matches!(declared, Declared::Run | Declared::Repeat),
             Part::Rollback => declared == Declared::Rollback,
             Part::Advice => true,
         };
-        let removals = holdings.removals(step).unwrap_or_default();
+        let removals = removals(&compiled.migration, &*footprint, &step.action).unwrap_or_default();
         let of_this = removals.iter().filter(|removal| removal.machine == machine && is_of_part(removal.part));
         if is_needed && !of_this.flat_map(|removal| &removal.items).any(|declared| declared.touches(&item)) {
             missing.insert(format!("{}, {part:?}: {}", step.action.verb(), item.name()));

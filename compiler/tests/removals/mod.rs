@@ -52,7 +52,16 @@ pub fn planned(spec: &mut Value) -> Option<Compiled> {
 /// The commands and files of a plan. Its pages are not read here, and would take a third of the time.
 fn steps(source: &SourceFile) -> Result<Tree, Refusal> {
     let Judged { migration, plan, ledger, .. } = &judge(source)?;
-    let input = Input { source, migration, plan, ledger, lowered: &lower(migration, plan, ledger), languages: &[] };
+    let backend = crate::front::base::backend(source.text());
+    let input = Input {
+        source,
+        migration,
+        distribution: &backend.document(),
+        plan,
+        ledger,
+        lowered: &lower(migration, &*backend, plan, ledger),
+        languages: &[],
+    };
     render_steps(&input).map_err(|error| Refusal::Bug(error.0))
 }
 
@@ -174,7 +183,11 @@ fn what_commands_take_away_is_declared() {
         let compiled = compile(&SourceFile::new("migration.yaml", text), &[]).unwrap();
         let taken = losses::taken(&compiled.tree.document().unwrap(), &compiled.tree, &Known::default());
         assert!(!taken.is_empty(), "{name} takes nothing away");
-        missing.extend(declared::missing(&compiled, &taken).into_iter().map(|missing| format!("{name}: {missing}")));
+        missing.extend(
+            declared::missing(&compiled, &*crate::front::base::backend(text), &taken)
+                .into_iter()
+                .map(|missing| format!("{name}: {missing}")),
+        );
     }
-    assert!(missing.is_empty(), "say it in `holdings.rs` of the backend: {missing:#?}");
+    assert!(missing.is_empty(), "say it in `footprint.rs` of the backend: {missing:#?}");
 }

@@ -6,7 +6,7 @@ mod planned;
 mod refused;
 mod script;
 
-use replank::ir::{Action, Ledger, Plan};
+use replank::ir::{Action, Ledger, NodeAction, Plan};
 use replank::model::Migration;
 use replank::source::SourceFile;
 
@@ -59,7 +59,7 @@ fn accepting(spec: &str, entries: &[(&str, &str)]) -> String {
 
 fn migration(text: &str) -> Migration {
     let document = replank::spec::read(&SourceFile::new("migration.yaml", text)).unwrap_or_else(|found| panic!("{found:?}"));
-    replank::model::resolve(&document).unwrap_or_else(|found| panic!("{found:?}")).0
+    replank::distribution::resolve(&document).unwrap_or_else(|found| panic!("{found:?}")).0
 }
 
 fn planned(text: &str) -> (Migration, Plan) {
@@ -94,7 +94,7 @@ fn judged(text: &str) -> (Ledger, Vec<String>) {
 fn moves(plan: &Plan) -> Vec<String> {
     let shown = plan.steps.iter().filter_map(|step| match &step.action {
         Action::RecoverVolume { from, to, .. } => Some(format!("{}: {from} > {to}", step.id)),
-        Action::LeaveCluster { .. } | Action::RemoveNode { .. } => Some(step.id.to_string()),
+        Action::Node(NodeAction::Leave { .. } | NodeAction::Remove { .. }) => Some(step.id.to_string()),
         _ => None,
     });
     shown.collect()

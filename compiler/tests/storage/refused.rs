@@ -7,7 +7,7 @@ use super::{DEAD_SERVER, K3S, application, edited, store, with};
 
 fn codes(text: &str) -> Vec<&'static str> {
     let document = replank::spec::read(&SourceFile::new("migration.yaml", text));
-    let found = document.and_then(|document| replank::model::resolve(&document));
+    let found = document.and_then(|document| replank::distribution::resolve(&document));
     let errors = |findings: replank::diag::Findings| {
         let errors = findings.iter().filter(|finding| finding.code.severity() == Severity::Error);
         errors.map(|finding| finding.code.name()).collect()

@@ -18,7 +18,7 @@ pub fn join_cluster(
     observe: &mut Observer<'_>,
 ) {
     let has = |role| roles.contains(&role);
-    if migration.facts().has_inventory() {
+    if migration.architecture().has_inventory() {
         state.installer.inventory.list(machine, roles);
     }
     if has(MachineRole::EtcdMember) {
@@ -37,7 +37,7 @@ pub fn join_cluster(
         state.nodes.register(machine, NodeRole::ControlPlane, None, migration);
         install_candidates(state, machine, migration, observe);
     } else if has(MachineRole::Worker) {
-        let address = match migration.facts().worker_access {
+        let address = match migration.architecture().worker_access() {
             WorkerAccess::JoinAddress => migration.target.join_address.value.clone(),
             WorkerAccess::OwnProxy => JoinAddress::OwnProxy,
             WorkerAccess::LoadBalancer => JoinAddress::LoadBalancer,
@@ -52,7 +52,7 @@ pub fn join_cluster(
 /// Where whoever installs servers runs keepalived on all that it is told of: the address goes to the first of them while they are
 /// configured, and the newcomer becomes a candidate last, when its API server serves.
 fn install_candidates(state: &mut State, machine: &MachineName, migration: &Migration, observe: &mut Observer<'_>) {
-    let Some(given) = migration.facts().priorities_of_servers else { return };
+    let Some(given) = migration.architecture().keepalived_priorities() else { return };
     let first = migration.target.virtual_ip.first().map(|role| &role.value);
     let before: Vec<MachineName> = state.virtual_ip.candidates.keys().cloned().collect();
     let held = state.virtual_ip.possible_holders.clone();
@@ -79,7 +79,7 @@ pub fn leave_cluster(
     migration: &Migration,
     observe: &mut Observer<'_>,
 ) {
-    if migration.facts().virtual_ip_comes_with_servers() && state.virtual_ip.candidates.contains_key(machine) {
+    if migration.architecture().virtual_ip_comes_with_servers() && state.virtual_ip.candidates.contains_key(machine) {
         state.virtual_ip.stop(std::slice::from_ref(machine));
         observe(
             state,
@@ -129,7 +129,7 @@ pub fn apply_inventory(state: &mut State, migration: &Migration, observe: &mut O
 
 fn restart_members(state: &mut State, migration: &Migration, observe: &mut Observer<'_>) {
     let listed = state.installer.inventory.etcd.len();
-    state.installer.restarting_members = migration.facts().etcd_restarts_at_once(listed);
+    state.installer.restarting_members = migration.architecture().etcd_restarts_at_once(listed);
     if state.installer.restarting_members > 0 {
         observe(state, While("members of etcd restart with their new configuration", "etcd 成员按新配置重启"));
     }
@@ -137,7 +137,7 @@ fn restart_members(state: &mut State, migration: &Migration, observe: &mut Obser
 }
 
 fn tell_api_servers(state: &mut State, migration: &Migration) {
-    if !migration.facts().api_server_uses_its_own_member {
+    if !migration.architecture().has_stacked_etcd() {
         let members = state.installer.inventory.etcd.clone();
         state.api.set_datastores(&members);
     }

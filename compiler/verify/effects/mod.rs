@@ -4,8 +4,8 @@
 //! as it is then; the moment after the last change is the caller's. Does not judge, and does not fail: an action that does not
 //! fit the state changes what it can.
 
-use crate::ir::Action;
-use crate::model::{EtcdJoin, JoinAddress, Label, MachineName, Migration, ObjectName, OperatingSystem, RoleTravel};
+use crate::ir::{Action, ConfigAction, CutoverAction, EndpointAction, EtcdAction, HostAction, InventoryAction, NodeAction};
+use crate::model::{EtcdJoin, JoinAddress, Label, MachineName, Membership, Migration, ObjectName, OperatingSystem};
 use crate::verify::scene::While;
 use crate::verify::state::{Member, NodeRole, Published, Serving, State, skew_milliseconds};
 
@@ -19,64 +19,74 @@ pub type Observer<'a> = dyn FnMut(&State, While) + 'a;
 pub fn apply(action: &Action, state: &mut State, migration: &Migration, observe: &mut Observer<'_>) {
     state.virtual_ip.predicted_gap_milliseconds = None;
     match action {
-        Action::PrepareWorkstation | Action::RunHook { .. } => {}
-        Action::PrepareMachine { machine } => drop(state.records.prepared.insert(machine.clone())),
-        Action::ProveVirtualIp { candidates, below } => {
+        Action::Host(HostAction::PrepareWorkstation) | Action::RunHook { .. } => {}
+        Action::Host(HostAction::PrepareMachine { machine }) => drop(state.records.prepared.insert(machine.clone())),
+        Action::Endpoint(EndpointAction::VerifyVirtualIp { candidates, below }) => {
             state.virtual_ip.proved.extend(candidates.iter().map(|name| (name.clone(), *below)));
         }
         // A backup counts only if there is something to back up on that machine.
-        Action::BackUpEtcd { member } => state.records.etcd_backed_up |= state.etcd.is_live_voter(member),
-        Action::BackUpControlPlane { machine } => state.records.control_plane_backed_up |= state.serves(machine),
-        Action::AddEtcdMember { machine, join } => add_etcd_member(state, machine, *join, observe),
-        Action::RemoveEtcdMember { machine, .. } => {
+        Action::Host(HostAction::BackUpEtcd { member }) => state.records.etcd_backed_up |= state.etcd.is_live_voter(member),
+        Action::Host(HostAction::BackUpControlPlane { machine }) => state.records.control_plane_backed_up |= state.serves(machine),
+        Action::Etcd(EtcdAction::AddMember { machine, join }) => add_etcd_member(state, machine, *join, observe),
+        Action::Etcd(EtcdAction::RemoveMember { machine, .. }) => {
             state.etcd.remove(machine);
             state.records.membership_changes();
         }
-        Action::RewriteEtcdUnit { machine } => rewrite_etcd_unit(state, machine, migration, observe),
-        Action::AddControlPlane { machine, datastore, cordoned } => {
+        Action::Etcd(EtcdAction::RewriteUnit { machine }) => rewrite_etcd_unit(state, machine, migration, observe),
+        Action::Node(NodeAction::AddControlPlane { machine, datastore, cordoned }) => {
             control_plane::add(state, machine, datastore, cordoned, migration, observe)
         }
-        Action::InstallControlPlane { machine, datastore } => hand_over::install(state, machine, datastore),
-        Action::HandOverControlPlane { from, to, datastore } => hand_over::apply(state, from, to, datastore, observe),
-        Action::RepointNodes { nodes, join, datastore } => hand_over::repoint_nodes(state, nodes, join, datastore),
-        Action::StartControllers { machine } => hand_over::start_controllers(state, machine),
-        Action::RollDns { server, datastore } => hand_over::roll_dns(state, server, datastore),
-        Action::DemoteControlPlane { machine } => control_plane::demote(state, machine, migration, observe),
-        Action::StartLoadBalancer { machine, upstreams } | Action::ReconfigureLoadBalancer { machine, upstreams } => {
+        Action::Cutover(CutoverAction::InstallControlPlane { machine, datastore }) => hand_over::install(state, machine, datastore),
+        Action::Cutover(CutoverAction::HandOverControlPlane { from, to, datastore }) => {
+            hand_over::apply(state, from, to, datastore, observe)
+        }
+        Action::Cutover(CutoverAction::RepointNodes { nodes, join, datastore }) => hand_over::repoint_nodes(state, nodes, join, datastore),
+        Action::Cutover(CutoverAction::StartControllers { machine }) => hand_over::start_controllers(state, machine),
+        Action::Cutover(CutoverAction::RollDns { server, datastore }) => hand_over::roll_dns(state, server, datastore),
+        Action::Node(NodeAction::DemoteControlPlane { machine }) => control_plane::demote(state, machine, migration, observe),
+        Action::Endpoint(
+            EndpointAction::StartLoadBalancer { machine, upstreams } | EndpointAction::ReconfigureLoadBalancer { machine, upstreams },
+        ) => {
             state.balancers.set(machine, upstreams);
         }
-        Action::AwaitLoadBalancer { upstreams } => state.awaited = Some(upstreams.clone()),
-        Action::IssueCertificate { machine } => control_plane::issue_certificate(state, machine),
-        Action::PublishEndpoint => state.records.endpoint_published = true,
-        Action::RepointControlPlane { machine, datastore } => repoint_control_plane(state, machine, datastore, migration, observe),
-        Action::StartVirtualIp { machine, priority } => state.virtual_ip.start(machine, *priority),
-        Action::ReconfigureVirtualIp { machine, priority } => state.virtual_ip.reconfigure(machine, *priority),
-        Action::HandOverVirtualIp { leaving } => hand_over(state, leaving, migration, observe),
-        Action::AddWorker { machine, join } => state.nodes.register(machine, NodeRole::Worker, Some(join), migration),
-        Action::RepointWorker { machine, join } => hand_over::repoint_nodes(state, std::slice::from_ref(machine), join, &[]),
-        Action::RepointWorkstation { join } => repoint_workstation(state, join),
-        Action::RepointServiceProxies { join } => repoint_service_proxies(state, join),
-        Action::RepointNetwork { datastore } => state.network.repoint(datastore),
-        Action::PublishControlPlane { servers, datastore } => {
+        Action::Endpoint(EndpointAction::AwaitLoadBalancer { upstreams }) => state.awaited = Some(upstreams.clone()),
+        Action::Config(ConfigAction::IssueCertificate { machine }) => control_plane::issue_certificate(state, machine),
+        Action::Config(ConfigAction::PublishEndpoint) => state.records.endpoint_published = true,
+        Action::Node(NodeAction::RepointControlPlane { machine, datastore }) => {
+            repoint_control_plane(state, machine, datastore, migration, observe)
+        }
+        Action::Endpoint(EndpointAction::StartVirtualIp { machine, priority }) => state.virtual_ip.start(machine, *priority),
+        Action::Endpoint(EndpointAction::ReconfigureVirtualIp { machine, priority }) => state.virtual_ip.reconfigure(machine, *priority),
+        Action::Endpoint(EndpointAction::HandOverVirtualIp { leaving }) => hand_over(state, leaving, migration, observe),
+        Action::Node(NodeAction::AddWorker { machine, join }) => state.nodes.register(machine, NodeRole::Worker, Some(join), migration),
+        Action::Node(NodeAction::RepointWorker { machine, join }) => {
+            hand_over::repoint_nodes(state, std::slice::from_ref(machine), join, &[])
+        }
+        Action::Host(HostAction::RepointWorkstation { join }) => repoint_workstation(state, join),
+        Action::Config(ConfigAction::RepointKubeProxy { join }) => repoint_service_proxies(state, join),
+        Action::Config(ConfigAction::RepointNetwork { datastore }) => state.network.repoint(datastore),
+        Action::Config(ConfigAction::PublishControlPlane { servers, datastore }) => {
             state.published = Published { servers: servers.clone(), datastore: datastore.clone() };
         }
-        Action::RemoveNode { machine, cordoned } => remove_node(state, machine, cordoned, migration, observe),
+        Action::Node(NodeAction::Remove { machine, cordoned }) => remove_node(state, machine, cordoned, migration, observe),
         Action::FenceMachine { machine } => drop(state.records.fenced.insert(machine.clone())),
-        Action::DescribeServer { machine, join } => describe_server(state, machine, join, migration),
+        Action::Node(NodeAction::RewriteServerConfig { machine, join }) => describe_server(state, machine, join, migration),
         Action::RecoverVolume { application, claim, to, .. } => recover_volume(state, application, claim, to, observe),
-        Action::PrepareInstaller => state.installer.is_prepared = true,
-        Action::ImportPackages { os } => drop(state.records.packages.insert(os.clone())),
-        Action::JoinCluster { machine, roles, join } => installer::join_cluster(state, machine, roles, *join, migration, observe),
-        Action::LeaveCluster { machine, unlisted, cordoned, .. } => {
+        Action::Inventory(InventoryAction::PrepareInstaller) => state.installer.is_prepared = true,
+        Action::Inventory(InventoryAction::ImportPackages { os }) => drop(state.records.packages.insert(os.clone())),
+        Action::Node(NodeAction::Join { machine, roles, join }) => {
+            installer::join_cluster(state, machine, roles, *join, migration, observe)
+        }
+        Action::Node(NodeAction::Leave { machine, unlisted, cordoned, .. }) => {
             cordoned.iter().for_each(|node| state.nodes.cordon(node, migration));
             installer::leave_cluster(state, machine, unlisted, migration, observe);
         }
-        Action::ReinstallMachine { machine, os } => reinstall(state, machine, os, migration),
-        Action::ReorderInventory { control_plane, etcd } => installer::reorder_inventory(state, control_plane, etcd),
-        Action::ApplyInventory => installer::apply_inventory(state, migration, observe),
-        Action::RepointBootstrap { to } => state.installer.bootstrap = Some(to.clone()),
-        Action::CleanUp { machine } => clean_up(state, machine),
-        Action::ProveEtcd { member } => state.records.etcd_proved |= state.etcd.is_live_voter(member),
+        Action::Host(HostAction::Reinstall { machine, os }) => reinstall(state, machine, os, migration),
+        Action::Inventory(InventoryAction::Reorder { control_plane, etcd }) => installer::reorder_inventory(state, control_plane, etcd),
+        Action::Inventory(InventoryAction::Apply) => installer::apply_inventory(state, migration, observe),
+        Action::Inventory(InventoryAction::RepointBootstrap { to }) => state.installer.bootstrap = Some(to.clone()),
+        Action::Host(HostAction::CleanUp { machine }) => clean_up(state, machine),
+        Action::Etcd(EtcdAction::Verify { member }) => state.records.etcd_proved |= state.etcd.is_live_voter(member),
     }
 }
 
@@ -143,7 +153,7 @@ fn describe_server(state: &mut State, machine: &MachineName, join: &JoinAddress,
 /// For the length of a restart. A server that is a member of etcd itself is away from there as well.
 fn stop(state: &mut State, machine: &MachineName, migration: &Migration) {
     state.api.set_serving(machine, Serving::Restarting);
-    if migration.facts().role_travel == RoleTravel::WithTheServer && state.etcd.is_live_voter(machine) {
+    if migration.architecture().membership() == Membership::Stacked && state.etcd.is_live_voter(machine) {
         state.etcd.set(machine, Member::RegisteredVoter);
     }
 }
@@ -151,7 +161,7 @@ fn stop(state: &mut State, machine: &MachineName, migration: &Migration) {
 /// As far as `stop` goes: elsewhere a member that has not started is none of the API server's business.
 fn start(state: &mut State, machine: &MachineName, migration: &Migration) {
     state.api.set_serving(machine, Serving::Up);
-    let is_member_itself = migration.facts().role_travel == RoleTravel::WithTheServer;
+    let is_member_itself = migration.architecture().membership() == Membership::Stacked;
     if is_member_itself && state.etcd.member(machine) == Some(Member::RegisteredVoter) {
         state.etcd.set(machine, Member::Voter);
     }
@@ -179,7 +189,8 @@ fn hand_over(state: &mut State, leaving: &[MachineName], migration: &Migration, 
         state.virtual_ip.possible_holders = std::iter::once(holder.clone()).collect();
         state.virtual_ip.stop(&backups);
         observe(state, While("the backups that leave have stopped", "即将下线的备节点已停止"));
-        let served = state.serves(holder) && migration.cluster.balancer.is_none() && migration.facts().api_server_restarts_for_a_hand_over;
+        let served =
+            state.serves(holder) && migration.cluster.balancer.is_none() && migration.architecture().api_server_restarts_for_a_hand_over();
         state.virtual_ip.stop(leaving);
         if served {
             stop(state, holder, migration);
@@ -227,7 +238,7 @@ fn reinstall(state: &mut State, machine: &MachineName, os: &OperatingSystem, mig
     state.etcd.wipe(machine);
     state.storage.lose(machine);
     // An installer prepares a machine itself when it joins.
-    if migration.facts().has_inventory() {
+    if migration.architecture().has_inventory() {
         state.records.prepared.insert(machine.clone());
     }
     state.records.reinstalled.insert(machine.clone(), os.clone());

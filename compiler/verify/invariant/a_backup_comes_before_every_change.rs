@@ -4,14 +4,15 @@
 //! control planes therefore needs both backups, a change of members the snapshot.
 
 use crate::diag::Code;
-use crate::ir::{Action, MachineRole};
+use crate::ir::{Action, ConfigAction, CutoverAction, EtcdAction, MachineRole, NodeAction};
 use crate::verify::scene::{Report, Scene};
 
 pub fn check(scene: &Scene<'_>, report: &mut Report) {
     let records = &scene.state.records;
     let members = matches!(
         scene.step.action,
-        Action::AddEtcdMember { .. } | Action::RemoveEtcdMember { .. } | Action::JoinCluster { .. } | Action::LeaveCluster { .. }
+        Action::Etcd(EtcdAction::AddMember { .. } | EtcdAction::RemoveMember { .. })
+            | Action::Node(NodeAction::Join { .. } | NodeAction::Leave { .. })
     );
     let control_plane = changes_control_planes(scene);
     if !members && !control_plane {
@@ -30,21 +31,20 @@ pub fn check(scene: &Scene<'_>, report: &mut Report) {
 }
 
 fn changes_control_planes(scene: &Scene<'_>) -> bool {
-    let (Action::RemoveNode { machine, .. } | Action::LeaveCluster { machine, .. }) = &scene.step.action else {
+    let Action::Node(NodeAction::Remove { machine, .. } | NodeAction::Leave { machine, .. }) = &scene.step.action else {
         return adds_control_planes(scene);
     };
     scene.state.api.get(machine).is_some()
 }
 
 fn adds_control_planes(scene: &Scene<'_>) -> bool {
-    let installed = matches!(&scene.step.action, Action::JoinCluster { roles, .. } if roles.contains(&MachineRole::ControlPlane));
+    let installed =
+        matches!(&scene.step.action, Action::Node(NodeAction::Join { roles, .. }) if roles.contains(&MachineRole::ControlPlane));
     let changes = matches!(
         scene.step.action,
-        Action::AddControlPlane { .. }
-            | Action::RepointControlPlane { .. }
-            | Action::DemoteControlPlane { .. }
-            | Action::IssueCertificate { .. }
-            | Action::HandOverControlPlane { .. }
+        Action::Node(NodeAction::AddControlPlane { .. } | NodeAction::RepointControlPlane { .. } | NodeAction::DemoteControlPlane { .. })
+            | Action::Config(ConfigAction::IssueCertificate { .. })
+            | Action::Cutover(CutoverAction::HandOverControlPlane { .. })
     );
     installed || changes
 }

@@ -4,13 +4,13 @@
 //! spec does not declare is assumed to lie below all planned ones, and the plan must have proved that on the machine.
 
 use crate::diag::Code;
-use crate::ir::Action;
+use crate::ir::{Action, EndpointAction};
 use crate::model::MachineName;
 use crate::verify::scene::{Report, Scene, listed};
 use crate::verify::state::{Candidate, Configuration};
 
 pub fn check(scene: &Scene<'_>, report: &mut Report) {
-    let Action::HandOverVirtualIp { leaving } = &scene.step.action else { return };
+    let Action::Endpoint(EndpointAction::HandOverVirtualIp { leaving }) = &scene.step.action else { return };
     let virtual_ip = &scene.state.virtual_ip;
     let (goes, stays): (Vec<_>, Vec<_>) = virtual_ip.candidates.iter().partition(|(name, _)| leaving.contains(name));
     if stays.is_empty() && scene.migration.endpoint_follows_each_server() {

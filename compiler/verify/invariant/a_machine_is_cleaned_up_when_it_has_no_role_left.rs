@@ -3,11 +3,11 @@
 //! Old etcd data with an enabled unit comes up again at the next boot, as an empty cluster with the identity of the real one.
 
 use crate::diag::{Code, Diagnostic};
-use crate::ir::Action;
+use crate::ir::{Action, HostAction};
 use crate::verify::scene::{Report, Scene, Whole, listed};
 
 pub fn check(scene: &Scene<'_>, report: &mut Report) {
-    let Action::CleanUp { machine } = &scene.step.action else { return };
+    let Action::Host(HostAction::CleanUp { machine }) = &scene.step.action else { return };
     if let Some(role) = scene.state.role_of(machine) {
         let text = format!("expected {machine} to have no role any more; it is {role}");
         report.at(scene, machine.as_str(), scene.finding(Code::V403, text).why("Cleaning up cannot be rolled back."));

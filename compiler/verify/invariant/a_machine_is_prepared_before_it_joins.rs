@@ -1,16 +1,15 @@
 //! A machine is prepared before it joins etcd or the cluster, or becomes a candidate for the virtual IP.
 
 use crate::diag::Code;
-use crate::ir::Action;
+use crate::ir::{Action, CutoverAction, EndpointAction, EtcdAction, NodeAction};
 use crate::verify::scene::{Report, Scene};
 
 pub fn check(scene: &Scene<'_>, report: &mut Report) {
-    let (Action::AddEtcdMember { machine, .. }
-    | Action::AddControlPlane { machine, .. }
-    | Action::InstallControlPlane { machine, .. }
-    | Action::AddWorker { machine, .. }
-    | Action::JoinCluster { machine, .. }
-    | Action::StartVirtualIp { machine, .. }) = &scene.step.action
+    let (Action::Etcd(EtcdAction::AddMember { machine, .. })
+    | Action::Node(NodeAction::AddControlPlane { machine, .. })
+    | Action::Cutover(CutoverAction::InstallControlPlane { machine, .. })
+    | Action::Node(NodeAction::AddWorker { machine, .. } | NodeAction::Join { machine, .. })
+    | Action::Endpoint(EndpointAction::StartVirtualIp { machine, .. })) = &scene.step.action
     else {
         return;
     };

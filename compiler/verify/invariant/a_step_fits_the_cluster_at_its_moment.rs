@@ -5,7 +5,7 @@
 use std::collections::BTreeSet;
 
 use crate::diag::Code;
-use crate::ir::Action;
+use crate::ir::{Action, ConfigAction, CutoverAction, EndpointAction, EtcdAction, HostAction, InventoryAction, NodeAction};
 use crate::model::{JoinAddress, MachineName};
 use crate::verify::scene::{Report, Scene, listed};
 use crate::verify::state::{Contents, NodeRole, State};
@@ -33,10 +33,10 @@ fn no_node(scene: &Scene<'_>) -> Option<String> {
         return None;
     }
     match &scene.step.action {
-        Action::AddEtcdMember { machine, .. } | Action::RewriteEtcdUnit { machine } => {
+        Action::Etcd(EtcdAction::AddMember { machine, .. } | EtcdAction::RewriteUnit { machine }) => {
             state.nodes.get(machine).is_none().then(|| format!("the etcd member needs a kubelet; {machine} is not a node"))
         }
-        Action::RemoveNode { machine, .. } if state.etcd.member(machine).is_some() => {
+        Action::Node(NodeAction::Remove { machine, .. }) if state.etcd.member(machine).is_some() => {
             Some(format!("expected a node without an etcd member; {machine} has one"))
         }
         _ => None,
@@ -45,7 +45,7 @@ fn no_node(scene: &Scene<'_>) -> Option<String> {
 
 /// A load balancer without machines of its own stands beside an API server.
 fn no_control_plane(scene: &Scene<'_>) -> Option<String> {
-    let Action::StartLoadBalancer { machine, .. } = &scene.step.action else { return None };
+    let Action::Endpoint(EndpointAction::StartLoadBalancer { machine, .. }) = &scene.step.action else { return None };
     let has_own_machines = scene.migration.cluster.balancer.as_ref().is_some_and(|balancer| balancer.has_own_machines);
     not_serving(scene.state, machine).filter(|_| !has_own_machines)
 }
@@ -66,63 +66,79 @@ fn no_volume(scene: &Scene<'_>) -> Option<String> {
 
 fn misfit(state: &State, action: &Action) -> Option<String> {
     match action {
-        Action::PrepareWorkstation | Action::AddEtcdMember { .. } | Action::RemoveEtcdMember { .. } | Action::RunHook { .. } => None,
-        Action::RecoverVolume { .. } | Action::AwaitLoadBalancer { .. } | Action::PublishEndpoint => None,
-        Action::CleanUp { .. } | Action::PrepareInstaller | Action::ImportPackages { .. } | Action::ApplyInventory => None,
-        Action::JoinCluster { machine, roles, .. } => {
+        Action::Host(HostAction::PrepareWorkstation)
+        | Action::Etcd(EtcdAction::AddMember { .. } | EtcdAction::RemoveMember { .. })
+        | Action::RunHook { .. } => None,
+        Action::RecoverVolume { .. }
+        | Action::Endpoint(EndpointAction::AwaitLoadBalancer { .. })
+        | Action::Config(ConfigAction::PublishEndpoint) => None,
+        Action::Host(HostAction::CleanUp { .. })
+        | Action::Inventory(InventoryAction::PrepareInstaller | InventoryAction::ImportPackages { .. } | InventoryAction::Apply) => None,
+        Action::Node(NodeAction::Join { machine, roles, .. }) => {
             has_role(state, machine).or_else(|| roles.is_empty().then(|| format!("expected a role for {machine}; found none")))
         }
-        Action::LeaveCluster { machine, .. } => {
+        Action::Node(NodeAction::Leave { machine, .. }) => {
             state.role_of(machine).is_none().then(|| format!("expected a machine of the cluster; {machine} is not one"))
         }
-        Action::ReinstallMachine { machine, .. } => has_role(state, machine),
-        Action::ReorderInventory { control_plane, etcd } => other_machines(state, control_plane, etcd),
+        Action::Host(HostAction::Reinstall { machine, .. }) => has_role(state, machine),
+        Action::Inventory(InventoryAction::Reorder { control_plane, etcd }) => other_machines(state, control_plane, etcd),
         Action::FenceMachine { machine } => {
             let answers = state.etcd.is_live_voter(machine) || state.serves(machine);
             answers.then(|| format!("expected a failed machine; {machine} is running"))
         }
-        Action::DescribeServer { machine, join: JoinAddress::Machine(other) } => {
+        Action::Node(NodeAction::RewriteServerConfig { machine, join: JoinAddress::Machine(other) }) => {
             not_serving(state, machine).or_else(|| not_serving(state, other))
         }
-        Action::DescribeServer { machine, .. } => not_serving(state, machine),
-        Action::RepointBootstrap { to } => not_serving(state, to),
-        Action::PrepareMachine { machine } => state
+        Action::Node(NodeAction::RewriteServerConfig { machine, .. }) => not_serving(state, machine),
+        Action::Inventory(InventoryAction::RepointBootstrap { to }) => not_serving(state, to),
+        Action::Host(HostAction::PrepareMachine { machine }) => state
             .records
             .prepared
             .contains(machine)
             .then(|| format!("expected each machine to be prepared once; {machine} is already prepared")),
-        Action::BackUpEtcd { member } | Action::ProveEtcd { member } | Action::RewriteEtcdUnit { machine: member } => {
+        Action::Host(HostAction::BackUpEtcd { member })
+        | Action::Etcd(EtcdAction::Verify { member } | EtcdAction::RewriteUnit { machine: member }) => {
             (!state.etcd.is_live_voter(member)).then(|| format!("expected a voting etcd member; {member} is not one"))
         }
-        Action::BackUpControlPlane { machine } | Action::RepointControlPlane { machine, .. } => not_serving(state, machine),
-        Action::AddControlPlane { machine, .. } => is_control_plane(state, machine),
-        Action::DemoteControlPlane { machine } | Action::IssueCertificate { machine } => not_serving(state, machine),
-        Action::StartLoadBalancer { machine, .. } => balances(state, machine),
-        Action::ReconfigureLoadBalancer { machine, .. } => match balances(state, machine) {
+        Action::Host(HostAction::BackUpControlPlane { machine }) | Action::Node(NodeAction::RepointControlPlane { machine, .. }) => {
+            not_serving(state, machine)
+        }
+        Action::Node(NodeAction::AddControlPlane { machine, .. }) => is_control_plane(state, machine),
+        Action::Node(NodeAction::DemoteControlPlane { machine }) | Action::Config(ConfigAction::IssueCertificate { machine }) => {
+            not_serving(state, machine)
+        }
+        Action::Endpoint(EndpointAction::StartLoadBalancer { machine, .. }) => balances(state, machine),
+        Action::Endpoint(EndpointAction::ReconfigureLoadBalancer { machine, .. }) => match balances(state, machine) {
             Some(_) => None,
             None => Some(format!("expected a machine with a load balancer; {machine} has none")),
         },
-        Action::InstallControlPlane { machine, .. } => {
+        Action::Cutover(CutoverAction::InstallControlPlane { machine, .. }) => {
             state.api.get(machine).map(|_| format!("expected a machine that is not a control plane yet; {machine} is one"))
         }
-        Action::HandOverControlPlane { from, to, datastore } => not_serving(state, from).or_else(|| not_installed(state, to, datastore)),
-        Action::RepointNodes { nodes, join, .. } => {
+        Action::Cutover(CutoverAction::HandOverControlPlane { from, to, datastore }) => {
+            not_serving(state, from).or_else(|| not_installed(state, to, datastore))
+        }
+        Action::Cutover(CutoverAction::RepointNodes { nodes, join, .. }) => {
             nodes.iter().find_map(|node| not_a_worker(state, node)).or_else(|| unreachable(state, join))
         }
-        Action::StartControllers { machine } => not_serving(state, machine),
-        Action::RollDns { server, .. } => not_serving(state, server).or_else(|| nobody_starts_pods(state)),
-        Action::RepointServiceProxies { join } => unreachable(state, join),
-        Action::RepointNetwork { .. } | Action::PublishControlPlane { .. } => None,
-        Action::AddWorker { machine, join } => is_node(state, machine).or_else(|| unreachable(state, join)),
-        Action::RepointWorker { machine, join } => without_an_address(state, machine).or_else(|| unreachable(state, join)),
-        Action::RepointWorkstation { join } => unreachable(state, join),
-        Action::RemoveNode { machine, .. } => state.nodes.get(machine).is_none().then(|| format!("expected a node; {machine} is not one")),
-        Action::StartVirtualIp { machine, .. } => {
+        Action::Cutover(CutoverAction::StartControllers { machine }) => not_serving(state, machine),
+        Action::Cutover(CutoverAction::RollDns { server, .. }) => not_serving(state, server).or_else(|| nobody_starts_pods(state)),
+        Action::Config(ConfigAction::RepointKubeProxy { join }) => unreachable(state, join),
+        Action::Config(ConfigAction::RepointNetwork { .. } | ConfigAction::PublishControlPlane { .. }) => None,
+        Action::Node(NodeAction::AddWorker { machine, join }) => is_node(state, machine).or_else(|| unreachable(state, join)),
+        Action::Node(NodeAction::RepointWorker { machine, join }) => {
+            without_an_address(state, machine).or_else(|| unreachable(state, join))
+        }
+        Action::Host(HostAction::RepointWorkstation { join }) => unreachable(state, join),
+        Action::Node(NodeAction::Remove { machine, .. }) => {
+            state.nodes.get(machine).is_none().then(|| format!("expected a node; {machine} is not one"))
+        }
+        Action::Endpoint(EndpointAction::StartVirtualIp { machine, .. }) => {
             is_candidate(state, machine).then(|| format!("expected a machine that is not a candidate yet; {machine} is one"))
         }
-        Action::ReconfigureVirtualIp { machine, .. } => not_a_candidate(state, std::slice::from_ref(machine)),
-        Action::ProveVirtualIp { candidates, .. } => not_a_candidate(state, candidates),
-        Action::HandOverVirtualIp { leaving } => not_a_candidate(state, leaving),
+        Action::Endpoint(EndpointAction::ReconfigureVirtualIp { machine, .. }) => not_a_candidate(state, std::slice::from_ref(machine)),
+        Action::Endpoint(EndpointAction::VerifyVirtualIp { candidates, .. }) => not_a_candidate(state, candidates),
+        Action::Endpoint(EndpointAction::HandOverVirtualIp { leaving }) => not_a_candidate(state, leaving),
     }
 }
 

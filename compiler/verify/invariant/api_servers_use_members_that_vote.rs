@@ -4,23 +4,23 @@
 //! when a host fails is not asked here: then the API server counts as lost with that host.
 
 use crate::diag::Code;
-use crate::ir::Action;
-use crate::model::{MachineName, RoleTravel};
+use crate::ir::{Action, ConfigAction, CutoverAction, NodeAction};
+use crate::model::{MachineName, Membership};
 use crate::verify::scene::{Report, Scene, listed};
 use crate::verify::state::{ApiServer, Serving};
 
 /// Asked when a list is written.
 pub fn check_configuration(scene: &Scene<'_>, report: &mut Report) {
     let (who, datastore) = match &scene.step.action {
-        Action::AddControlPlane { machine, datastore, .. } | Action::RepointControlPlane { machine, datastore } => {
+        Action::Node(NodeAction::AddControlPlane { machine, datastore, .. } | NodeAction::RepointControlPlane { machine, datastore }) => {
             (machine.as_str(), datastore)
         }
-        Action::InstallControlPlane { machine, datastore } | Action::HandOverControlPlane { to: machine, datastore, .. } => {
-            (machine.as_str(), datastore)
-        }
-        Action::RepointNetwork { datastore } => ("the pod network", datastore),
-        Action::RepointNodes { datastore, .. } if !datastore.is_empty() => ("the pod network", datastore),
-        Action::RollDns { datastore, .. } => ("the DNS", datastore),
+        Action::Cutover(
+            CutoverAction::InstallControlPlane { machine, datastore } | CutoverAction::HandOverControlPlane { to: machine, datastore, .. },
+        ) => (machine.as_str(), datastore),
+        Action::Config(ConfigAction::RepointNetwork { datastore }) => ("the pod network", datastore),
+        Action::Cutover(CutoverAction::RepointNodes { datastore, .. }) if !datastore.is_empty() => ("the pod network", datastore),
+        Action::Cutover(CutoverAction::RollDns { datastore, .. }) => ("the DNS", datastore),
         _ => return,
     };
     let etcd = &scene.state.etcd;
@@ -34,7 +34,7 @@ pub fn check_configuration(scene: &Scene<'_>, report: &mut Report) {
 /// Asked at every moment, for the lists that were written earlier.
 pub fn check(scene: &Scene<'_>, report: &mut Report) {
     let etcd = &scene.state.etcd;
-    let is_member_itself = scene.migration.facts().role_travel == RoleTravel::WithTheServer;
+    let is_member_itself = scene.migration.architecture().membership() == Membership::Stacked;
     // One that has stopped for good, or whose machine does not answer, asks nobody.
     let asks = |name: &MachineName, server: &ApiServer| match server.serving {
         Serving::Up => true,

@@ -4,18 +4,18 @@
 //! ask is whether the machine may be added or removed at all, and whether one is still counted that has failed.
 
 use crate::diag::{Code, Diagnostic};
-use crate::ir::{Action, MachineRole};
+use crate::ir::{Action, EtcdAction, MachineRole, NodeAction};
 use crate::model::MachineName;
 use crate::verify::scene::{Report, Scene, listed};
 
 pub fn check(scene: &Scene<'_>, report: &mut Report) {
-    if let Action::AddEtcdMember { machine, .. } = &scene.step.action {
+    if let Action::Etcd(EtcdAction::AddMember { machine, .. }) = &scene.step.action {
         report_if_any(scene, machine, cannot_join(scene, machine).or_else(|| one_is_silent(scene)), report);
     }
-    if let Action::RemoveEtcdMember { machine, .. } = &scene.step.action {
+    if let Action::Etcd(EtcdAction::RemoveMember { machine, .. }) = &scene.step.action {
         report_if_any(scene, machine, cannot_leave(scene, machine), report);
     }
-    if let Action::JoinCluster { machine, roles, .. } = &scene.step.action
+    if let Action::Node(NodeAction::Join { machine, roles, .. }) = &scene.step.action
         && roles.contains(&MachineRole::EtcdMember)
     {
         report_if_any(scene, machine, one_is_silent(scene), report);

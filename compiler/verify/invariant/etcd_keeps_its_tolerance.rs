@@ -4,7 +4,7 @@
 //! down. etcd's own check before `member add` is no safety net; since 3.5.30 it lets a second unstarted voter in.
 
 use crate::diag::{Code, Diagnostic};
-use crate::ir::Action;
+use crate::ir::{Action, EtcdAction, NodeAction};
 use crate::model::{EtcdApi, EtcdJoin, MachineName, Order};
 use crate::source::Place;
 use crate::verify::acceptance::risk_name;
@@ -36,10 +36,10 @@ pub fn check(scene: &Scene<'_>, report: &mut Report) {
 /// The voter that an installer adds to a single member, while it is registered and has not started.
 fn starting_second<'s>(scene: &Scene<'s>) -> Option<&'s MachineName> {
     let etcd = &scene.state.etcd;
-    let has_no_choice = scene.migration.facts().has_inventory() || scene.migration.facts().servers_join_at_the_endpoint;
+    let has_no_choice = scene.migration.architecture().has_inventory() || scene.migration.architecture().control_planes_use_endpoint();
     let is_starting = scene.moment != Moment::Before && etcd.voter_count() == 2 && etcd.live_count() == 1;
     match &scene.step.action {
-        Action::JoinCluster { machine, join: EtcdJoin::Voter, .. } if is_starting && has_no_choice => Some(machine),
+        Action::Node(NodeAction::Join { machine, join: EtcdJoin::Voter, .. }) if is_starting && has_no_choice => Some(machine),
         _ => None,
     }
 }
@@ -72,7 +72,7 @@ fn advise(scene: &Scene<'_>, finding: Diagnostic) -> Diagnostic {
     if scene.index == 0 && scene.moment != Moment::Before && scene.state.etcd.tolerance() < 0 {
         return finding.help("etcd has no quorum before the first step: restore it first. A migration cannot do this.");
     }
-    let joins_as_voter = matches!(action, Action::JoinCluster { join: EtcdJoin::Voter, .. });
+    let joins_as_voter = matches!(action, Action::Node(NodeAction::Join { join: EtcdJoin::Voter, .. }));
     if joins_as_voter && scene.state.etcd.tolerance() < 0 {
         return finding.help(
             "With this release members join as voters, and a new one that has not started costs etcd its quorum. Make sure that every \
@@ -91,20 +91,21 @@ fn advise(scene: &Scene<'_>, finding: Diagnostic) -> Diagnostic {
     if joins_as_voter {
         return finding.help("It lasts until the new member has started. No order of steps avoids it while members join as voters.");
     }
-    if matches!(action, Action::RewriteEtcdUnit { .. }) {
+    if matches!(action, Action::Etcd(EtcdAction::RewriteUnit { .. })) {
         return finding.help(
             "It lasts a few seconds for each restart. Members restart one at a time, and each is checked before the \
                              next one.",
         );
     }
-    let adds_a_voter = matches!(action, Action::AddEtcdMember { join: EtcdJoin::Voter, .. });
+    let adds_a_voter = matches!(action, Action::Etcd(EtcdAction::AddMember { join: EtcdJoin::Voter, .. }));
     if adds_a_voter && scene.migration.cluster.etcd.api == EtcdApi::V2 {
         finding.help("It lasts until the new member has started: the v2 API has no learners, and no order of steps avoids it.")
     } else if adds_a_voter {
         finding.help_copy("Let members join as learners, which do not count for quorum", "etcd: {join: learner}")
-    } else if matches!(action, Action::RemoveEtcdMember { .. }) && scene.migration.policy.order.value == Order::RemoveThenAdd {
+    } else if matches!(action, Action::Etcd(EtcdAction::RemoveMember { .. })) && scene.migration.policy.order.value == Order::RemoveThenAdd
+    {
         finding.help_copy("Add each member before the one that it replaces is removed", "order: addThenRemove")
-    } else if scene.migration.facts().api_server_uses_its_own_member {
+    } else if scene.migration.architecture().has_stacked_etcd() {
         finding.help_copy(HELPERS, helpers(scene))
     } else {
         finding.help("Add one more etcd member before this step, at least for the duration of the migration.")
@@ -133,7 +134,7 @@ fn helpers(scene: &Scene<'_>) -> String {
     let names = ["helper-1", "helper-2"];
     let machines = names.map(|name| format!("  {name}: {{address: ...}}")).join("\n");
     let listed = names.join(", ");
-    let carried = migration.facts().api_server_uses_its_own_member;
+    let carried = migration.architecture().has_stacked_etcd();
     let control_plane = if carried { format!("\n  controlPlane: [{listed}]") } else { String::new() };
     // The first of them is a fourth voter, which has to start before it is of use.
     let phase = if carried { "40-add-control-plane" } else { "30-grow-etcd" };

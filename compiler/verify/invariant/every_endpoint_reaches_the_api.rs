@@ -50,7 +50,7 @@ pub fn check(scene: &Scene<'_>, report: &mut Report) {
 
 fn advise(scene: &Scene<'_>, finding: Diagnostic) -> Diagnostic {
     let finding = finding.why("Running pods continue without the API, but no pod is scheduled or replaced, and API requests fail.");
-    if scene.migration.facts().one_api_server_writes {
+    if scene.migration.architecture().has_single_api_server() {
         return finding.help(
             "It lasts a few seconds, until the new API server has started. No order of steps avoids it: with this distribution only one API server \
              may write at a time.",

@@ -4,13 +4,13 @@
 //! own beside the old one. Asked when a server has left, and where servers look for one another by themselves.
 
 use crate::diag::Code;
-use crate::model::{MachineName, RoleTravel};
+use crate::model::{MachineName, Membership};
 use crate::verify::scene::{Report, Role, Whole, listed};
 
 pub fn check(whole: &Whole<'_>, report: &mut Report) {
     let (migration, target) = (whole.migration, &whole.migration.target);
-    let is_told = migration.facts().servers_find_each_other();
-    let look_for_others = migration.facts().role_travel == RoleTravel::WithTheServer && !is_told;
+    let is_told = migration.architecture().servers_find_each_other();
+    let look_for_others = migration.architecture().membership() == Membership::Stacked && !is_told;
     let somebody_leaves = Role::ControlPlane.names(&migration.source).any(|name| !target.is_control_plane(name));
     let is_alone = target.control_plane.len() == 1;
     if !look_for_others || !somebody_leaves || is_alone {

@@ -5,7 +5,7 @@
 use std::collections::BTreeSet;
 
 use crate::diag::{Code, Diagnostic};
-use crate::ir::{Action, Phase, Step};
+use crate::ir::{Action, EtcdAction, HostAction, Phase, Step};
 use crate::model::MachineName;
 use crate::verify::scene::{Report, Whole};
 
@@ -45,6 +45,9 @@ fn misnamed(step: &Step) -> Option<String> {
 
 /// Backups and proofs are of the whole; the machine on which they run is no part of what they are.
 fn named_after(action: &Action) -> Option<&MachineName> {
-    let of_the_whole = matches!(action, Action::BackUpEtcd { .. } | Action::BackUpControlPlane { .. } | Action::ProveEtcd { .. });
+    let of_the_whole = matches!(
+        action,
+        Action::Host(HostAction::BackUpEtcd { .. } | HostAction::BackUpControlPlane { .. }) | Action::Etcd(EtcdAction::Verify { .. })
+    );
     action.machine().filter(|_| !of_the_whole)
 }

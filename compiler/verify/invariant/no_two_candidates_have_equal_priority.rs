@@ -4,11 +4,13 @@
 //! plan's doing; only pairs with a candidate of the plan's own are looked at.
 
 use crate::diag::Code;
-use crate::ir::Action;
+use crate::ir::{Action, EndpointAction};
 use crate::verify::scene::{Report, Scene};
 
 pub fn check(scene: &Scene<'_>, report: &mut Report) {
-    let (Action::StartVirtualIp { machine, priority } | Action::ReconfigureVirtualIp { machine, priority }) = &scene.step.action else {
+    let Action::Endpoint(EndpointAction::StartVirtualIp { machine, priority } | EndpointAction::ReconfigureVirtualIp { machine, priority }) =
+        &scene.step.action
+    else {
         return;
     };
     let mut others = scene.state.virtual_ip.candidates.iter().filter(|(name, _)| *name != machine);

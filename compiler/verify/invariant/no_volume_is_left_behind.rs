@@ -1,7 +1,7 @@
 //! No volume is left behind: it has moved before its machine leaves, and at the end each is whole, on a node that stays.
 
 use crate::diag::{Code, Diagnostic};
-use crate::ir::Action;
+use crate::ir::{Action, HostAction, NodeAction};
 use crate::model::{MachineName, ObjectName};
 use crate::verify::scene::{Report, Scene, Whole};
 use crate::verify::state::{Contents, Volume};
@@ -21,12 +21,10 @@ pub fn check(scene: &Scene<'_>, report: &mut Report) {
 
 fn leaving<'s>(scene: &Scene<'s>) -> Option<&'s MachineName> {
     match &scene.step.action {
-        Action::RemoveNode { machine, .. }
-        | Action::LeaveCluster { machine, .. }
-        | Action::ReinstallMachine { machine, .. }
-        | Action::CleanUp { machine } => Some(machine),
+        Action::Node(NodeAction::Remove { machine, .. } | NodeAction::Leave { machine, .. })
+        | Action::Host(HostAction::Reinstall { machine, .. } | HostAction::CleanUp { machine }) => Some(machine),
         // A node that becomes a control plane is made anew.
-        Action::AddControlPlane { machine, .. } => scene.state.nodes.get(machine).map(|_| machine),
+        Action::Node(NodeAction::AddControlPlane { machine, .. }) => scene.state.nodes.get(machine).map(|_| machine),
         _ => None,
     }
 }

@@ -4,16 +4,19 @@
 //! not to one step, so it is reported once: at the backup that comes before the first change of members.
 
 use crate::diag::{Code, Diagnostic};
-use crate::ir::{Action, MachineRole, Step};
+use crate::ir::{Action, HostAction, MachineRole, NodeAction, Step};
 use crate::model::Migration;
 use crate::verify::scene::{Report, Whole};
 
 pub fn check(whole: &Whole<'_>, report: &mut Report) {
     let steps = &whole.plan.steps;
-    if !whole.migration.facts().etcd_revives_members || !steps.iter().any(|step| changes_members(step, whole.migration)) {
+    if !whole.migration.architecture().etcd_revives_members() || !steps.iter().any(|step| changes_members(step, whole.migration)) {
         return;
     }
-    let Some((index, step)) = steps.iter().enumerate().find(|(_, step)| matches!(step.action, Action::BackUpEtcd { .. })) else { return };
+    let Some((index, step)) = steps.iter().enumerate().find(|(_, step)| matches!(step.action, Action::Host(HostAction::BackUpEtcd { .. })))
+    else {
+        return;
+    };
     let finding =
         Diagnostic::new(Code::V212, step.because.span, "expected etcd 3.5.1 or later before members change; this release contains 3.5.0")
             .chinese("变更成员之前 etcd 须为 3.5.1 或更新版本；该版本内置的是 3.5.0")
@@ -23,6 +26,6 @@ pub fn check(whole: &Whole<'_>, report: &mut Report) {
 }
 
 fn changes_members(step: &Step, migration: &Migration) -> bool {
-    matches!(&step.action, Action::JoinCluster { roles, .. } if roles.contains(&MachineRole::EtcdMember))
-        || matches!(&step.action, Action::LeaveCluster { machine, .. } if migration.source.is_etcd_member(machine))
+    matches!(&step.action, Action::Node(NodeAction::Join { roles, .. }) if roles.contains(&MachineRole::EtcdMember))
+        || matches!(&step.action, Action::Node(NodeAction::Leave { machine, .. }) if migration.source.is_etcd_member(machine))
 }

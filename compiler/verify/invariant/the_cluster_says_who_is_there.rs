@@ -13,11 +13,11 @@ use crate::verify::scene::{Report, Role, Whole, listed};
 use crate::verify::state::Published;
 
 pub fn check(whole: &Whole<'_>, report: &mut Report) {
-    let distribution = &whole.migration.cluster.distribution;
+    let architecture = whole.migration.architecture();
     if whole.plan.steps.is_empty() {
         return;
     }
-    if distribution.facts().publishes_its_control_plane {
+    if architecture.publishes_control_plane() {
         let Published { servers, datastore } = &whole.end.published;
         same(whole, Role::ControlPlane, "the cluster's own objects to name the API servers", servers, report);
         same(whole, Role::Etcd, "the cluster's own objects to name the etcd members", datastore, report);

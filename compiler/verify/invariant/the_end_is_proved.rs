@@ -5,8 +5,8 @@
 use std::collections::BTreeSet;
 
 use crate::diag::{Code, Diagnostic};
-use crate::ir::{Action, Step};
-use crate::model::{MachineName, RoleTravel};
+use crate::ir::{Action, CutoverAction, HostAction, InventoryAction, NodeAction, Step};
+use crate::model::{MachineName, Membership};
 use crate::verify::scene::{Report, Role, Whole, listed};
 
 pub fn check(whole: &Whole<'_>, report: &mut Report) {
@@ -20,7 +20,7 @@ pub fn check(whole: &Whole<'_>, report: &mut Report) {
 /// Only hooks may come before the proof that the workstation reaches every machine.
 fn beginning(whole: &Whole<'_>, report: &mut Report) {
     let first = whole.plan.steps.iter().find(|step| !matches!(step.action, Action::RunHook { .. }));
-    if let Some(Step { because, id, .. }) = first.filter(|step| step.action != Action::PrepareWorkstation) {
+    if let Some(Step { because, id, .. }) = first.filter(|step| step.action != Action::Host(HostAction::PrepareWorkstation)) {
         let text = format!("expected the workstation to be prepared first; the first step is {id}");
         report.whole("workstation", Diagnostic::new(Code::V501, because.span, text));
     }
@@ -28,12 +28,12 @@ fn beginning(whole: &Whole<'_>, report: &mut Report) {
 
 fn backups(whole: &Whole<'_>, report: &mut Report) {
     let (migration, records) = (whole.migration, &whole.end.records);
-    let moves_clients = whole.plan.steps.iter().any(|step| matches!(step.action, Action::RepointWorkstation { .. }));
+    let moves_clients = whole.plan.steps.iter().any(|step| matches!(step.action, Action::Host(HostAction::RepointWorkstation { .. })));
     if !whole.migration_changes_anything() && !moves_clients {
         return;
     }
     // No backup can be taken there. V207 still refuses every change of a member or a control plane without one.
-    if !migration.facts().control_plane_is_described {
+    if !migration.architecture().control_plane_is_described() {
         return;
     }
     let taken = [("etcd", records.etcd_backed_up), ("the control plane", records.control_plane_backed_up)];
@@ -63,15 +63,14 @@ fn virtual_ip(whole: &Whole<'_>, report: &mut Report) {
 fn unsettled(whole: &Whole<'_>, report: &mut Report) {
     let (migration, steps) = (whole.migration, &whole.plan.steps);
     let configured = |action: &Action| match action {
-        Action::RepointControlPlane { machine, .. }
-        | Action::AddControlPlane { machine, .. }
-        | Action::HandOverControlPlane { to: machine, .. } => Some(machine.clone()),
+        Action::Node(NodeAction::RepointControlPlane { machine, .. } | NodeAction::AddControlPlane { machine, .. })
+        | Action::Cutover(CutoverAction::HandOverControlPlane { to: machine, .. }) => Some(machine.clone()),
         _ => None,
     };
     let configured: BTreeSet<MachineName> = steps.iter().filter_map(|step| configured(&step.action)).collect();
-    let all_are = steps.iter().any(|step| step.action == Action::ApplyInventory);
+    let all_are = steps.iter().any(|step| step.action == Action::Inventory(InventoryAction::Apply));
     // A server that is a member of etcd itself names one other server, which is asked elsewhere.
-    let is_asked = migration.unsettled && migration.facts().role_travel != RoleTravel::WithTheServer;
+    let is_asked = migration.unsettled && migration.architecture().membership() != Membership::Stacked;
     let is_told = |server: &&MachineName| all_are || configured.contains(*server);
     let forgotten: Vec<_> = Role::ControlPlane.names(&migration.target).filter(|server| is_asked && !is_told(server)).collect();
     if let Some(first) = forgotten.first() {
@@ -90,7 +89,7 @@ fn etcd(whole: &Whole<'_>, report: &mut Report) {
         return;
     }
     // An installer rewrites what it has written.
-    let has_units = whole.migration.facts().role_travel == RoleTravel::Apart;
+    let has_units = whole.migration.architecture().membership() == Membership::Separate;
     let stale: Vec<_> = Role::Etcd.names(target).filter(|name| has_units && !records.units_rewritten.contains(*name)).collect();
     if let Some(first) = stale.first() {
         let text = format!(

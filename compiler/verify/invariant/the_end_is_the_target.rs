@@ -14,7 +14,7 @@ pub fn check(whole: &Whole<'_>, report: &mut Report) {
     let nodes = |role: NodeRole| end.nodes.iter().filter(move |(_, node)| node.role == role).map(|(name, _)| name);
     same(whole, Role::Etcd, "etcd members", end.etcd.voters().chain(end.etcd.learners()), report);
     same(whole, Role::ControlPlane, "API servers", end.api.serving(), report);
-    if whole.migration.facts().control_planes_are_nodes {
+    if whole.migration.architecture().control_planes_are_nodes() {
         same(whole, Role::ControlPlane, "control-plane nodes", nodes(NodeRole::ControlPlane), report);
     }
     same(whole, Role::Worker, "workers", nodes(NodeRole::Worker), report);
@@ -54,7 +54,7 @@ fn opened(whole: &Whole<'_>, report: &mut Report) {
 /// Priorities fall in the target's order, and are all the plan's or all the team's own: two ways of configuring one address do
 /// not mix. When nothing about the address changes, the team's own may stay undeclared.
 fn priorities(whole: &Whole<'_>, report: &mut Report) {
-    if whole.migration.facts().virtual_ip_comes_with_servers() {
+    if whole.migration.architecture().virtual_ip_comes_with_servers() {
         return given_priorities(whole, report);
     }
     let (source, target) = (&whole.migration.source, &whole.migration.target);
@@ -96,7 +96,7 @@ fn given_priorities(whole: &Whole<'_>, report: &mut Report) {
 fn datastores(whole: &Whole<'_>, report: &mut Report) {
     let (migration, target) = (whole.migration, &whole.migration.target);
     let touched = Role::Etcd.changes(migration) || Role::ControlPlane.changes(migration);
-    if !touched || migration.facts().api_server_uses_its_own_member {
+    if !touched || migration.architecture().has_stacked_etcd() {
         return;
     }
     let wanted: BTreeSet<_> = Role::Etcd.names(target).collect();

@@ -12,7 +12,7 @@ use crate::verify::scene::{Report, Whole, listed};
 use crate::verify::state::NodeRole;
 
 pub fn check(whole: &Whole<'_>, report: &mut Report) {
-    match whole.migration.facts().worker_access {
+    match whole.migration.architecture().worker_access() {
         WorkerAccess::JoinAddress => at_the_join_address(whole, report),
         // Workers find the API by themselves; what their proxies know is asked with the installer's list.
         WorkerAccess::OwnProxy | WorkerAccess::LoadBalancer => workstation(whole, report),
@@ -60,7 +60,7 @@ fn at_the_join_address(whole: &Whole<'_>, report: &mut Report) {
 fn forgotten(whole: &Whole<'_>, report: &mut Report) {
     let (records, wanted) = (&whole.end.records, &whole.migration.target.join_address);
     let source = &whole.migration.source;
-    let servers = source.control_plane.iter().filter(|_| whole.migration.facts().control_planes_have_an_address);
+    let servers = source.control_plane.iter().filter(|_| whole.migration.architecture().control_planes_use_endpoint());
     // The one that others went by goes by itself until the end.
     let by_itself = |name: &MachineName| source.join_address.value == JoinAddress::Machine(name.clone());
     let servers = servers.filter(|role| !by_itself(&role.value));

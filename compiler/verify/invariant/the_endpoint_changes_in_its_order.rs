@@ -2,7 +2,7 @@
 //! machines join and leave.
 
 use crate::diag::{Code, Diagnostic};
-use crate::ir::Action;
+use crate::ir::{Action, ConfigAction, HostAction, NodeAction};
 use crate::model::{JoinAddress, Migration};
 use crate::verify::scene::{Report, Role, Scene, Whole};
 use crate::verify::state::State;
@@ -11,11 +11,16 @@ pub fn check(scene: &Scene<'_>, report: &mut Report) {
     let action = &scene.step.action;
     let tells = matches!(
         action,
-        Action::PublishEndpoint | Action::RepointWorker { .. } | Action::RepointServiceProxies { .. } | Action::RepointWorkstation { .. }
+        Action::Config(ConfigAction::PublishEndpoint)
+            | Action::Node(NodeAction::RepointWorker { .. })
+            | Action::Config(ConfigAction::RepointKubeProxy { .. })
+            | Action::Host(HostAction::RepointWorkstation { .. })
     );
-    let moves =
-        matches!(action, Action::JoinCluster { .. } | Action::LeaveCluster { .. } | Action::AddWorker { .. } | Action::RemoveNode { .. });
-    if scene.migration.facts().endpoint_change.is_none() || !(tells || moves) {
+    let moves = matches!(
+        action,
+        Action::Node(NodeAction::Join { .. } | NodeAction::Leave { .. } | NodeAction::AddWorker { .. } | NodeAction::Remove { .. })
+    );
+    if scene.migration.architecture().endpoint_change.is_none() || !(tells || moves) {
         return;
     }
     if let Some(text) = not_ready(scene.state, scene.migration).or_else(|| not_told(scene.state).filter(|_| moves)) {
@@ -24,7 +29,7 @@ pub fn check(scene: &Scene<'_>, report: &mut Report) {
 }
 
 pub fn check_the_end(whole: &Whole<'_>, report: &mut Report) {
-    let Some(change) = whole.migration.facts().endpoint_change else { return };
+    let Some(change) = whole.migration.architecture().endpoint_change.as_ref() else { return };
     if let Some(text) = not_ready(whole.end, whole.migration).or_else(|| not_told(whole.end)) {
         report.whole(text.clone(), Diagnostic::new(Code::V107, change.place.span, text));
     }
@@ -34,7 +39,7 @@ fn not_ready(state: &State, migration: &Migration) -> Option<String> {
     if let Some(name) = Role::ControlPlane.names(&migration.source).find(|name| !state.records.certified.contains(*name)) {
         return Some(format!("expected a new certificate on every control plane; {name} has its old one"));
     }
-    let is_silent = migration.facts().load_balancer_is_awaited && state.awaited.is_none()
+    let is_silent = migration.architecture().load_balancer_is_awaited() && state.awaited.is_none()
         || !migration.target.virtual_ip.is_empty() && !state.virtual_ip.exists;
     is_silent.then(|| "expected the new endpoint to respond; nothing has been started there".to_owned())
 }

@@ -5,20 +5,20 @@
 //! serve uploads, and that is looked for at the first of the list: that both are one machine is right for every release (decision 0014).
 
 use crate::diag::{Code, Diagnostic};
-use crate::ir::{Action, MachineRole};
+use crate::ir::{Action, MachineRole, NodeAction};
 use crate::model::MachineName;
 use crate::verify::scene::{Report, Scene, listed};
 
 pub fn check(scene: &Scene<'_>, report: &mut Report) {
-    if !scene.migration.facts().has_inventory() {
+    if !scene.migration.architecture().has_inventory() {
         return;
     }
     match &scene.step.action {
-        Action::LeaveCluster { machine, .. } => {
+        Action::Node(NodeAction::Leave { machine, .. }) => {
             asked(scene, machine, report);
             applied(scene, report);
         }
-        Action::JoinCluster { machine, roles, .. } => {
+        Action::Node(NodeAction::Join { machine, roles, .. }) => {
             asked(scene, machine, report);
             applied(scene, report);
             if roles.contains(&MachineRole::ControlPlane) {

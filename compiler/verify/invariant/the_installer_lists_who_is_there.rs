@@ -4,16 +4,16 @@
 //! plane that serves, the installer works with the versions that run, and packages are where they are looked for.
 
 use crate::diag::{Code, Diagnostic};
-use crate::ir::{Action, Inventory, MachineRole};
+use crate::ir::{Action, Inventory, InventoryAction, MachineRole, NodeAction};
 use crate::model::MachineName;
 use crate::verify::scene::{Report, Role, Scene, Whole, listed};
 
 pub fn check(scene: &Scene<'_>, report: &mut Report) {
-    if !scene.migration.facts().has_inventory() {
+    if !scene.migration.architecture().has_inventory() {
         return;
     }
     match &scene.step.action {
-        Action::JoinCluster { machine, roles, .. } => {
+        Action::Node(NodeAction::Join { machine, roles, .. }) => {
             prepared(scene, report);
             bootstrap(scene, report);
             packages(scene, machine, report);
@@ -21,11 +21,11 @@ pub fn check(scene: &Scene<'_>, report: &mut Report) {
                 listed_and_gone(scene, Some(machine), report);
             }
         }
-        Action::ApplyInventory => {
+        Action::Inventory(InventoryAction::Apply) => {
             prepared(scene, report);
             listed_and_gone(scene, None, report);
         }
-        Action::LeaveCluster { .. } | Action::ReorderInventory { .. } => prepared(scene, report),
+        Action::Node(NodeAction::Leave { .. }) | Action::Inventory(InventoryAction::Reorder { .. }) => prepared(scene, report),
         _ => {}
     }
 }
@@ -64,7 +64,7 @@ fn prepared(scene: &Scene<'_>, report: &mut Report) {
 
 fn packages(scene: &Scene<'_>, machine: &MachineName, report: &mut Report) {
     let os = scene.migration.machines.get(machine).and_then(|machine| machine.os.target.as_ref());
-    let Some(os) = os.filter(|os| scene.migration.facts().imports_packages_of(os)) else { return };
+    let Some(os) = os.filter(|os| scene.migration.architecture().imports_packages_of(os)) else { return };
     if !scene.state.records.packages.contains(os) {
         let text = format!("expected the packages for {os} in the repository that {machine} uses; they were not imported");
         let why = "The machine would already have left the cluster, and its installation would stop in the middle.";

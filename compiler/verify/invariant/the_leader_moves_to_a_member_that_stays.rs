@@ -4,15 +4,15 @@
 //! the target, as soon as one votes.
 
 use crate::diag::Code;
-use crate::ir::Action;
+use crate::ir::{Action, EtcdAction, NodeAction};
 use crate::verify::scene::{Report, Scene, listed};
 
 pub fn check(scene: &Scene<'_>, report: &mut Report) {
     let etcd = &scene.state.etcd;
     let (machine, leader_to) = match &scene.step.action {
-        Action::RemoveEtcdMember { machine, leader_to } => (machine, Some(leader_to)),
+        Action::Etcd(EtcdAction::RemoveMember { machine, leader_to }) => (machine, Some(leader_to)),
         // A member that does not run does not lead.
-        Action::LeaveCluster { machine, leader_to, .. } if etcd.is_live_voter(machine) => (machine, leader_to.as_ref()),
+        Action::Node(NodeAction::Leave { machine, leader_to, .. }) if etcd.is_live_voter(machine) => (machine, leader_to.as_ref()),
         _ => return,
     };
     let target = &scene.migration.target;

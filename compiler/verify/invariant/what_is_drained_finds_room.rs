@@ -7,17 +7,17 @@
 use std::collections::BTreeSet;
 
 use crate::diag::{Code, Diagnostic};
-use crate::ir::Action;
+use crate::ir::{Action, NodeAction};
 use crate::verify::scene::{Report, Scene, Whole, listed, listed_in_chinese};
 
 pub fn check(scene: &Scene<'_>, report: &mut Report) {
-    let (Action::RemoveNode { machine, .. } | Action::LeaveCluster { machine, .. } | Action::AddControlPlane { machine, .. }) =
+    let Action::Node(NodeAction::Remove { machine, .. } | NodeAction::Leave { machine, .. } | NodeAction::AddControlPlane { machine, .. }) =
         &scene.step.action
     else {
         return;
     };
     // One that joins as a control plane drains nobody, unless it was a worker.
-    if matches!(scene.step.action, Action::AddControlPlane { .. }) && !scene.migration.source.is_node(machine) {
+    if matches!(scene.step.action, Action::Node(NodeAction::AddControlPlane { .. })) && !scene.migration.source.is_node(machine) {
         return;
     }
     // In a cluster of tainted control planes alone, only pods that tolerate the taint run, and the other control planes take them.
@@ -44,7 +44,7 @@ pub fn check(scene: &Scene<'_>, report: &mut Report) {
 pub fn check_those_that_are_drained_later(whole: &Whole<'_>, report: &mut Report) {
     let mut later = BTreeSet::new();
     for (index, step) in whole.plan.steps.iter().enumerate().rev() {
-        let Action::AddControlPlane { machine, cordoned, .. } = &step.action else { continue };
+        let Action::Node(NodeAction::AddControlPlane { machine, cordoned, .. }) = &step.action else { continue };
         if !whole.migration.source.is_node(machine) {
             continue;
         }

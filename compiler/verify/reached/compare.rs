@@ -6,7 +6,7 @@
 use std::collections::BTreeSet;
 
 use super::Reached;
-use crate::model::{JoinAddress, MachineName, Migration, RoleTravel};
+use crate::model::{JoinAddress, MachineName, Membership, Migration};
 use crate::verify::scene::listed;
 use crate::verify::state::{Certificate, Contents, State};
 
@@ -61,7 +61,8 @@ impl Reached<'_> {
     fn between_leaving_and_joining(&self) -> Option<String> {
         let comes_back = |name: &&MachineName| self.migration.is_rebuilt(name) && self.state.role_of(name).is_none();
         // An installer lists it meanwhile; elsewhere a machine that is installed joins like any other.
-        let is_away = |name: &&MachineName| self.migration.facts().has_inventory() || !self.state.records.reinstalled.contains_key(*name);
+        let is_away =
+            |name: &&MachineName| self.migration.architecture().has_inventory() || !self.state.records.reinstalled.contains_key(*name);
         let name = self.migration.machines.keys().filter(comes_back).find(is_away)?;
         Some(format!("{name} has left the cluster to be reinstalled, and has not joined again"))
     }
@@ -174,11 +175,11 @@ impl Reached<'_> {
     /// Whether members of etcd have changed without what follows: their units, and the proof that they hold the same data.
     fn is_unproved(&self, described: &Migration) -> bool {
         let records = &self.state.records;
-        let travel = self.migration.facts().role_travel;
+        let travel = self.migration.architecture().membership();
         let is_told = |name: &MachineName| match travel {
-            RoleTravel::Apart => records.units_rewritten.contains(name),
-            RoleTravel::WithTheServer => self.finds_others(name),
-            RoleTravel::Together => true,
+            Membership::Separate => records.units_rewritten.contains(name),
+            Membership::Stacked => self.finds_others(name),
+            Membership::Inventory => true,
         };
         let all_are_told = described.source.etcd.iter().all(|role| is_told(&role.value));
         records.membership_changed && !(records.etcd_proved && all_are_told)
@@ -186,7 +187,7 @@ impl Reached<'_> {
 
     /// Whether a server that starts finds somebody who is there: one that joined, or was told, since others came.
     fn finds_others(&self, server: &MachineName) -> bool {
-        let installs_all = self.migration.facts().servers_find_each_other();
+        let installs_all = self.migration.architecture().servers_find_each_other();
         let nobody_leaves = self.migration.source.control_plane.iter().all(|role| self.migration.target.is_control_plane(&role.value));
         installs_all || nobody_leaves || self.state.records.servers_described.contains(server)
     }

@@ -7,7 +7,7 @@ mod compare;
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::ir::{Action, Frame};
+use crate::ir::{Action, CutoverAction, Frame, NodeAction};
 use crate::model::{JoinAddress, Label, MachineName, Migration, ObjectName, OperatingSystem};
 use crate::source::Located;
 use crate::verify::effects;
@@ -29,8 +29,8 @@ pub struct Reached<'m> {
 pub fn reached<'m, 'a>(migration: &'m Migration, actions: impl IntoIterator<Item = &'a Action>) -> Reached<'m> {
     let mut reached = Reached { migration, state: State::source(migration), dns_is_rolled: false, joined: BTreeSet::new() };
     for action in actions {
-        reached.dns_is_rolled |= matches!(action, Action::RollDns { .. });
-        if let Action::JoinCluster { machine, .. } = action {
+        reached.dns_is_rolled |= matches!(action, Action::Cutover(CutoverAction::RollDns { .. }));
+        if let Action::Node(NodeAction::Join { machine, .. }) = action {
             reached.joined.insert(machine.clone());
         }
         effects::apply(action, &mut reached.state, migration, &mut |_, _| {});

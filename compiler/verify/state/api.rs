@@ -40,7 +40,7 @@ impl ApiServers {
     pub fn of(migration: &Migration) -> Self {
         let source = &migration.source;
         let all: Vec<_> = source.etcd.iter().map(|role| role.value.clone()).collect();
-        let own = migration.facts().api_server_uses_its_own_member;
+        let own = migration.architecture().has_stacked_etcd();
         let certificate = if source.virtual_ip.is_empty() { Certificate::WithoutVirtualIp } else { Certificate::CoversVirtualIp };
         let server = |name: &MachineName| {
             let serving = if migration.is_failed(name) { Serving::Failed } else { Serving::Up };

@@ -16,7 +16,7 @@ impl Dns {
     /// `None` where it is no business of the plan.
     pub fn of(migration: &Migration) -> Option<Self> {
         let source = &migration.source;
-        let server = source.control_plane.first().filter(|_| migration.facts().dns_is_in_etcd)?;
+        let server = source.control_plane.first().filter(|_| migration.architecture().etcd_clients.dns)?;
         Some(Self { server: server.value.clone(), datastore: source.etcd.iter().map(|role| role.value.clone()).collect() })
     }
 }

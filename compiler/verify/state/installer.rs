@@ -3,7 +3,7 @@
 //! Does not know which installer it is.
 
 use crate::ir::Inventory;
-use crate::model::{MachineName, Migration, RoleTravel, WorkerAccess};
+use crate::model::{MachineName, Membership, Migration, WorkerAccess};
 use crate::source::Located;
 
 #[derive(Debug, Clone, Default)]
@@ -27,13 +27,13 @@ impl Installer {
         let source = &migration.source;
         let names = |roles: &[Located<MachineName>]| roles.iter().map(|role| role.value.clone()).collect::<Vec<_>>();
         let control_plane = names(&source.control_plane);
-        let inventory = match migration.facts().role_travel {
-            RoleTravel::Apart | RoleTravel::WithTheServer => Inventory::default(),
-            RoleTravel::Together => {
+        let inventory = match migration.architecture().membership() {
+            Membership::Separate | Membership::Stacked => Inventory::default(),
+            Membership::Inventory => {
                 Inventory { control_plane: control_plane.clone(), workers: names(&source.workers), etcd: names(&source.etcd) }
             }
         };
-        let (proxies, bootstrap) = match migration.facts().worker_access {
+        let (proxies, bootstrap) = match migration.architecture().worker_access() {
             WorkerAccess::OwnProxy => (Some(control_plane.clone()), control_plane.first().cloned()),
             WorkerAccess::JoinAddress | WorkerAccess::LoadBalancer => (None, None),
         };

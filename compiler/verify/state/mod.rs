@@ -65,9 +65,9 @@ pub struct State {
 impl State {
     /// The source at rest.
     pub fn source(migration: &Migration) -> Self {
-        let (source, facts) = (&migration.source, migration.facts());
-        let former = facts.former_endpoint();
-        let at_endpoint = migration.machines.values().find(|machine| facts.is_endpoint(machine));
+        let (source, architecture) = (&migration.source, migration.architecture());
+        let former = architecture.former_endpoint();
+        let at_endpoint = migration.machines.values().find(|machine| architecture.is_endpoint(machine));
         Self {
             etcd: Etcd::of(migration),
             api: ApiServers::of(migration),
@@ -75,7 +75,7 @@ impl State {
             nodes: Nodes::of(migration),
             installer: Installer::of(migration),
             balancers: Balancers::of(migration),
-            awaited: (facts.load_balancer_is_awaited && former.is_none())
+            awaited: (architecture.load_balancer_is_awaited() && former.is_none())
                 .then(|| source.control_plane.iter().map(|role| role.value.clone()).collect()),
             former_endpoint_machine: former
                 .and_then(|at| migration.machines.values().find(|machine| at.is_at(machine)))
@@ -83,7 +83,7 @@ impl State {
             network: Network::of(migration),
             dns: Dns::of(migration),
             writers: Writers::of(migration),
-            service_proxies: (facts.publishes_its_control_plane || former.is_some()).then(|| source.join_address.value.clone()),
+            service_proxies: (architecture.publishes_control_plane() || former.is_some()).then(|| source.join_address.value.clone()),
             published: Published::of(migration),
             workstation: source.join_address.value.clone(),
             endpoint_machine: at_endpoint.map(|machine| machine.name.clone()),

@@ -19,9 +19,9 @@ pub struct Network {
 impl Network {
     pub fn of(migration: &Migration) -> Self {
         let source = &migration.source;
-        let distribution = &migration.cluster.distribution;
-        let has_nodes = !source.workers.is_empty() || distribution.facts().control_planes_are_nodes;
-        if !distribution.facts().network_is_in_etcd || !has_nodes {
+        let architecture = migration.architecture();
+        let has_nodes = !source.workers.is_empty() || architecture.control_planes_are_nodes();
+        if !architecture.etcd_clients.pod_network || !has_nodes {
             return Self::default();
         }
         let rest = source.etcd.iter().map(|role| role.value.clone()).collect();

@@ -52,9 +52,9 @@ impl Nodes {
             has_had_room: false,
             room: declared.then_some(Room { movable, capacity: 0 }),
         };
-        let servers = source.control_plane.iter().filter(|_| migration.facts().control_planes_are_nodes);
+        let servers = source.control_plane.iter().filter(|_| migration.architecture().control_planes_are_nodes());
         for role in servers {
-            let join = migration.facts().control_planes_have_an_address.then(|| worker_address(migration));
+            let join = migration.architecture().control_planes_use_endpoint().then(|| worker_address(migration));
             // The one that others go by goes by itself.
             let join = join.filter(|join| *join != JoinAddress::Machine(role.value.clone()));
             nodes.register(&role.value, NodeRole::ControlPlane, join.as_ref(), migration);
@@ -166,7 +166,7 @@ impl Nodes {
 }
 
 fn takes_pods(machine: &MachineName, role: NodeRole, migration: &Migration) -> bool {
-    match (role, migration.facts().pods_on_control_planes) {
+    match (role, migration.architecture().pods_on_control_planes) {
         (NodeRole::Worker, _) | (NodeRole::ControlPlane, PodsOnControlPlanes::Always) => true,
         (NodeRole::ControlPlane, PodsOnControlPlanes::Never) => false,
         (NodeRole::ControlPlane, PodsOnControlPlanes::Source) => migration.source_takes_pods(machine),
@@ -175,7 +175,7 @@ fn takes_pods(machine: &MachineName, role: NodeRole, migration: &Migration) -> b
 
 /// Where the source's workers reach the API.
 fn worker_address(migration: &Migration) -> JoinAddress {
-    match migration.facts().worker_access {
+    match migration.architecture().worker_access() {
         WorkerAccess::JoinAddress => migration.source.join_address.value.clone(),
         WorkerAccess::OwnProxy => JoinAddress::OwnProxy,
         WorkerAccess::LoadBalancer => JoinAddress::LoadBalancer,

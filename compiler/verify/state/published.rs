@@ -12,7 +12,7 @@ pub struct Published {
 
 impl Published {
     pub fn of(migration: &Migration) -> Self {
-        if !migration.facts().publishes_its_control_plane {
+        if !migration.architecture().publishes_control_plane() {
             return Self::default();
         }
         let source = &migration.source;

@@ -7,8 +7,7 @@ use std::net::IpAddr;
 
 use indexmap::{IndexMap, IndexSet};
 
-use crate::model::keepalived_pod::GivenPriorities;
-use crate::model::{MachineName, Migration};
+use crate::model::{GivenPriorities, MachineName, Migration};
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Configuration {
@@ -36,7 +35,7 @@ impl Candidate {
 /// The address of a candidate, where equal priorities are given on purpose (RFC 5798, section 6.4.3).
 fn deciding_address(name: &MachineName, migration: &Migration) -> Option<IpAddr> {
     let machine = migration.machines.get(name)?;
-    migration.facts().virtual_ip_comes_with_servers().then_some(machine.address)
+    migration.architecture().virtual_ip_comes_with_servers().then_some(machine.address)
 }
 
 #[derive(Debug, Clone)]

@@ -18,6 +18,6 @@ impl Writers {
     /// `None` where several API servers write side by side, and controllers agree on who leads.
     pub fn of(migration: &Migration) -> Option<Self> {
         let controllers = migration.source.control_plane.first().map(|role| role.value.clone());
-        migration.facts().one_api_server_writes.then(|| Self { installed: BTreeMap::new(), controllers })
+        migration.architecture().has_single_api_server().then(|| Self { installed: BTreeMap::new(), controllers })
     }
 }

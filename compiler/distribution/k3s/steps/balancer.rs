@@ -1,0 +1,53 @@
+//! Where nodes join: whom a running node asks, and who knows the addresses at which it may. Does not know what a node is told.
+
+use std::collections::BTreeSet;
+
+use crate::distribution::k3s::model::K3s;
+use crate::ir::{Action, NodeAction, Step};
+use crate::lower::moment::Moment;
+use crate::model::{JoinAddress, Machine, MachineName};
+
+/// Agents that stay, and are asked before anything changes.
+pub struct Agents<'m> {
+    pub machines: Vec<&'m Machine>,
+    /// Whether they are given another address later, and their configuration with it. The others are only asked where they join.
+    pub are_repointed: bool,
+}
+
+impl<'m> Agents<'m> {
+    pub fn of(moment: &Moment<'m>, k3s: &K3s) -> Self {
+        let migration = moment.migration;
+        let named =
+            |step: &'m Step| if let Action::Node(NodeAction::RepointWorker { machine, .. }) = &step.action { Some(machine) } else { None };
+        // One that joins first is no agent yet, and gets its configuration from this plan.
+        let is_agent_today = |name: &&MachineName| {
+            let source = &migration.source;
+            source.is_node(name) && !source.is_control_plane(name) && !migration.is_failed(name) && !migration.is_rebuilt(name)
+        };
+        let repointed: BTreeSet<&MachineName> = moment.later.iter().filter_map(named).filter(is_agent_today).collect();
+        let leaves = |name: &MachineName| !migration.target.is_control_plane(name);
+        let a_server_leaves = migration.source.control_plane.iter().any(|role| leaves(&role.value));
+        let stays = |name: &MachineName| {
+            migration.target.is_node(name) && !migration.is_failed(name) && !migration.is_rebuilt(name) && migration.becomes_worker(name)
+        };
+        let are_repointed = !repointed.is_empty();
+        let is_asked = |machine: &&Machine| match are_repointed {
+            true => repointed.contains(&machine.name),
+            false => a_server_leaves && k3s.ocboot.is_none() && migration.source.is_node(&machine.name) && stays(&machine.name),
+        };
+        Self { machines: migration.machines.values().filter(is_asked).collect(), are_repointed }
+    }
+}
+
+/// Names and addresses at which a node may join, today or when it is asked again later in the plan: those of every server, as long as whoever asks at one
+/// that leaves is led to another.
+pub fn known(moment: &Moment<'_>, are_repointed: bool) -> Vec<String> {
+    let migration = moment.migration;
+    let servers = migration.source.control_plane.iter().chain(&migration.target.control_plane).chain(&migration.temporary.control_plane);
+    let outlive = servers.map(|role| &role.value).filter(|name| are_repointed || migration.target.is_control_plane(name));
+    let outlive: BTreeSet<&MachineName> = outlive.collect();
+    let machines = outlive.into_iter().filter_map(|name| migration.machines.get(name));
+    let of_machines = machines.flat_map(|machine| [machine.name.to_string(), machine.address.to_string()]);
+    let in_front = [JoinAddress::VirtualIp, JoinAddress::LoadBalancer].into_iter().filter_map(|join| moment.join_host(&join));
+    of_machines.chain(in_front).collect()
+}

@@ -1,0 +1,55 @@
+//! The files that steps call on servers that run already, and that the first step copies there.
+//!
+//! Does not know the files of machines that join: their own step checks those.
+
+use serde_json::{Value, json};
+
+use crate::distribution::k3s::model::{EtcdMode, K3s};
+use crate::ir::{Action, NodeAction};
+use crate::lower::moment::Moment;
+use crate::lower::shared::etcd::object;
+use crate::lower::sheet::Sheet;
+use crate::model::MachineName;
+
+/// So many machines that join are asked for a file. Each of them must have the install script, and each new server etcdctl.
+const SUPPLIERS: usize = 3;
+
+pub fn sheet(moment: &Moment<'_>, k3s: &K3s) -> Sheet {
+    let files = needed(moment, k3s);
+    if files.is_empty() {
+        return Sheet::default();
+    }
+    let (migration, servers) = (moment.migration, &moment.step.standing.api);
+    let nodes = migration.target.nodes().chain(migration.temporary.roles()).map(|role| &role.value);
+    let joins = |name: &&MachineName| !migration.source.is_node(name) && !migration.is_failed(name);
+    let suppliers = moment.machines(nodes.filter(joins).take(SUPPLIERS));
+    let context = json!({
+        "needed_files": files, "servers": moment.machines(servers), "suppliers": suppliers,
+        "revives_members": migration.architecture().etcd_revives_members(),
+    });
+    let mut sheet = Sheet::new("k3s/provide-files", object(context));
+    sheet.words.extend((k3s.datastore == EtcdMode::Embedded).then_some("k3s/embedded/check-etcd"));
+    sheet
+}
+
+fn needed(moment: &Moment<'_>, k3s: &K3s) -> Vec<Value> {
+    let reinstalls = |action: &Action| {
+        matches!(
+            action,
+            Action::Node(
+                NodeAction::RewriteServerConfig { .. } | NodeAction::RepointControlPlane { .. } | NodeAction::RepointWorker { .. }
+            )
+        )
+    };
+    let file =
+        |path: String, is_program: bool, is_optional: bool| json!({ "path": path, "is_program": is_program, "is_optional": is_optional });
+    let mut files = Vec::new();
+    if moment.later.iter().any(|step| reinstalls(&step.action)) {
+        files.push(file(k3s.install_script.to_string(), false, false));
+    }
+    if k3s.datastore == EtcdMode::Embedded {
+        let directory = &moment.migration.cluster.etcd.binary_directory;
+        files.extend([file(format!("{directory}/etcdctl"), true, false), file(format!("{directory}/etcdutl"), true, true)]);
+    }
+    files
+}

@@ -1,0 +1,48 @@
+//! The changes of the section `kubeadm` after a plan was carried out in part.
+
+use std::net::SocketAddr;
+
+use serde_json::Value;
+
+use super::model::Kubeadm;
+use crate::model::{MachineName, Migration, PodsOnControlPlanes};
+use crate::spec::{Change, Document};
+use crate::verify::Reached;
+
+const ENDPOINTS: &str = "/spec/cluster/distribution/kubeadm/clusterConfiguration/etcd/external/endpoints";
+const KUBEADM: &str = "/spec/cluster/distribution/kubeadm";
+const TAINTED: &str = "/spec/cluster/distribution/kubeadm/tainted";
+
+pub fn changes(kubeadm: &Kubeadm, document: &Document, original: &Migration, reached: &Reached<'_>) -> Vec<Change> {
+    let mut changes = Vec::from_iter(published(original, reached));
+    changes.extend(endpoint(kubeadm, document, reached));
+    if kubeadm.takes_pods == PodsOnControlPlanes::Source {
+        let roles = reached.roles();
+        let tainted: Vec<_> = roles.control_plane.iter().filter(|name| !reached.takes_pods(name)).map(MachineName::as_str).collect();
+        let is_known = tainted.is_empty() && !document.has(TAINTED);
+        changes.extend((!is_known).then(|| Change::set(TAINTED, Value::from(tainted)).behind("controlPlaneTakesPods")));
+    }
+    changes
+}
+
+/// kubeadm's own configuration lists the members of etcd, and is written when all others are settled.
+fn published(original: &Migration, reached: &Reached<'_>) -> Option<Change> {
+    let members = reached.published_members().filter(|_| !original.architecture().has_stacked_etcd())?;
+    let url = |name: &MachineName| {
+        let address = SocketAddr::new(original.machines.get(name)?.address, original.cluster.etcd.client_port.get());
+        Some(format!("{}://{address}", original.cluster.etcd.scheme()))
+    };
+    Some(Change::set(ENDPOINTS, members.iter().filter_map(url).collect::<Value>()))
+}
+
+/// What was the target has become the cluster's own configuration.
+fn endpoint(kubeadm: &Kubeadm, document: &Document, reached: &Reached<'_>) -> Vec<Change> {
+    let Some(change) = kubeadm.change.as_ref().filter(|_| reached.endpoint_is_changed()) else { return Vec::new() };
+    let outdated = ["target", "controlPlaneEndpoint"].map(|key| format!("{KUBEADM}/{key}"));
+    let mut changes: Vec<_> = outdated.into_iter().filter(|pointer| document.has(pointer)).map(Change::remove).collect();
+    let configuration = kubeadm.configuration_of_the_target();
+    for key in change.former.iter().map(|_| "controlPlaneEndpoint").chain(["apiServer"]) {
+        changes.extend(configuration.get(key).map(|value| Change::set(format!("{KUBEADM}/clusterConfiguration/{key}"), value.clone())));
+    }
+    changes
+}

@@ -1,0 +1,23 @@
+//! kubeadm, with stacked or external etcd.
+
+mod continued;
+mod document;
+pub mod model;
+mod resolve;
+mod steps;
+
+use super::Backend;
+use crate::model::Migration;
+use crate::render::document::DistributionDocument;
+use crate::spec::{Change, Document};
+use crate::verify::Reached;
+
+impl Backend for model::Kubeadm {
+    fn document(&self) -> DistributionDocument {
+        DistributionDocument::Kubeadm(document::kubeadm(self))
+    }
+
+    fn continued(&self, document: &Document, original: &Migration, reached: &Reached<'_>) -> Vec<Change> {
+        continued::changes(self, document, original, reached)
+    }
+}

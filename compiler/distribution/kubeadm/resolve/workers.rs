@@ -1,0 +1,77 @@
+//! A kubeadm cluster of which only workers change: its etcd and its load balancer may be of any kind, and need no description.
+//!
+//! Decides from what is written, because the lists of roles are resolved before the cluster. Does not know the steps.
+
+use std::collections::BTreeSet;
+
+use crate::diag::{Code, Diagnostic};
+use crate::model::resolve::context::Context;
+use crate::model::resolve::etcd_pods::WORKERS_ONLY_HELP;
+use crate::spec::v1alpha1 as spec;
+
+/// Keys that only a plan for control planes uses.
+const OF_OTHER_PLANS: &[&str] = &[
+    "cluster/loadBalancer",
+    "cluster/virtualIp",
+    "source/virtualIp",
+    "target/virtualIp",
+    "source/joinAddress",
+    "target/joinAddress",
+    "cluster/distribution/kubeadm/target",
+    "cluster/distribution/kubeadm/kubeVip",
+];
+
+/// The kubeadm block, if the spec is of this kind.
+pub(super) fn written<'a>(context: &Context<'a>) -> Option<&'a spec::Kubeadm> {
+    context.document.migration.spec.cluster.distribution.kubeadm.as_ref().filter(|_| more_than_workers(context).is_none())
+}
+
+/// The first key below `spec` that asks for more, and what it asks for.
+fn more_than_workers(context: &Context<'_>) -> Option<(&'static str, &'static str)> {
+    let spec::Spec { machines, source, target, unsettled, .. } = &context.document.migration.spec;
+    // A misspelt name is no change: M101 says what was meant.
+    let differ = |one: &[spec::word::MachineName], other: &[spec::word::MachineName]| {
+        BTreeSet::from_iter(one) != BTreeSet::from_iter(other) && one.iter().chain(other).all(|name| machines.contains_key(name))
+    };
+    let [before, after] = [source, target].map(|end| BTreeSet::from_iter(&end.workers));
+    let is_stacked = super::stacked::is_written(context);
+    let changes = [
+        (differ(&source.control_plane, &target.control_plane), "target/controlPlane", "other control planes"),
+        (differ(&source.etcd, &target.etcd), "target/etcd", "other etcd members"),
+        (source.etcd.iter().any(|name| before.contains(name) != after.contains(name)), "target/workers", "a worker that is an etcd member"),
+        (is_stacked && reinstalls(context), "machines", "a machine that is reinstalled"),
+        (is_stacked && context.document.has("/spec/temporary"), "temporary", "temporary machines"),
+        (*unsettled, "unsettled", "control planes that must be configured again"),
+    ];
+    let keys =
+        OF_OTHER_PLANS.iter().map(|key| (context.document.has(&format!("/spec/{key}")), *key, "a key that such a plan does not use"));
+    changes.into_iter().chain(keys).find_map(|(holds, key, what)| holds.then_some((key, what)))
+}
+
+/// Whether a node of both ends gets another operating system, or a new one after it has failed.
+fn reinstalls(context: &Context<'_>) -> bool {
+    let spec::Spec { machines, source, target, .. } = &context.document.migration.spec;
+    let [before, after] = [source, target].map(|end| end.control_plane.iter().chain(&end.workers).collect::<BTreeSet<_>>());
+    before.intersection(&after).filter_map(|name| machines.get(*name)).any(|machine| {
+        let (was, becomes) = match &machine.os {
+            Some(spec::MachineOs::Same(os)) => (Some(os), Some(os)),
+            Some(spec::MachineOs::Rebuilt(both)) => (Some(&both.source), Some(&both.target)),
+            None => (source.os.as_ref(), target.os.as_ref()),
+        };
+        becomes.is_some() && (was != becomes || machine.state == spec::State::Failed)
+    })
+}
+
+/// Whether the spec is of this kind. Any other needs the cluster's own configuration.
+pub(super) fn resolve(context: &mut Context<'_>, written: &spec::Kubeadm) -> bool {
+    let Some((key, what)) = more_than_workers(context) else { return true };
+    if written.cluster_configuration.is_none() {
+        let diagnostic =
+            Diagnostic::at(Code::M713, &context.key(&format!("/spec/{key}")), format!("expected changes to workers only, found {what}"));
+        let prints = "kubectl -n kube-system get configmap kubeadm-config -o jsonpath='{.data.ClusterConfiguration}'";
+        context.find(
+            diagnostic.help_copy("for other changes, copy what this prints into `clusterConfiguration`", prints).help(WORKERS_ONLY_HELP),
+        );
+    }
+    false
+}

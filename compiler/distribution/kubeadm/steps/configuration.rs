@@ -1,0 +1,114 @@
+//! The configuration that kubeadm is given: the cluster's own, with what one step changes.
+//!
+//! Serialized from the object that the spec holds, so that nothing of it is lost. Does not know which phases of kubeadm read it.
+
+use serde_json::{Map, Value, json};
+
+use crate::distribution::kubeadm::model::Kubeadm;
+use crate::lower::moment::{Moment, bracketed};
+use crate::lower::shared::etcd::object;
+use crate::model::{MachineName, PodsOnControlPlanes};
+
+/// The cluster's own, as the spec has it.
+pub fn of_the_cluster(kubeadm: &Kubeadm) -> Value {
+    kubeadm.configuration.clone()
+}
+
+/// With the endpoints of the moment, and an address and certificates for the virtual IP.
+pub fn with_datastore(moment: &Moment<'_>, kubeadm: &Kubeadm, datastore: &[MachineName]) -> Value {
+    let mut configuration = kubeadm.configuration_of_the_target();
+    let endpoints: Vec<String> = datastore.iter().map(|name| moment.client_url(name)).collect();
+    if let Some(external) = configuration.pointer_mut("/etcd/external").and_then(Value::as_object_mut) {
+        external.insert("endpoints".into(), json!(endpoints));
+        if let Some(listed) = external.get_mut("httpEndpoints") {
+            *listed = http_endpoints(moment, listed, datastore);
+        }
+    }
+    if let (Some(map), Some(virtual_ip)) =
+        (configuration.as_object_mut(), moment.migration.cluster.virtual_ip.as_ref().filter(|_| !kubeadm.is_stacked))
+    {
+        let address = virtual_ip.address.value.address;
+        let endpoint = std::net::SocketAddr::new(address, moment.migration.cluster.endpoint_port().get()).to_string();
+        map.entry("controlPlaneEndpoint").or_insert(json!(endpoint));
+        let server = map.entry("apiServer").or_insert_with(|| json!({}));
+        name_in_certificate(server, &address.to_string());
+    }
+    sorted_by_name(configuration)
+}
+
+/// From v1.35 on, kubeadm checks the members at these URLs (kubernetes/kubernetes#134890). All get the scheme and the port of the first.
+fn http_endpoints(moment: &Moment<'_>, listed: &Value, datastore: &[MachineName]) -> Value {
+    let first = listed.get(0).and_then(Value::as_str).and_then(|url| Some((url.split_once("://")?.0, url.rsplit_once(':')?.1)));
+    let Some((scheme, port)) = first else { return listed.clone() };
+    datastore.iter().filter_map(|name| moment.address(name)).map(|address| format!("{scheme}://{}:{port}", bracketed(address))).collect()
+}
+
+/// The names that every certificate must cover besides the machine's own, which kubeadm adds.
+fn name_in_certificate(server: &mut Value, address: &str) {
+    let Some(server) = server.as_object_mut() else { return };
+    let names = server.entry("certSANs").or_insert_with(|| json!([]));
+    if let Some(names) = names.as_array_mut()
+        && !names.iter().any(|name| name.as_str() == Some(address))
+    {
+        names.push(json!(address));
+    }
+}
+
+/// Keys that were added stand where their names belong.
+fn sorted_by_name(value: Value) -> Value {
+    let Value::Object(map) = value else { return value };
+    let mut entries: Vec<(String, Value)> = map.into_iter().collect();
+    entries.sort_by(|(one, _), (other, _)| one.cmp(other));
+    Value::Object(entries.into_iter().collect::<Map<_, _>>())
+}
+
+/// What one machine is to itself, for the phases of `kubeadm init` on it.
+pub fn of_the_machine(moment: &Moment<'_>, kubeadm: &Kubeadm, machine: &MachineName) -> Value {
+    let address = moment.address(machine).map(|address| address.to_string());
+    let configuration = json!({
+        "apiVersion": schema(kubeadm), "kind": "InitConfiguration",
+        "localAPIEndpoint": { "advertiseAddress": address, "bindPort": kubeadm.api_server_port },
+        "nodeRegistration": { "name": machine, "taints": taints(moment, kubeadm, machine) },
+    });
+    with_patches(kubeadm, configuration)
+}
+
+/// How a machine joins as a node. The token and the digest of the authority are known at run time only, and come from a kubeconfig.
+pub fn of_the_joiner(moment: &Moment<'_>, kubeadm: &Kubeadm, machine: &MachineName, discovery: &str, taints: &Value) -> Value {
+    let mut flags = kubeadm.join.kubelet_flags(moment.migration.becomes_control_plane(machine)).clone();
+    flags.extend(moment.address(machine).map(|address| ("node-ip".to_owned(), address.to_string())));
+    // A list from v1beta4 on.
+    let is_list = schema(kubeadm).as_str().is_some_and(|schema| !schema.ends_with("v1beta2") && !schema.ends_with("v1beta3"));
+    let flags = if is_list { flags.iter().map(|(name, value)| json!({ "name": name, "value": value })).collect() } else { json!(flags) };
+    let mut registration = object(json!({ "name": machine, "taints": taints, "kubeletExtraArgs": flags }));
+    let ignored = &kubeadm.join.ignored_preflight_errors;
+    registration.extend((!ignored.is_empty()).then(|| ("ignorePreflightErrors".to_owned(), json!(ignored))));
+    let configuration = json!({
+        "apiVersion": schema(kubeadm), "kind": "JoinConfiguration",
+        // Where the kubelet looks for it; kubeadm itself would write it to /etc/kubernetes/pki.
+        "caCertPath": format!("{}/ca.crt", super::files::directory(kubeadm)),
+        "discovery": { "file": { "kubeConfigPath": discovery } },
+        "nodeRegistration": registration,
+    });
+    with_patches(kubeadm, configuration)
+}
+
+fn with_patches(kubeadm: &Kubeadm, configuration: Value) -> Value {
+    let patches = kubeadm.join.patches.as_ref().map(|directory| ("patches".to_owned(), json!({ "directory": directory })));
+    object(configuration).into_iter().chain(patches).collect()
+}
+
+/// The taints of a control plane; none where control planes take pods of everybody.
+pub fn taints(moment: &Moment<'_>, kubeadm: &Kubeadm, machine: &MachineName) -> Value {
+    let is_open = match kubeadm.takes_pods {
+        PodsOnControlPlanes::Always => true,
+        PodsOnControlPlanes::Never => false,
+        PodsOnControlPlanes::Source => moment.migration.source_takes_pods(machine),
+    };
+    let taint = |key: &&str| json!({ "key": key, "effect": "NoSchedule" });
+    if is_open { json!([]) } else { kubeadm.taints().iter().map(taint).collect() }
+}
+
+fn schema(kubeadm: &Kubeadm) -> Value {
+    kubeadm.configuration.get("apiVersion").cloned().unwrap_or_default()
+}

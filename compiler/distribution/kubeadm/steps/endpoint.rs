@@ -1,0 +1,112 @@
+//! The endpoint of a kubeadm cluster: that its clients use it, its change, and kube-vip where that holds its address.
+//!
+//! Does not know keepalived nor a load balancer; those are the same for every distribution.
+
+use std::net::Ipv6Addr;
+
+use serde_json::{Map, Value, json};
+
+use super::{CONFIGURATION, configuration, context, on_machine};
+use crate::distribution::kubeadm::model::{Front, Kubeadm};
+use crate::ir::{Action, NodeAction};
+use crate::lower::artifact::{Artifact, Body};
+use crate::lower::moment::Moment;
+use crate::lower::sheet::Sheet;
+use crate::model::{Host, JoinAddress, MachineName};
+
+/// Where kubeadm issues a certificate while the old one is still in use.
+const ISSUED: &str = "/etc/kubernetes/replank/pki";
+
+/// Before anything changes: no client, and no address, depends on a control plane that leaves.
+pub fn prove(moment: &Moment<'_>, kubeadm: &Kubeadm) -> Sheet {
+    let migration = moment.migration;
+    let servers = migration.source.control_plane.iter().map(|role| &role.value);
+    let going: Vec<_> = servers.filter(|name| !migration.target.is_control_plane(name) || migration.is_rebuilt(name)).collect();
+    let are_told = migration.source.join_address.value != migration.target.join_address.value;
+    let is_unmanaged = kubeadm.front == Front::Unmanaged;
+    let mut context = Map::new();
+    context.insert("gone".into(), moment.machines(going.iter().copied().filter(|name| !migration.is_rebuilt(name))));
+    context.insert("going".into(), moment.machines(going.iter().copied().filter(|_| !are_told)));
+    context
+        .insert("behind_others".into(), moment.machines(going.iter().copied().filter(|name| is_unmanaged && !migration.is_failed(name))));
+    context.insert("joins_by_cluster_info".into(), json!(kubeadm.is_stacked && !are_told));
+    let sheet = Sheet::new("kubeadm/prove-endpoint", context);
+    if matches!(kubeadm.front, Front::KubeVip(_)) { sheet.join(Sheet::new("kube-vip/prove", Map::new())) } else { sheet }
+}
+
+pub fn issue_certificate(moment: &Moment<'_>, kubeadm: &Kubeadm, machine: &MachineName) -> Option<Sheet> {
+    let change = kubeadm.change.as_ref()?;
+    let names: indexmap::IndexSet<&String> = kubeadm.endpoint.iter().map(|endpoint| &endpoint.host).chain(&change.names).collect();
+    // As `openssl x509 -text` prints it.
+    let printed = |name: &String| {
+        name.parse::<Ipv6Addr>().map_or(name.clone(), |address| address.segments().map(|part| format!("{part:X}")).join(":"))
+    };
+    let mut context = context(moment);
+    context.insert("names".into(), json!(names));
+    context.insert("dropped".into(), change.dropped.iter().map(printed).collect());
+    let mut cluster = kubeadm.configuration_of_the_target();
+    cluster.as_object_mut()?.insert("certificatesDir".into(), json!(ISSUED));
+    Some(Sheet::new("kubeadm/issue-certificate", context).with(given(moment, kubeadm, machine, cluster)))
+}
+
+pub fn publish(moment: &Moment<'_>, kubeadm: &Kubeadm) -> Option<Sheet> {
+    let machine = moment.step.standing.api.first()?;
+    let mut context = context(moment);
+    context.insert("here".into(), moment.machine(machine));
+    context.insert("join_url".into(), json!(moment.join_url(&moment.migration.target.join_address.value)));
+    context.extend(["monitoring", "cluster_status", "lists_members"].map(|name| (name.to_owned(), json!([]))));
+    Some(Sheet::new("kubeadm/publish", context).with(given(moment, kubeadm, machine, kubeadm.configuration_of_the_target())))
+}
+
+fn given(moment: &Moment<'_>, kubeadm: &Kubeadm, machine: &MachineName, cluster: Value) -> Artifact {
+    let documents = vec![cluster, configuration::of_the_machine(moment, kubeadm, machine)];
+    on_machine("kubeadm.yaml", machine, CONFIGURATION, Body::YamlDocuments(documents))
+}
+
+/// A node that stays gets another address. With a new endpoint, a control plane has more clients than its kubelet.
+pub fn repoint_node(moment: &Moment<'_>, machine: &MachineName, join: &JoinAddress) -> Sheet {
+    let (migration, is_server) = (moment.migration, moment.step.standing.api.contains(machine));
+    let is_new = migration.architecture().former_endpoint().is_some();
+    let keeps_its_server = is_server && (is_new || migration.target.is_control_plane(machine));
+    let mut context = context(moment);
+    context.insert("join_url".into(), json!(moment.join_url(join)));
+    context.insert("own_url".into(), json!(keeps_its_server.then(|| moment.api_url(machine))));
+    let sheet = Sheet::new("kubeadm/repoint-worker", context);
+    if is_server && is_new { sheet.join(Sheet::new("kubeadm/repoint-kubeconfigs", Map::new())) } else { sheet }
+}
+
+/// After the last client that the plan knows.
+pub fn other_clients(moment: &Moment<'_>, kubeadm: &Kubeadm) -> Sheet {
+    let Some(former) = moment.migration.architecture().former_endpoint().filter(|former| Some(*former) != kubeadm.endpoint.as_ref()) else {
+        return Sheet::default();
+    };
+    Sheet::new("kubeadm/other-clients", [("former".to_owned(), json!(former.to_string()))].into_iter().collect())
+}
+
+/// kube-vip stops before a control plane ends, and starts when one serves; so it does in their rollbacks.
+pub fn with_kube_vip(moment: &Moment<'_>, kubeadm: &Kubeadm, mut sheet: Sheet) -> Sheet {
+    let (Front::KubeVip(_), Some(machine)) = (&kubeadm.front, moment.step.action.machine()) else { return sheet };
+    let [before, after] = [moment.row_before, moment.row].map(|row| row.after.api_servers.contains(machine));
+    if before == after {
+        return sheet;
+    }
+    sheet.context.insert("gets_kube_vip".into(), json!(after));
+    sheet.context.insert("is_demoted".into(), json!(matches!(moment.step.action, Action::Node(NodeAction::DemoteControlPlane { .. }))));
+    sheet.context.insert("candidates".into(), moment.machines(&moment.row.after.api_servers));
+    sheet.and_words_first("kube-vip/stop").join(Sheet::new("kube-vip/start", Map::new()))
+}
+
+pub fn kube_vip(kubeadm: &Kubeadm) -> Value {
+    let Front::KubeVip(kube_vip) = &kubeadm.front else { return Value::Null };
+    json!({ "address": kube_vip.address, "host": Host::Address(kube_vip.address).to_string(), "manifest": kube_vip.manifest })
+}
+
+/// The name of the endpoint, where the spec says to which address it must lead; and that address, or else the endpoint's host.
+pub fn name_and_address<'k>(moment: &Moment<'_>, kubeadm: &'k Kubeadm) -> (Option<&'k str>, Option<String>) {
+    let name = kubeadm.endpoint.as_ref().and_then(|endpoint| endpoint.name());
+    match &kubeadm.front {
+        Front::KubeVip(kube_vip) => (name, Some(kube_vip.address.to_string())),
+        Front::Keepalived => (name, moment.join_host(&JoinAddress::VirtualIp)),
+        Front::ApiServer | Front::Unmanaged => (None, moment.join_host(&moment.migration.target.join_address.value)),
+    }
+}

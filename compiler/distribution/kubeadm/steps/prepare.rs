@@ -1,0 +1,114 @@
+//! What is checked before anything changes: the cluster against the spec, and each machine that gets a role.
+
+use serde_json::{Value, json};
+
+use super::{configuration, context, endpoint, flags, objects, recipe, stacked, workers};
+use crate::distribution::kubeadm::model::{Front, Kubeadm};
+use crate::ir::{Action, ConfigAction, MachineRole, NodeAction, Step};
+use crate::lower::artifact::{Artifact, ArtifactKind, Body, Destination};
+use crate::lower::moment::Moment;
+use crate::lower::shared;
+use crate::lower::sheet::Sheet;
+use crate::model::{AbsolutePath, EtcdProcess, MachineName};
+
+/// The cluster's own configuration lies beside the commands that compare it with the cluster's.
+pub fn workstation(moment: &Moment<'_>, kubeadm: &Kubeadm) -> Sheet {
+    if kubeadm.workers_only {
+        return shared::workstation::prepare(moment).join(workers::prove_cluster(moment, kubeadm)).join(node_changes(moment, kubeadm));
+    }
+    let own = Artifact {
+        name: "cluster-configuration.yaml",
+        kind: ArtifactKind::KubeadmConfig,
+        destination: Destination::InCluster { object: "configmaps/kubeadm-config".to_owned() },
+        body: Body::Yaml(configuration::of_the_cluster(kubeadm)),
+    };
+    let mut context = context(moment);
+    context.insert("daemon_sets".into(), daemon_sets(moment, kubeadm));
+    let writes = |step: &Step| {
+        matches!(step.action, Action::Node(NodeAction::AddControlPlane { .. } | NodeAction::RepointControlPlane { .. }))
+            || matches!(&step.action, Action::Node(NodeAction::Join { roles, .. }) if roles.contains(&MachineRole::ControlPlane))
+    };
+    let writes_manifests = moment.later.iter().any(writes);
+    context.insert("writes_manifests".into(), json!(writes_manifests));
+    context.insert("servers".into(), moment.machines(&moment.step.standing.api));
+    context.insert("known_manifests".into(), json!(known_manifests(moment, kubeadm)));
+    let publishes = moment.later.iter().any(|step| matches!(step.action, Action::Config(ConfigAction::PublishControlPlane { .. })));
+    context.insert("monitoring".into(), if publishes { objects::monitoring(moment, kubeadm, &[]) } else { json!([]) });
+    let mut sheet = Sheet::new("kubeadm/prepare-workstation", context).with(own);
+    if writes_manifests {
+        sheet = sheet.with(shared::workstation::list("control-plane-flags", ArtifactKind::SettingList, &flags::expected(kubeadm)));
+    }
+    shared::workstation::prepare(moment)
+        .join(sheet)
+        .join(endpoint::prove(moment, kubeadm))
+        .join(if kubeadm.is_stacked { stacked::prove(kubeadm) } else { Sheet::default() })
+        .join(shared::load_balancer::prove(moment))
+        .join(node_changes(moment, kubeadm))
+}
+
+fn node_changes(moment: &Moment<'_>, kubeadm: &Kubeadm) -> Sheet {
+    let calico = kubeadm.calico.iter().map(|calico| format!("{}/{}", calico.namespace, calico.config_map));
+    let updated: Vec<String> = calico.chain(kubeadm.monitoring.iter().map(|each| format!("{}/{}", each.namespace, each.name))).collect();
+    shared::node_changes::check(moment, |machine| recipe::node_metadata(moment, kubeadm, machine), &updated)
+}
+
+/// Static pods on a control plane that the spec describes, besides those of kubeadm.
+fn known_manifests<'a>(moment: &Moment<'a>, kubeadm: &'a Kubeadm) -> Vec<&'a AbsolutePath> {
+    let cluster = &moment.migration.cluster;
+    let kube_vip = if let Front::KubeVip(kube_vip) = &kubeadm.front { Some(&kube_vip.manifest) } else { None };
+    let etcd = if let EtcdProcess::StaticPod(pod) = &cluster.etcd.process { Some(&pod.manifest) } else { None };
+    let keepalived = cluster.virtual_ip.as_ref().and_then(|virtual_ip| virtual_ip.manifest.as_ref());
+    [kube_vip, etcd, keepalived, cluster.balancer.as_ref().and_then(|balancer| balancer.manifest.as_ref())].into_iter().flatten().collect()
+}
+
+/// What later steps start anew on every node.
+fn daemon_sets(moment: &Moment<'_>, kubeadm: &Kubeadm) -> Value {
+    let mut found = Vec::new();
+    for step in moment.later {
+        match (&step.action, &kubeadm.calico) {
+            (Action::Config(ConfigAction::RepointKubeProxy { .. }), _) => {
+                found.push(json!({ "namespace": "kube-system", "name": "kube-proxy" }))
+            }
+            (Action::Config(ConfigAction::RepointNetwork { .. }), Some(calico)) => {
+                found.push(json!({ "namespace": calico.namespace, "name": calico.node_daemon_set }));
+            }
+            (_, _) => {}
+        }
+    }
+    found.dedup();
+    found.into()
+}
+
+pub fn machine(moment: &Moment<'_>, kubeadm: &Kubeadm, machine: &MachineName) -> Sheet {
+    let (migration, source) = (moment.migration, &moment.migration.source);
+    let (is_anew, serves) = (shared::machine::is_installed_anew(moment, machine), migration.becomes_control_plane(machine));
+    // One that is reinstalled later is looked at then.
+    let becomes_node = (is_anew || !source.is_node(machine)) && (serves || migration.becomes_worker(machine));
+    let becomes_server = (is_anew || !source.is_control_plane(machine)) && serves;
+    let is_behind_others =
+        kubeadm.workers_only || kubeadm.front == Front::Unmanaged && migration.architecture().former_endpoint().is_none();
+    let parts = [
+        ("kubeadm/prepare-node", becomes_node),
+        ("kubeadm/reach-endpoint", becomes_node && is_behind_others),
+        ("kubeadm/prepare-control-plane", becomes_server),
+        ("kubeadm/stacked/prepare", becomes_server && kubeadm.is_stacked),
+        ("kubeadm/copy-patches", (becomes_node || becomes_server) && kubeadm.join.patches.is_some()),
+        ("kube-vip/prepare", becomes_server && matches!(kubeadm.front, Front::KubeVip(_))),
+    ];
+    let mut sheet = shared::machine::prepare(moment, machine);
+    sheet.words.extend(parts.into_iter().filter_map(|(words, applies)| applies.then_some(words)));
+    if becomes_node || becomes_server {
+        sheet = sheet.join(recipe::of(kubeadm, &migration.cluster.etcd).prepare(moment, machine));
+        let flags = kubeadm.join.kubelet_flags(serves).iter().flat_map(|(name, value)| [name.as_str(), value]);
+        sheet.context.insert("kubelet_flags".into(), flags.collect());
+        let servers = moment.step.standing.api.iter().filter_map(|name| moment.address(name)).map(|address| address.to_string());
+        let hosts =
+            moment.join_host(&migration.target.join_address.value).into_iter().chain(kubeadm.endpoint.iter().map(|at| at.host.clone()));
+        sheet.context.insert("direct_hosts".into(), json!(hosts.last().into_iter().chain(servers.filter(|_| serves)).collect::<Vec<_>>()));
+    }
+    // Only an older etcd is removed; an older node stops the step.
+    if source.is_etcd_member(machine) || !migration.target.is_etcd_member(machine) {
+        sheet.context.insert("remove_leftovers".into(), json!(false));
+    }
+    sheet
+}

@@ -1,0 +1,16 @@
+//! kubespray, run by kubean's operator in another cluster.
+
+mod document;
+pub mod model;
+pub mod playbooks;
+mod resolve;
+mod steps;
+
+use super::Backend;
+use crate::render::document::DistributionDocument;
+
+impl Backend for model::Kubean {
+    fn document(&self) -> DistributionDocument {
+        DistributionDocument::Kubean(document::kubean(self))
+    }
+}
