@@ -4,9 +4,9 @@
 
 use crate::diag::{Code, Findings, Severity};
 use crate::distribution::{self, Backend};
+use crate::format::Changes;
 use crate::ir::{Ledger, Plan};
 use crate::model::Migration;
-use crate::render::document::Changes;
 use crate::render::{self, Input, Language, Tree};
 use crate::source::SourceFile;
 use crate::{lower, plan, spec, verify};

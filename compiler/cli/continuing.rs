@@ -6,8 +6,8 @@ use std::path::Path;
 
 use crate::continuation::{self, Continuation, Impossible, Interrupted, Nearest};
 use crate::diag::{Code, Diagnostic, Findings};
+use crate::format::PlanDocument;
 use crate::render::PLAN;
-use crate::render::document::PlanDocument;
 use crate::source::{SourceFile, Span};
 use crate::spec::NotEditable;
 use crate::write::{self, Condition};

@@ -2,7 +2,7 @@
 
 use std::path::Path;
 
-use crate::render::document::{FORMAT_VERSION, PlanDocument};
+use crate::format::{FORMAT_VERSION, PlanDocument};
 use crate::render::{PLAN, digest};
 use crate::write::{self, Condition};
 

@@ -7,8 +7,8 @@
 use std::path::Path;
 use std::time::Instant;
 
+use crate::format::PlanDocument;
 use crate::rehearse::{self, Event, Extent, Hooks, Login, Options, Report};
-use crate::render::document::PlanDocument;
 use crate::write;
 
 use super::arguments::{Extent as Word, RehearseArguments, Through};

@@ -2,17 +2,16 @@
 //!
 //! The adapter between this module and what the others print, so that each command stays a page long.
 
-use crate::diag::Findings;
-use crate::diag::render::{self, Format};
-use crate::ir::{Ledger, Plan};
-use crate::pipeline::Refusal;
-use crate::render::{Language, document};
-use crate::source::SourceFile;
-use crate::{spec, verify};
-
 use super::arguments::{Lang, Subject};
 use super::{Exit, Output, crash};
-use crate::render::document::Changes;
+use crate::diag::Findings;
+use crate::diag::render::{self, Format};
+use crate::format::Changes;
+use crate::ir::{Ledger, Plan};
+use crate::pipeline::Refusal;
+use crate::render::Language;
+use crate::source::SourceFile;
+use crate::{format, spec, verify};
 
 /// Prints findings about the spec on standard error.
 pub fn findings(findings: &Findings, file: &SourceFile, output: &Output) {
@@ -48,7 +47,7 @@ pub fn schema(subject: Subject) -> String {
     let schema = match subject {
         Subject::Migration => spec::schema(),
         Subject::Reference => return include_str!("../../docs/spec.md").trim_end().to_owned(),
-        Subject::Plan => document::schema(),
+        Subject::Plan => format::schema(),
         Subject::Diagnostic => render::json::schema(),
         Subject::Diff => crate::diff::schema(),
         #[cfg(feature = "rehearse")]

@@ -13,7 +13,7 @@ use crate::write::{self, Force, Outcome};
 
 use super::arguments::CompileArguments;
 use super::{Exit, Output, compile, input, progress, report};
-use crate::render::document::Changes;
+use crate::format::Changes;
 
 /// How many plans are held in memory before they are written: enough to keep every core at work.
 const AT_ONCE: usize = 32;

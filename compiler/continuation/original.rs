@@ -8,11 +8,11 @@ use std::collections::BTreeMap;
 use serde_json::Value;
 
 use crate::distribution::{self, Backend};
+use crate::format::{PlanDocument, StateDocument, TopologyDocument};
 use crate::ir::{Action, Step};
 use crate::model::Migration;
 use crate::plan;
 use crate::render::digest;
-use crate::render::document::{PlanDocument, StateDocument, TopologyDocument};
 use crate::source::SourceFile;
 use crate::spec::{self, Change, Document};
 

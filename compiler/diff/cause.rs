@@ -12,13 +12,11 @@ mod said;
 use std::collections::{BTreeMap, BTreeSet};
 use std::io::{self, Write};
 
-use crate::render::document::StepDocument;
-
-use super::Side;
 use super::document::{Edit, StepChange};
-use super::step;
 use super::unified::{self, Hunk};
 use super::version::Version;
+use super::{Side, step};
+use crate::format::StepDocument;
 
 /// Bytes of plans that are compiled at most to find causes: a plan of a hundred steps has half a million and takes a tenth of a second, so that
 /// this is a few seconds. What a compilation costs is what it writes, whether in many steps or in long ones.

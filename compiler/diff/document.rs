@@ -3,7 +3,7 @@
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use crate::render::document::{AcceptedRiskDocument, Because, Changes, Generator, Text, VerdictDocument};
+use crate::format::{AcceptedRiskDocument, Because, Changes, Generator, Text, VerdictDocument};
 
 /// `1.<minor>`: minor versions only add; consumers ignore what they do not know.
 pub const FORMAT_VERSION: &str = "1.2";

@@ -6,11 +6,10 @@ use indexmap::IndexMap;
 use serde::Serialize;
 use serde_json::Value;
 
-use crate::render::document::{MachineDocument, PlanDocument};
-
 use super::document::Fact;
 use super::rename::Renaming;
 use super::side::says_policy;
+use crate::format::{ClusterDocument, MachineDocument, PlanDocument};
 
 pub(super) fn compare(before: &PlanDocument, after: &PlanDocument, renaming: &Renaming) -> Vec<Fact> {
     let mut facts = Vec::new();
@@ -18,7 +17,9 @@ pub(super) fn compare(before: &PlanDocument, after: &PlanDocument, renaming: &Re
     part("/migration", value(&before.migration), value(&after.migration));
     part("/title", value(&before.title), value(&after.title));
     part("/topology", renamed(value(&before.topology), renaming), value(&after.topology));
-    part("/cluster", value(&before.cluster), value(&after.cluster));
+    // The architecture follows from the other settings, and plans before format 1.15 have none.
+    let settings = |plan: &PlanDocument| value(&ClusterDocument { architecture: None, ..plan.cluster.clone() });
+    part("/cluster", settings(before), settings(after));
     let machines: IndexMap<String, &MachineDocument> =
         before.machines.iter().map(|(name, machine)| (renaming.name(name), machine)).collect();
     part("/machines", value(&machines), value(&after.machines));

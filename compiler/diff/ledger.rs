@@ -4,7 +4,7 @@
 
 use std::collections::BTreeMap;
 
-use crate::render::document::{ExposureDocument, FrameDocument, PlanDocument, StepDocument, StorageFrameDocument};
+use crate::format::{ExposureDocument, FrameDocument, PlanDocument, StepDocument, StorageFrameDocument};
 
 use super::document::{ColumnChange, RowChange};
 

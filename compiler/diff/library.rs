@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::step::{self, Changed};
-use crate::render::document::{Command, PlanDocument};
+use crate::format::{Command, PlanDocument};
 use crate::render::library;
 
 /// A piece of the `shell` of a command.

@@ -22,7 +22,7 @@ mod visible;
 
 use std::collections::BTreeMap;
 
-use crate::render::document::{Changes, Generator};
+use crate::format::{Changes, Generator};
 
 pub use cause::Compile;
 pub use document::{DiffDocument, schema};

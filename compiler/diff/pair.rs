@@ -4,7 +4,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::render::document::StepDocument;
+use crate::format::StepDocument;
 
 use super::Side;
 use super::align::{self, Alignment};

@@ -5,7 +5,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::Display;
 
-use crate::render::document::{AcceptedRiskDocument, ApplicationDocument, DataDocument, FrameDocument, PlanDocument, StepDocument};
+use crate::format::{AcceptedRiskDocument, ApplicationDocument, DataDocument, FrameDocument, PlanDocument, StepDocument};
 
 use super::document::{Concern, Finding, accepted};
 use super::rename::{Author, Renaming};

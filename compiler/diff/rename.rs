@@ -8,7 +8,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::render::document::{PlanDocument, StepDocument};
+use crate::format::{PlanDocument, StepDocument};
 
 use super::document::{Readdressed, Renamed};
 

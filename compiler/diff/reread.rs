@@ -5,7 +5,7 @@
 
 use indexmap::IndexMap;
 
-use crate::render::document::{
+use crate::format::{
     ArtifactDocument, CandidateDocument, Command, EtcdFrame, ExposureDocument, FrameDocument, OperationDocument, OperationLine,
     PlanDocument, StepDocument, StorageFrameDocument, Text, Trouble, VerdictDocument, VirtualIpFrameDocument, VolumeDocument, Words,
 };

@@ -7,7 +7,7 @@ use std::borrow::Cow;
 use std::collections::{BTreeMap, BTreeSet};
 use std::net::IpAddr;
 
-use crate::render::document::PlanDocument;
+use crate::format::PlanDocument;
 use crate::render::{self, PLAN, digest};
 
 /// A plan as it is compared.

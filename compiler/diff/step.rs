@@ -6,14 +6,12 @@
 use std::borrow::Cow;
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::render::document::{Command, OperationDocument, OperationLine, StepDocument, Text, Trouble, Words};
-
 use super::document::{Fate, Part, PartChange};
-use super::library;
 use super::rename::Renaming;
-use super::unified;
 use super::version::{Artifact, Version};
 use super::visible::visible;
+use super::{library, unified};
+use crate::format::{Command, OperationDocument, OperationLine, StepDocument, Text, Trouble, Words};
 use crate::render::library::call_line;
 
 /// What is not the same in two versions of a step.

@@ -5,7 +5,7 @@
 use std::borrow::Cow;
 use std::collections::BTreeMap;
 
-use crate::render::document::{ArtifactDocument, StepDocument};
+use crate::format::{ArtifactDocument, StepDocument};
 
 use super::rename::Renaming;
 use super::side::Side;

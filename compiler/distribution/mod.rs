@@ -8,10 +8,10 @@ pub mod kubean;
 pub mod systemd;
 
 use crate::diag::{Code, Diagnostic, Findings};
+use crate::format::DistributionDocument;
 use crate::lower::Lowering;
 use crate::model::resolve::rules::Rules;
 use crate::model::{self, Migration};
-use crate::render::document::DistributionDocument;
 use crate::spec::v1alpha1::Distribution;
 use crate::spec::{Change, Document};
 use crate::verify::Reached;

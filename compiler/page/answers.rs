@@ -6,7 +6,7 @@ use indexmap::{IndexMap, IndexSet};
 use serde::Serialize;
 use serde_json::{Value, json};
 
-use crate::render::document::{AcceptedRiskDocument, Disruption, StepDocument};
+use crate::format::{AcceptedRiskDocument, Disruption, StepDocument};
 use crate::render::timetable::{Timetable, runs, stretches};
 
 /// Steps of which something is true.

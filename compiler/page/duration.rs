@@ -6,7 +6,7 @@ use serde::Serialize;
 
 use super::Record;
 use super::steps::is_called_after_its_machine;
-use crate::render::document::StepDocument;
+use crate::format::StepDocument;
 use crate::render::timetable::Timetable;
 
 #[derive(Default, Serialize)]

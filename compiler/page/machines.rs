@@ -4,7 +4,7 @@ use indexmap::IndexSet;
 use serde::Serialize;
 use serde_json::{Value, json};
 
-use crate::render::document::MachineDocument;
+use crate::format::MachineDocument;
 use crate::render::filters::shortened;
 use crate::render::timetable::{Cell, Flag, Lane, Timetable, runs, stretches};
 

@@ -12,7 +12,7 @@ mod steps;
 
 use serde_json::json;
 
-use crate::render::document::{Changes, PlanDocument};
+use crate::format::{Changes, PlanDocument};
 use crate::render::timetable::{Chart, Timetable};
 use crate::render::{self, Language, RenderError};
 

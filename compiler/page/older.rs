@@ -4,9 +4,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::render::document::{
-    DataDocument, Disruption, DistributionDocument, Impact, Pause, PlanDocument, StateDocument, StepDocument, TopologyDocument,
-};
+use crate::format::{DataDocument, Disruption, Impact, Pause, PlanDocument, StateDocument, StepDocument, TopologyDocument};
 use crate::render::{RenderError, phase_titles};
 
 /// # Errors
@@ -23,7 +21,7 @@ pub fn upgrade(plan: &mut PlanDocument) -> Result<(), RenderError> {
 }
 
 fn nodes(plan: &PlanDocument, end: &TopologyDocument) -> BTreeSet<String> {
-    let control_planes_are_nodes = !matches!(plan.cluster.distribution, DistributionDocument::Systemd(_));
+    let control_planes_are_nodes = plan.cluster.architecture().control_planes_are_nodes();
     end.control_plane.iter().filter(|_| control_planes_are_nodes).chain(&end.workers).cloned().collect()
 }
 

@@ -6,7 +6,7 @@ use indexmap::IndexMap;
 use serde_json::{Value, json};
 
 use super::duration::Durations;
-use crate::render::document::{AcceptedRiskDocument, Command, FrameDocument, StepDocument};
+use crate::format::{AcceptedRiskDocument, Command, FrameDocument, StepDocument};
 use crate::render::timetable::{Column, Timetable};
 
 pub fn columns(table: &Timetable<'_>, durations: &Durations) -> Vec<Value> {

@@ -5,7 +5,7 @@
 
 use std::time::Duration;
 
-use crate::render::document::StepDocument;
+use crate::format::StepDocument;
 
 use super::finding::Result;
 use super::login;

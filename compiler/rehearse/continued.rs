@@ -7,7 +7,7 @@ use std::collections::BTreeMap;
 use std::path::Path;
 use std::time::Instant;
 
-use crate::render::document::PlanDocument;
+use crate::format::PlanDocument;
 
 use super::finding::{Kind, Result, Stop};
 use super::report::Report;

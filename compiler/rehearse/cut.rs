@@ -9,7 +9,7 @@ use std::time::{Duration, Instant};
 use schemars::JsonSchema;
 use serde::Serialize;
 
-use crate::render::document::FrameDocument;
+use crate::format::FrameDocument;
 
 use super::compare::{self, balancers, holders};
 use super::finding::Result;

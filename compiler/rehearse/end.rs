@@ -2,7 +2,7 @@
 
 use std::time::{Duration, Instant};
 
-use crate::render::document::{DatastoreDocument, DistributionDocument, EtcdDeploymentDocument, FrameDocument, TopologyDocument};
+use crate::format::{DatastoreDocument, DistributionDocument, EtcdDeploymentDocument, FrameDocument, TopologyDocument};
 
 use super::compare;
 use super::cut::bring_the_address_home;

@@ -2,7 +2,7 @@
 
 use std::borrow::Cow;
 
-use crate::render::document::{Command, DataDocument, PlanDocument};
+use crate::format::{Command, DataDocument, PlanDocument};
 
 /// The applications whose data are not looked at.
 pub fn applications(plan: &PlanDocument) -> Vec<String> {

@@ -8,7 +8,7 @@ use std::time::Duration;
 
 use serde_json::json;
 
-use crate::render::document::PlanDocument;
+use crate::format::PlanDocument;
 
 use super::finding::{Result, Stop};
 use super::stage::Stage;

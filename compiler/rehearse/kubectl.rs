@@ -6,7 +6,7 @@ use std::path::PathBuf;
 use std::process::Command;
 use std::time::Duration;
 
-use crate::render::document::{DistributionDocument, PlanDocument};
+use crate::format::{DistributionDocument, PlanDocument};
 
 use super::finding::{Result, Stop};
 use super::stage::Stage;

@@ -2,9 +2,8 @@
 
 use std::process::Command;
 
-use crate::render::document::{DistributionDocument, PlanDocument, StepDocument};
-
 use super::{healed, kubectl};
+use crate::format::{EndpointKind, PlanDocument, StepDocument};
 
 /// Program, and the package of Debian and Ubuntu that brings it.
 type Tool = (&'static str, &'static str);
@@ -130,10 +129,7 @@ exit $known
 
 /// Whether workers have a proxy of their own, which is nginx.
 fn has_proxies(plan: &PlanDocument) -> bool {
-    match &plan.cluster.distribution {
-        DistributionDocument::K3s(_) | DistributionDocument::Kubeadm(_) | DistributionDocument::Systemd(_) => false,
-        DistributionDocument::Kubean(kubean) => kubean.load_balancer.is_none(),
-    }
+    plan.cluster.architecture().endpoint == EndpointKind::LocalProxy
 }
 
 fn runs(plan: &PlanDocument, program: &str) -> bool {

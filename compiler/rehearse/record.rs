@@ -1,8 +1,8 @@
 //! The record that `run.sh` keeps on the workstation, as far as a rehearsal reads it: which commands of a step were run, how each ended,
 //! and what it printed.
 
+use crate::format::{Command, StepDocument};
 use crate::render::digest;
-use crate::render::document::{Command, StepDocument};
 
 use super::finding::Result;
 use super::stage::Stage;

@@ -5,8 +5,8 @@
 use std::collections::BTreeMap;
 use std::path::Path;
 
+use crate::format::PlanDocument;
 use crate::render::digest::{self, SUMS};
-use crate::render::document::PlanDocument;
 
 use super::finding::{Result, Stop};
 

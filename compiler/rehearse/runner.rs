@@ -5,7 +5,7 @@
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::time::Duration;
 
-use crate::render::document::{Command, StepDocument};
+use crate::format::{Command, StepDocument};
 use crate::render::library::call_line;
 
 use super::chore::Chore;

@@ -5,7 +5,7 @@ use std::time::Duration;
 
 use serde_json::Value;
 
-use crate::render::document::DistributionDocument;
+use crate::format::DistributionDocument;
 
 use super::finding::{Result, Stop};
 use super::record;

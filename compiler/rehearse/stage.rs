@@ -9,26 +9,21 @@ use std::path::Path;
 use std::sync::{Mutex, PoisonError};
 use std::time::{Duration, Instant};
 
-use crate::render::document::{
-    ClusterDocument, DistributionDocument, EtcdApiDocument, FrameDocument, KubeadmDocument, LeftoversDocument, OcbootDocument,
-    PlanDocument, StateDocument, TlsDocument, TopologyDocument,
-};
-
 use super::finding::{Result, Stop};
-use super::healed;
 use super::login::Login;
-use super::runnable;
 use super::runner::Through;
 use super::running::Outcome;
 use super::world::{DESK, Host, Network, World};
+use super::{healed, runnable};
+use crate::format::{
+    ClusterDocument, DistributionDocument, EtcdApiDocument, FrameDocument, KubeadmDocument, LeftoversDocument, OcbootDocument,
+    PlanDocument, StateDocument, TlsDocument, TopologyDocument,
+};
 
 /// The cluster's secrets during a rehearsal. Letters and digits, as keepalived and k3s want them.
 pub const TOKEN: &str = "S3cretJoinTokenOfTheCluster";
 pub const VRRP_PASSWORD: &str = "Wanw0o9x";
 pub const DATABASE_PASSWORD: &str = "S3cretOfTheDatabase";
-
-/// kubespray's `kube_apiserver_port`, which the compiler never sets.
-const KUBEAN_API_PORT: u16 = 6443;
 
 pub struct Stage<'a> {
     pub world: World,
@@ -92,12 +87,7 @@ impl<'a> Stage<'a> {
 
     /// Where every API server listens.
     pub fn api_port(&self) -> u16 {
-        match &self.cluster().distribution {
-            DistributionDocument::K3s(k3s) => k3s.https_listen_port,
-            DistributionDocument::Kubean(_) => KUBEAN_API_PORT,
-            DistributionDocument::Kubeadm(kubeadm) => kubeadm.api_server_port,
-            DistributionDocument::Systemd(systemd) => systemd.api_server_port,
-        }
+        self.cluster().architecture().api_port
     }
 
     /// Of the API at an address or a name.
@@ -261,10 +251,7 @@ impl<'a> Stage<'a> {
 
     /// The machines that are nodes of the cluster: control planes of binaries run no kubelet.
     pub fn nodes<'t>(&self, topology: &'t TopologyDocument) -> impl Iterator<Item = &'t String> {
-        let serving: &[String] = match &self.cluster().distribution {
-            DistributionDocument::K3s(_) | DistributionDocument::Kubean(_) | DistributionDocument::Kubeadm(_) => &topology.control_plane,
-            DistributionDocument::Systemd(_) => &[],
-        };
+        let serving: &[String] = if self.cluster().architecture().control_planes_are_nodes() { &topology.control_plane } else { &[] };
         serving.iter().chain(&topology.workers)
     }
 

@@ -5,14 +5,12 @@
 
 use std::time::{Duration, Instant};
 
-use crate::render::document::{FrameDocument, StepDocument};
-
-use super::compare;
 use super::cut::bring_the_address_home;
 use super::finding::{Finding, Kind, Result};
-use super::runner;
 use super::snapshot::Snapshot;
 use super::stage::Stage;
+use super::{compare, runner};
+use crate::format::{FrameDocument, StepDocument};
 
 /// How far a step is done before it is undone.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]

@@ -6,7 +6,7 @@ use std::collections::BTreeSet;
 use std::path::Path;
 use std::time::{Duration, Instant};
 
-use crate::render::document::{FrameDocument, PlanDocument, StepDocument};
+use crate::format::{FrameDocument, PlanDocument, StepDocument};
 
 use super::finding::{Finding, Kind, Result, Stop};
 use super::gaps::{Activity, Diary, now, rounded};

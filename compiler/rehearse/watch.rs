@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use crate::render::document::{ExposureDocument, FrameDocument, PlanDocument};
+use crate::format::{ExposureDocument, FrameDocument, PlanDocument};
 
 use super::compare::{Balancer, Writer, balancers};
 use super::finding::{Finding, Kind, Result};

@@ -5,9 +5,9 @@
 
 use serde_json::{Map, json};
 
-use super::document::StepDocument;
 use super::engine::{Context, Engine};
 use super::{RenderError, yaml};
+use crate::format::StepDocument;
 use crate::lower::artifact::{Artifact, Body};
 
 /// Name and text of every file. The header is its first lines.

@@ -5,14 +5,12 @@
 
 use serde_json::{Map, Value};
 
-use super::artifacts;
-use super::document::{StepDocument, StepWords, Text, Words};
 use super::engine::Context;
-use super::json;
 use super::pattern::Pattern;
 use super::words::Renderer;
 use super::written::Written;
-use super::{RenderError, words};
+use super::{RenderError, artifacts, json, words};
+use crate::format::{StepDocument, StepWords, Text, Words};
 use crate::lower::artifact::{Artifact, Body, Destination};
 use crate::lower::sheet::Sheet;
 

@@ -10,13 +10,13 @@ use std::sync::Arc;
 
 use rayon::prelude::*;
 
-use super::document::StepDocument;
 use super::engine::Context;
 use super::example::{self, Example, Own};
 use super::pattern::Pattern;
 use super::words::Renderer;
 use super::written::Written;
 use super::{RenderError, artifacts, words, yaml};
+use crate::format::StepDocument;
 use crate::lower::artifact::{Artifact, Destination};
 use crate::lower::sheet::Sheet;
 

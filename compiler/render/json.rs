@@ -9,7 +9,7 @@ use indexmap::IndexMap;
 use serde::Serialize;
 
 use super::RenderError;
-use super::document::{PlanDocument, Requirements, StepDocument};
+use crate::format::{PlanDocument, Requirements, StepDocument};
 
 /// Most steps have no more bytes than this.
 const USUAL: usize = 16 * 1024;

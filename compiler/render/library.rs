@@ -8,10 +8,10 @@ use std::sync::{LazyLock, OnceLock};
 
 use indexmap::IndexMap;
 
-use super::document::MachineDocument;
 use super::filters::quoted;
 use super::requirements::{WORKSTATION, simple_commands};
 use super::{RenderError, catalog};
+use crate::format::MachineDocument;
 
 /// The directory of the library, in `templates/` and in a plan.
 const DIRECTORY: &str = "lib/";

@@ -8,7 +8,6 @@ mod assemble;
 mod catalog;
 pub mod changes;
 pub mod digest;
-pub mod document;
 mod engine;
 mod example;
 pub mod filters;
@@ -30,8 +29,10 @@ use std::collections::BTreeMap;
 
 use rayon::prelude::*;
 
+/// The path under which version 0.2.0 exported the types of `plan.json`.
+pub use crate::format as document;
+use crate::format::{PlanDocument, StepDocument, Text};
 pub use assemble::{Input, summary};
-use document::{PlanDocument, StepDocument, Text};
 use engine::{Context, Engine};
 use example::Marks;
 use fleet::Prepared;

@@ -4,8 +4,8 @@ use std::collections::BTreeSet;
 
 use indexmap::IndexMap;
 
-use super::document::Text;
 use super::{RenderError, catalog, yaml};
+use crate::format::Text;
 
 const PATH: &str = "phases.yaml";
 

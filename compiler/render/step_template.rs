@@ -7,9 +7,9 @@ use std::sync::OnceLock;
 
 use serde::Deserialize;
 
-use super::document::Text;
 use super::engine::Piece;
 use super::{RenderError, catalog, yaml};
+use crate::format::Text;
 
 /// A step template as it is written.
 #[derive(Debug, Deserialize)]

@@ -10,10 +10,10 @@ use serde::de::DeserializeOwned;
 use serde_json::{Value, json};
 
 use super::RenderError;
-use super::document::{Command, Disruption, MachineDocument, Pause, PlanDocument, StepWords, Text, Trouble};
 use super::engine::{Context, Engine, Piece};
 use super::library::{self, API_SERVER, Linked, STEP};
 use super::step_template::{Prepared, PreparedCommand, PreparedText};
+use crate::format::{Command, Disruption, MachineDocument, Pause, PlanDocument, StepWords, Text, Trouble};
 use crate::lower::artifact::{Artifact, Destination};
 use crate::lower::sheet::Sheet;
 

@@ -2,8 +2,8 @@
 //!
 //! Does not know how many steps there are, nor which are alike.
 
-use super::document::{StepDocument, StepWords, Text, Words};
 use super::{RenderError, json};
+use crate::format::{StepDocument, StepWords, Text, Words};
 
 #[derive(PartialEq, Eq)]
 pub struct Written {

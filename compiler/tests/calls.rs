@@ -1,6 +1,6 @@
 //! The library calls of a plan, for tests that check their order or run one of them.
 
-use replank::render::document::Command;
+use replank::format::Command;
 use replank::render::library::call_line;
 use serde_json::Value;
 

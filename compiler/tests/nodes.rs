@@ -1,7 +1,7 @@
 //! What every plan does around a join, a drain and a restart, whatever the distribution. Real clusters showed each of these faults.
 
+use replank::format::{Command, StepDocument};
 use replank::pipeline::compile;
-use replank::render::document::{Command, StepDocument};
 use replank::source::SourceFile;
 
 use crate::calls::is_call_of;

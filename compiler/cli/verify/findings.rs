@@ -5,8 +5,8 @@
 use serde::Deserialize;
 
 use crate::diag::{Code, Diagnostic};
+use crate::format::Generator;
 use crate::pipeline::Compiled;
-use crate::render::document::Generator;
 use crate::render::{PLAN, digest};
 use crate::source::{SourceFile, Span};
 use crate::write::{Condition, Difference, Existing};

@@ -4,7 +4,7 @@
 
 use super::model::{EtcdMode, K3s, Runtime};
 use super::ocboot::{Database, Ocboot, Runner};
-use crate::render::document::{DatastoreDocument, K3sDocument, OcbootDocument, RuntimeDocument};
+use crate::format::{DatastoreDocument, K3sDocument, OcbootDocument, RuntimeDocument};
 
 pub fn k3s(k3s: &K3s) -> K3sDocument {
     let K3s {

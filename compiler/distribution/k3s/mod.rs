@@ -9,7 +9,7 @@ pub mod resolve;
 mod steps;
 
 use super::Backend;
-use crate::render::document::DistributionDocument;
+use crate::format::DistributionDocument;
 
 impl Backend for model::K3s {
     fn document(&self) -> DistributionDocument {

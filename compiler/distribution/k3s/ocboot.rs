@@ -1,6 +1,6 @@
 //! What only a cluster has whose servers ocboot installs: its release, its stack, the database, the networks.
 //!
-//! Facts are of ocboot master-v3.11 to master-v4.0.
+//! The values are those of ocboot master-v3.11 to master-v4.0.
 
 use std::fmt;
 

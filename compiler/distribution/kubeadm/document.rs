@@ -3,8 +3,8 @@
 //! The model is destructured, so that a new field does not compile until it is written or left out here.
 
 use super::model::{Front, Kubeadm};
+use crate::format::{CalicoDocument, JoinDocument, KubeVipDocument, KubeadmDocument, TakesPodsDocument, WorkersOnlyDocument};
 use crate::model::PodsOnControlPlanes;
-use crate::render::document::{CalicoDocument, JoinDocument, KubeVipDocument, KubeadmDocument, TakesPodsDocument, WorkersOnlyDocument};
 
 pub fn kubeadm(kubeadm: &Kubeadm) -> KubeadmDocument {
     let Kubeadm {

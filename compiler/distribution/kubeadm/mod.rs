@@ -7,8 +7,8 @@ mod resolve;
 mod steps;
 
 use super::Backend;
+use crate::format::DistributionDocument;
 use crate::model::Migration;
-use crate::render::document::DistributionDocument;
 use crate::spec::{Change, Document};
 use crate::verify::Reached;
 

@@ -3,7 +3,7 @@
 //! The model is destructured, so that a new field does not compile until it is written or left out here.
 
 use super::model::{EtcdDeployment, Kubean};
-use crate::render::document::{EtcdDeploymentDocument, KubeanDocument};
+use crate::format::{EtcdDeploymentDocument, KubeanDocument};
 
 pub fn kubean(kubean: &Kubean) -> KubeanDocument {
     let Kubean {

@@ -7,7 +7,7 @@ mod resolve;
 mod steps;
 
 use super::Backend;
-use crate::render::document::DistributionDocument;
+use crate::format::DistributionDocument;
 
 impl Backend for model::Kubean {
     fn document(&self) -> DistributionDocument {

@@ -1,7 +1,6 @@
 //! What only kubean has: its operator, the image with kubespray, the names of the cluster's objects, how packages are found.
 //!
-//! Versions decide what an operation may hold; what
-//! each of them changes is asked here, once, with its source.
+//! What an operation may contain depends on their releases. Each difference is one method here, with its source.
 
 use std::collections::BTreeSet;
 use std::fmt;

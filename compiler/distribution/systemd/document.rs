@@ -3,7 +3,7 @@
 //! The model is destructured, so that a new field does not compile until it is written or left out here.
 
 use super::model::{Component, Dns, Flannel, Setting, SettingForm, Systemd};
-use crate::render::document::{ComponentDocument, DnsDocument, FlannelDocument, SettingDocument, SystemdDocument};
+use crate::format::{ComponentDocument, DnsDocument, FlannelDocument, SettingDocument, SystemdDocument};
 
 pub fn systemd(systemd: &Systemd) -> SystemdDocument {
     let Systemd {

@@ -5,11 +5,11 @@
 use std::net::{IpAddr, SocketAddr};
 use std::time::Duration;
 
+use crate::format::FrameDocument;
 use crate::rehearse::finding::Result;
 use crate::rehearse::probe::READYZ;
 use crate::rehearse::running::Outcome;
 use crate::rehearse::stage::Stage;
-use crate::render::document::FrameDocument;
 
 use super::{haproxy, listed, nginx};
 

@@ -6,9 +6,9 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use serde::Deserialize;
 
+use crate::format::FrameDocument;
 use crate::rehearse::finding::Result;
 use crate::rehearse::stage::Stage;
-use crate::render::document::FrameDocument;
 
 /// Whom a program goes by that was told when it started, as the stand-in for the kubelet notes it: URLs.
 const USES: &str = "rehearsal/uses";

@@ -3,9 +3,9 @@
 use std::collections::BTreeSet;
 use std::time::Duration;
 
+use crate::format::EtcdFrame;
 use crate::rehearse::finding::Result;
 use crate::rehearse::stage::Stage;
-use crate::render::document::EtcdFrame;
 
 use super::listed;
 

@@ -16,7 +16,7 @@ mod writers;
 
 use std::time::{Duration, Instant};
 
-use crate::render::document::FrameDocument;
+use crate::format::FrameDocument;
 
 use super::finding::Result;
 use super::stage::Stage;
@@ -97,7 +97,7 @@ fn listed<'a>(names: impl IntoIterator<Item = &'a String>) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::render::document::EtcdFrame;
+    use crate::format::EtcdFrame;
 
     fn row() -> FrameDocument {
         let voters = ["a", "b", "c"].map(str::to_owned).to_vec();

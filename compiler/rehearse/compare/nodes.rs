@@ -2,10 +2,10 @@
 
 use std::time::Duration;
 
+use crate::format::{DistributionDocument, FrameDocument};
 use crate::rehearse::finding::Result;
 use crate::rehearse::stage::Stage;
 use crate::rehearse::world::WORKSTATION;
-use crate::render::document::{DistributionDocument, FrameDocument};
 
 use super::listed;
 

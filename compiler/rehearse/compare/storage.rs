@@ -2,10 +2,10 @@
 
 use std::time::Duration;
 
+use crate::format::FrameDocument;
 use crate::rehearse::finding::Result;
 use crate::rehearse::stage::Stage;
 use crate::rehearse::world::WORKSTATION;
-use crate::render::document::FrameDocument;
 
 /// Of each bound volume its claim and the machine; then of each pod the claims that it mounts, where it is Ready.
 const ASKED: &str = r#"

@@ -2,9 +2,9 @@
 
 use std::net::IpAddr;
 
+use crate::format::VirtualIpFrameDocument;
 use crate::rehearse::finding::{Result, Stop};
 use crate::rehearse::stage::Stage;
-use crate::render::document::VirtualIpFrameDocument;
 
 use super::listed;
 

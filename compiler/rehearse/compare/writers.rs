@@ -7,9 +7,9 @@ use std::time::Duration;
 use schemars::JsonSchema;
 use serde::Serialize;
 
+use crate::format::DistributionDocument;
 use crate::rehearse::finding::Result;
 use crate::rehearse::stage::Stage;
-use crate::render::document::DistributionDocument;
 
 const NOTES: &str = "cat /var/log/kube-apiserver-writes/*.[0-9][0-9][0-9] 2>/dev/null || true";
 

@@ -2,10 +2,10 @@
 
 use std::collections::BTreeSet;
 
+use crate::format::TlsDocument;
 use crate::rehearse::finding::{Result, Stop};
 use crate::rehearse::stage::Stage;
 use crate::rehearse::world::DESK;
-use crate::render::document::TlsDocument;
 
 const SCRIPT: &str = r#"
 set -eu

@@ -3,10 +3,10 @@
 //! Each server is installed as the documentation of k3s has it: flags in the unit, the token in the environment. The authority of
 //! etcd's certificates is the rehearsal's own, put in place before the first start, so that the witnesses may ask every member.
 
+use crate::format::K3sDocument;
 use crate::rehearse::finding::Result;
 use crate::rehearse::stage::{Stage, TOKEN};
 use crate::rehearse::world::DESK;
-use crate::render::document::K3sDocument;
 
 use super::{certificates, k3s};
 

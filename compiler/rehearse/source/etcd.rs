@@ -1,9 +1,9 @@
 //! The source's etcd: every member from a unit as people write them by hand, or from a static pod, bootstrapped together.
 
+use crate::format::TlsDocument;
 use crate::rehearse::finding::Result;
 use crate::rehearse::stage::Stage;
 use crate::rehearse::together;
-use crate::render::document::TlsDocument;
 
 /// Nobody waits for them here: API servers do. A static pod comes with its kubelet.
 pub fn start(stage: &Stage<'_>) -> Result<()> {

@@ -3,10 +3,10 @@
 use indexmap::IndexMap;
 use serde_json::{Value, json};
 
+use crate::format::{DatastoreDocument, DistributionDocument, K3sDocument, RuntimeDocument};
 use crate::rehearse::finding::{Result, Stop};
 use crate::rehearse::stage::{Stage, TOKEN};
 use crate::rehearse::{stand_ins, together};
-use crate::render::document::{DatastoreDocument, DistributionDocument, K3sDocument, RuntimeDocument};
 
 use super::{certificates, embedded, etcd, join_url, keepalived, ocboot, seed, set_up_workstation, trust};
 

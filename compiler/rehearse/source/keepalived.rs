@@ -1,9 +1,9 @@
 //! The source's virtual IP: keepalived as old documents configure it, its password in the file, no check of what it leads to.
 
+use crate::format::{SecretDocument, VirtualIpDocument};
 use crate::rehearse::compare::holders;
 use crate::rehearse::finding::Result;
 use crate::rehearse::stage::{Stage, VRRP_PASSWORD};
-use crate::render::document::{SecretDocument, VirtualIpDocument};
 
 const CONFIGURATION: &str = "/etc/keepalived/keepalived.conf";
 const CHECK: &str = "/etc/keepalived/check_apiserver.sh";

@@ -4,9 +4,9 @@
 
 use serde_json::json;
 
+use crate::format::KubeanDocument;
 use crate::rehearse::finding::{Result, Stop};
 use crate::rehearse::stage::Stage;
-use crate::render::document::KubeanDocument;
 
 use super::{certificates, deploy, join_url, neighbour, seed, set_up_workstation, trust};
 

@@ -26,7 +26,7 @@ use std::time::Duration;
 
 use serde_json::json;
 
-use crate::render::document::{DatastoreDocument, DistributionDocument, SecretDocument, TopologyDocument};
+use crate::format::{DatastoreDocument, DistributionDocument, SecretDocument, TopologyDocument};
 use crate::render::library::{KUBE_CONTEXT, KUBECONFIG};
 
 use super::finding::{Result, Stop};

@@ -4,10 +4,10 @@
 
 use serde_json::json;
 
+use crate::format::{K3sDocument, OcbootDocument};
 use crate::rehearse::finding::Result;
 use crate::rehearse::stage::{DATABASE_PASSWORD, Stage};
 use crate::rehearse::world::WORKSTATION;
-use crate::render::document::{K3sDocument, OcbootDocument};
 
 use super::{deploy, embedded, k3s, neighbour};
 

@@ -2,10 +2,10 @@
 
 use std::net::SocketAddr;
 
+use crate::format::LoadBalancerDocument;
 use crate::rehearse::finding::Result;
 use crate::rehearse::stage::Stage;
 use crate::rehearse::together;
-use crate::render::document::LoadBalancerDocument;
 
 const NGINX: &str =
     "include /etc/nginx/modules-enabled/*.conf;\nworker_processes 1;\npid /run/nginx.pid;\nevents {\n    worker_connections 1024;\n}\n";

@@ -2,23 +2,48 @@
 //!
 //! Takes the model's types apart field by field: a new field of theirs does not compile until it is decided here whether a plan says it.
 
-use crate::model::{
-    Balancer, BalancerConfiguration, BalancerProgram, Cluster, EtcdApi, EtcdProcess, EtcdSettings, EtcdTls, MachineName, MachinePath,
-    Migration, SecretReference, StaticPod, TlsFiles, VirtualIp,
+use crate::format::{
+    ArchitectureDocument, ClusterDocument, DatastoreKind, DistributionDocument, EndpointKind, EtcdApiDocument, EtcdDocument, InstallerKind,
+    LoadBalancerDocument, SecretDocument, StaticPodDocument, TlsDocument, VirtualIpDocument,
 };
-use crate::render::document::{
-    ClusterDocument, DistributionDocument, EtcdApiDocument, EtcdDocument, LoadBalancerDocument, SecretDocument, StaticPodDocument,
-    TlsDocument, VirtualIpDocument,
+use crate::model::{
+    Architecture, Balancer, BalancerConfiguration, BalancerProgram, Cluster, Datastore, EndpointProvider, EtcdApi, EtcdProcess,
+    EtcdSettings, EtcdTls, Installer, MachineName, MachinePath, Migration, SecretReference, StaticPod, TlsFiles, VirtualIp,
 };
 
 pub fn cluster(migration: &Migration, distribution: DistributionDocument) -> ClusterDocument {
-    let Cluster { name, architecture: _, etcd: settings, virtual_ip: address, balancer } = &migration.cluster;
+    let Cluster { name, architecture: built, etcd: settings, virtual_ip: address, balancer } = &migration.cluster;
     ClusterDocument {
         name: name.to_string(),
         distribution,
+        architecture: Some(architecture(built)),
         etcd: etcd(migration, settings),
         virtual_ip: address.as_ref().map(|address| virtual_ip(migration, address)),
         load_balancer: balancer.as_ref().map(load_balancer),
+    }
+}
+
+fn architecture(architecture: &Architecture) -> ArchitectureDocument {
+    ArchitectureDocument {
+        api_port: architecture.api_port.get(),
+        datastore: match architecture.datastore {
+            Datastore::ExternalEtcd => DatastoreKind::ExternalEtcd,
+            Datastore::StackedEtcd { .. } => DatastoreKind::StackedEtcd,
+            Datastore::NotDescribed { .. } => DatastoreKind::NotDescribed,
+        },
+        endpoint: match architecture.endpoint {
+            EndpointProvider::Direct(None) => EndpointKind::ControlPlane,
+            EndpointProvider::Keepalived { .. } => EndpointKind::Keepalived,
+            EndpointProvider::KubeVip(_) => EndpointKind::KubeVip,
+            EndpointProvider::Direct(Some(_)) | EndpointProvider::External(_) => EndpointKind::Unmanaged,
+            EndpointProvider::LocalProxy => EndpointKind::LocalProxy,
+        },
+        installer: match architecture.installer {
+            Installer::Token { .. } => InstallerKind::Token,
+            Installer::Discovery { .. } => InstallerKind::Discovery,
+            Installer::Inventory { .. } => InstallerKind::Inventory,
+            Installer::Units { .. } => InstallerKind::Units,
+        },
     }
 }
 

@@ -3,9 +3,9 @@
 //! What only a tool's commands cause is declared beside them, in the template of the step.
 
 use super::Input;
+use crate::format::{ChangeWindowDocument, Disruption, Impact, Pause, ScheduleDocument, StepDocument};
 use crate::ir::{Action, HostAction, NodeChange, Row, Step};
 use crate::model::{MachineName, Schedule};
-use crate::render::document::{ChangeWindowDocument, Disruption, Impact, Pause, ScheduleDocument, StepDocument};
 
 pub fn impact(input: &Input<'_>, step: &Step, [before, row]: [&Row; 2], written: &StepDocument) -> Impact {
     let (migration, rows) = (input.migration, &input.ledger.rows);

@@ -9,14 +9,14 @@ mod storage;
 use indexmap::IndexMap;
 
 use super::changes::Cluster;
-use super::document::{
+use super::example::Own;
+use super::{Language, RenderError, digest, phase_titles};
+use crate::format::{
     AcceptedFinding, AcceptedRiskDocument, ArtifactDocument, Because, CandidateDocument, Changes, DistributionDocument, EtcdFrame,
     ExposureDocument, FORMAT_VERSION, FrameDocument, Generator, LeftoversDocument, MachineDocument, OperationDocument, OperationLine,
     PlanDocument, PolicyDocument, SshDocument, StateDocument, StepDocument, TemporaryDocument, Text, TopologyDocument, TopologyPair,
     VerdictDocument, VirtualIpFrameDocument, Words,
 };
-use super::example::Own;
-use super::{Language, RenderError, digest, phase_titles};
 use crate::ir::{Exposure, Frame, Ledger, NodeChange, Plan, VirtualIpFrame};
 use crate::lower::Lowered;
 use crate::lower::artifact::{Artifact, Destination};

@@ -1,8 +1,8 @@
 //! Applications whose volumes lie on single machines, and their rows.
 
+use crate::format::{ApplicationDocument, DataDocument, OperatedDocument, OwnerDocument, StorageFrameDocument, VolumeDocument};
 use crate::ir::StorageFrame;
 use crate::model::{Application, Data, Owner};
-use crate::render::document::{ApplicationDocument, DataDocument, OperatedDocument, OwnerDocument, StorageFrameDocument, VolumeDocument};
 
 pub fn application(application: &Application) -> ApplicationDocument {
     let volumes = application.volumes.iter();

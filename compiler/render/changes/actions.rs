@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::Cluster;
-use crate::render::document::{Component, DistributionDocument, Effect};
+use crate::format::{Component, DistributionDocument, Effect, InstallerKind};
 
 /// The sum of the actions on one machine.
 #[derive(Default)]
@@ -131,21 +131,19 @@ impl<'a> Outcome<'a> {
     fn apply_installer(&mut self, cluster: Cluster<'a>) {
         let target = &cluster.topology.target;
         let names = |lists: &[&'a Vec<String>]| lists.iter().copied().flatten().map(String::as_str).collect::<Vec<_>>();
+        let has_inventory = cluster.settings.architecture().installer == InstallerKind::Inventory;
         match &cluster.settings.distribution {
-            DistributionDocument::Kubean(_) if self.configures_all => {
+            _ if has_inventory && self.configures_all => {
                 self.add(&names(&[&target.control_plane, &target.etcd, &target.workers]), Effect::MayRestart);
             }
-            DistributionDocument::Kubean(_) if self.configures_control_plane => {
+            _ if has_inventory && self.configures_control_plane => {
                 self.add(&names(&[&target.control_plane, &target.etcd]), Effect::MayRestart);
             }
             DistributionDocument::K3s(k3s) if k3s.ocboot.is_some() && self.configures_control_plane => {
                 self.add(&names(&[&target.control_plane]), Effect::Reconfigured);
                 self.restarted_addons.insert(Component::Calico);
             }
-            DistributionDocument::Kubean(_)
-            | DistributionDocument::K3s(_)
-            | DistributionDocument::Kubeadm(_)
-            | DistributionDocument::Systemd(_) => {}
+            _ => {}
         }
     }
 }
@@ -164,7 +162,7 @@ fn joins_control_plane(cluster: Cluster<'_>, machine: &str) -> bool {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::render::document::PlanDocument;
+    use crate::format::PlanDocument;
 
     #[test]
     fn every_action_has_a_declared_effect() {

@@ -6,7 +6,7 @@ use std::sync::LazyLock;
 
 use serde::Serialize;
 
-use crate::render::document::{ChangeKind, Changes, MachineChange, MachineGroup, Role, Text};
+use crate::format::{ChangeKind, Changes, MachineChange, MachineGroup, Role, Text};
 use crate::render::filters::thousands;
 use crate::render::{Language, catalog, yaml};
 
@@ -127,7 +127,7 @@ mod tests {
 
     #[test]
     fn every_role_effect_and_component_has_a_word() {
-        let schema = crate::render::document::schema();
+        let schema = crate::format::schema();
         for name in ["Role", "Effect", "Component"] {
             let variants = schema.pointer(&format!("/$defs/{name}/oneOf")).and_then(|variants| variants.as_array()).unwrap();
             let plain = variants.iter().filter_map(|variant| variant.get("enum")?.as_array()).flatten();

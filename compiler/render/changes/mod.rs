@@ -10,9 +10,9 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use indexmap::IndexMap;
 
-use super::document::{
-    ChangeKind, Changes, ClusterDocument, DistributionDocument, Effect, LeftoversDocument, MachineChange, MachineDocument, MachineGroup,
-    PlanDocument, Role, StateDocument, TopologyDocument, TopologyPair,
+use crate::format::{
+    ChangeKind, Changes, ClusterDocument, Effect, LeftoversDocument, MachineChange, MachineDocument, MachineGroup, PlanDocument, Role,
+    StateDocument, TopologyDocument, TopologyPair,
 };
 use actions::{Applied, Outcome};
 pub use lines::Line;
@@ -123,7 +123,7 @@ impl<'a> Cluster<'a> {
     }
 
     fn is_node(self, roles: &BTreeSet<Role>) -> bool {
-        let has_kubelet = !matches!(self.settings.distribution, DistributionDocument::Systemd(_));
+        let has_kubelet = self.settings.architecture().control_planes_are_nodes();
         roles.contains(&Role::Worker) || (has_kubelet && roles.contains(&Role::ControlPlane))
     }
 

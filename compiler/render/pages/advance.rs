@@ -7,8 +7,8 @@ use serde::{Deserialize, Serialize};
 
 use super::alike::Said;
 use super::sections::Section;
+use crate::format::{PlanDocument, Requirements, StateDocument, StepDocument};
 use crate::render::RenderError;
-use crate::render::document::{PlanDocument, Requirements, StateDocument, StepDocument};
 use crate::render::requirements::{Needs, Place, Reader, WORKSTATION};
 
 #[derive(Serialize)]

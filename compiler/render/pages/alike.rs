@@ -5,7 +5,7 @@
 
 use std::collections::BTreeSet;
 
-use crate::render::document::{MachineDocument, PlanDocument, StepDocument};
+use crate::format::{MachineDocument, PlanDocument, StepDocument};
 use crate::render::json;
 use crate::render::pattern::Pattern;
 

@@ -10,9 +10,9 @@ mod step_script;
 
 use std::collections::BTreeMap;
 
-use super::document::{PlanDocument, StepDocument};
 use super::engine::Engine;
 use super::{Language, RenderError};
+use crate::format::{PlanDocument, StepDocument};
 use advance::Advance;
 use alike::Said;
 pub use run::{is_artifact, scripts};

@@ -11,7 +11,7 @@ use serde_json::{Value, json};
 
 use super::alike::{NAME, Said};
 use super::sections::{LEAST, stands_alike};
-use crate::render::document::{ArtifactDocument, Disruption, ExposureDocument, FrameDocument, PlanDocument, StepDocument, Text};
+use crate::format::{ArtifactDocument, Disruption, ExposureDocument, FrameDocument, PlanDocument, StepDocument, Text};
 use crate::render::engine::{Context, Engine};
 use crate::render::timetable::{Chart, Timetable, stretches};
 use crate::render::{Language, RenderError};

@@ -12,7 +12,7 @@ use super::advance::Advance;
 use super::alike::Said;
 use super::sections::Section;
 use super::step_script::{self, Script};
-use crate::render::document::{PlanDocument, StepDocument};
+use crate::format::{PlanDocument, StepDocument};
 use crate::render::engine::{Context, Engine};
 use crate::render::{RenderError, library, yaml};
 

@@ -10,7 +10,7 @@ use serde_json::json;
 
 use super::alike::Said;
 use super::sections::Section;
-use crate::render::document::{FrameDocument, PlanDocument, StepDocument};
+use crate::format::{FrameDocument, PlanDocument, StepDocument};
 use crate::render::engine::{Context, Engine};
 use crate::render::{Language, RenderError, filters};
 

@@ -8,7 +8,7 @@ use std::ops::Range;
 use rayon::prelude::*;
 
 use super::alike::Said;
-use crate::render::document::{FrameDocument, StepDocument};
+use crate::format::{FrameDocument, StepDocument};
 
 /// Fewer steps than this are told one by one: what stands there can be copied as it is.
 pub const LEAST: usize = 10;

@@ -6,8 +6,8 @@ use indexmap::IndexMap;
 use serde_json::{Value, json};
 
 use super::alike::Said;
+use crate::format::{PlanDocument, StepDocument};
 use crate::render::RenderError;
-use crate::render::document::{PlanDocument, StepDocument};
 use crate::render::engine::{Context, Engine};
 use crate::render::library::{self, Linked};
 use crate::render::requirements::WORKSTATION;

@@ -8,8 +8,8 @@ mod words;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::LazyLock;
 
-use super::document::{PlanDocument, Requirements};
 use super::library::{API_SERVER, Function, functions};
+use crate::format::{PlanDocument, Requirements};
 use programs::Kind;
 pub use words::simple_commands;
 

@@ -1,6 +1,6 @@
 //! Every program that the library runs by its name.
 
-use crate::render::document::{DistributionDocument, PlanDocument, Program};
+use crate::format::{InstallerKind, PlanDocument, Program};
 use crate::render::library::functions;
 
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -85,7 +85,7 @@ pub fn is_needed(function: &str, program: &str, plan: &PlanDocument) -> bool {
 
 /// Whether the machine gets the programs of Kubernetes from an installer.
 pub fn are_installed_on(machine: &str, plan: &PlanDocument) -> bool {
-    !matches!(plan.cluster.distribution, DistributionDocument::Kubeadm(_)) && !plan.nodes.iter().any(|node| node == machine)
+    plan.cluster.architecture().installer != InstallerKind::Discovery && !plan.nodes.iter().any(|node| node == machine)
 }
 
 /// The functions that check the versions give the reasons.

@@ -10,7 +10,7 @@ use serde::Serialize;
 use serde_json::{Value, json};
 
 use super::{Column, Flag, Lane, Mark, Timetable, runs, stretches};
-use crate::render::document::{FrameDocument, Text};
+use crate::format::{FrameDocument, Text};
 use crate::render::filters::{shortened, thousands};
 
 /// The labels on the left, and the whole chart where its columns allow that.

@@ -6,7 +6,7 @@ use std::collections::BTreeSet;
 
 use serde::Serialize;
 
-use crate::render::document::{FrameDocument, Pause, PlanDocument, StepDocument, Text};
+use crate::format::{FrameDocument, Pause, PlanDocument, StepDocument, Text};
 use crate::render::pattern::Pattern;
 
 /// Steps are folded when a group of them is repeated this often, and they are this many in all.

@@ -6,7 +6,7 @@ use indexmap::IndexMap;
 use serde::{Serialize, Serializer};
 
 use super::Column;
-use crate::render::document::{FrameDocument, PlanDocument, StateDocument, TopologyDocument};
+use crate::format::{FrameDocument, PlanDocument, StateDocument, TopologyDocument};
 use crate::render::filters::{shortened, thousands};
 
 /// Machines share a lane when they are this many; where that leaves more lanes than `CROWDED`, any two do.

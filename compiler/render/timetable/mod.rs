@@ -13,7 +13,7 @@ use columns::Folding;
 pub use columns::{Column, Mark};
 pub use lanes::{Cell, Fate, Flag, Lane};
 
-use super::document::{FrameDocument, PlanDocument, StepDocument, Text};
+use crate::format::{FrameDocument, PlanDocument, StepDocument, Text};
 
 /// With more columns or lanes than these, nobody sees the plan at a glance.
 const MOST_COLUMNS: usize = 120;

@@ -8,9 +8,9 @@ mod machine;
 mod names;
 mod nginx;
 
+use replank::format::StepDocument;
 use replank::pipeline::{Compiled, compile};
 use replank::render::Language;
-use replank::render::document::StepDocument;
 use replank::source::SourceFile;
 
 use crate::calls::script;

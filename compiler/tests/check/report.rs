@@ -1,6 +1,6 @@
 //! The report of `run.sh check`, for a plan whose commands run on this machine.
 
-use replank::render::document::Command;
+use replank::format::Command;
 
 use crate::run::site::{Site, told};
 

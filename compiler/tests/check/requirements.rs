@@ -3,8 +3,8 @@
 use std::collections::BTreeSet;
 use std::process::Command;
 
+use replank::format::Requirements;
 use replank::render::Tree;
-use replank::render::document::Requirements;
 use replank::render::library::functions;
 use replank::render::requirements::programs;
 

@@ -3,8 +3,8 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::net::Ipv4Addr;
 
+use replank::format::{PlanDocument, StepDocument};
 use replank::render::Tree;
-use replank::render::document::{PlanDocument, StepDocument};
 
 /// The commands of a step that call one of the programs, with what they need.
 #[derive(Debug, Clone)]

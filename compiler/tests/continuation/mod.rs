@@ -6,7 +6,7 @@ mod unsettled;
 
 use std::path::{Path, PathBuf};
 
-use replank::render::document::PlanDocument;
+use replank::format::PlanDocument;
 use replank::source::SourceFile;
 
 /// An example, with the plan that is committed with it.

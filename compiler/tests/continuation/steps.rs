@@ -4,9 +4,9 @@ use std::collections::BTreeSet;
 
 use rayon::prelude::*;
 use replank::continuation::{Continuation, Impossible, Interrupted};
+use replank::format::FrameDocument;
 use replank::ir::Frame;
 use replank::pipeline;
-use replank::render::document::FrameDocument;
 
 use super::Example;
 

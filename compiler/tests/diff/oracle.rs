@@ -9,7 +9,7 @@ use replank::diff::{DiffDocument, Side};
 
 /// Each step as it was written: without its place among the others, and without where in the spec it comes from.
 fn written(side: &Side) -> BTreeMap<String, String> {
-    let step = |step: &replank::render::document::StepDocument| {
+    let step = |step: &replank::format::StepDocument| {
         let mut value = serde_json::to_value(step).unwrap();
         for key in ["because", "needs", "after", "during"] {
             value.as_object_mut().unwrap().remove(key);

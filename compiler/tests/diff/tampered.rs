@@ -163,7 +163,7 @@ fn no_plan_however_odd_makes_a_comment_that_is_too_long() {
         plan.plan.migration = "m".repeat(900);
         for number in 0..3_000 {
             let id = format!("{number:04}-phase/{number}");
-            let risk = replank::render::document::AcceptedRiskDocument {
+            let risk = replank::format::AcceptedRiskDocument {
                 risk: format!("risk-{number}"),
                 step: id.clone(),
                 finding: "x".repeat(200),
@@ -171,7 +171,7 @@ fn no_plan_however_odd_makes_a_comment_that_is_too_long() {
                 reason: "y".repeat(200),
             };
             plan.plan.verdict.accepted_risks.push(risk);
-            plan.plan.steps.push(replank::render::document::StepDocument { id, destructive: true, ..step.clone() });
+            plan.plan.steps.push(replank::format::StepDocument { id, destructive: true, ..step.clone() });
         }
     });
     for budget in [8_000, markdown::BUDGET] {

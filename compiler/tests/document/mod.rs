@@ -3,9 +3,9 @@
 mod kubean_words;
 
 use indexmap::IndexMap;
+use replank::format::{FORMAT_VERSION, PlanDocument};
 use replank::model::{AbsolutePath, EnvironmentName};
 use replank::pipeline::compile;
-use replank::render::document::{FORMAT_VERSION, PlanDocument};
 use replank::source::SourceFile;
 use serde_json::{Value, json};
 
@@ -38,6 +38,13 @@ fn written(spec: &str) -> Value {
     cluster
 }
 
+/// `cluster` of the plan without its architecture, which is derived from the other values.
+fn settings(spec: &str) -> Value {
+    let mut cluster = plan(spec)["cluster"].take();
+    cluster.as_object_mut().unwrap().shift_remove("architecture").unwrap();
+    cluster
+}
+
 /// Every value that is no object, by its JSON pointer.
 fn leaves(value: &Value) -> IndexMap<String, Value> {
     match value {
@@ -51,12 +58,14 @@ fn leaves(value: &Value) -> IndexMap<String, Value> {
 
 #[test]
 fn a_plan_says_all_that_its_spec_says_of_the_cluster_and_no_more() {
-    assert_eq!(plan(WHOLE)["cluster"], written(WHOLE));
+    assert_eq!(settings(WHOLE), written(WHOLE));
+    let architecture = json!({"apiPort": 16443, "datastore": "externalEtcd", "endpoint": "keepalived", "installer": "token"});
+    assert_eq!(plan(WHOLE)["cluster"]["architecture"], architecture);
 }
 
 #[test]
 fn the_spec_that_says_everything_says_nothing_that_is_a_default() {
-    let (whole, usual) = (leaves(&plan(WHOLE)["cluster"]), leaves(&plan(REPLACE_ONE)["cluster"]));
+    let (whole, usual) = (leaves(&settings(WHOLE)), leaves(&settings(REPLACE_ONE)));
     let alike: Vec<_> = whole.iter().filter(|(path, value)| usual.get(*path) == Some(value)).map(|(path, _)| path).collect();
     assert_eq!(alike, ["/distribution/k3s/datastore", "/etcd/api"], "only an external datastore behind the v3 API is supported");
     let missing: Vec<_> = usual.keys().filter(|path| !whole.contains_key(*path) && !path.contains("/node-")).collect();
@@ -173,14 +182,26 @@ fn a_plan_reads_back_as_it_was_written() {
     for spec in [WHOLE, EXTERNAL_ETCD, REPLACE_ONE, RELOCATE_MASTERS, RELOCATE_MASTER] {
         let text = text_of(spec);
         let document: PlanDocument = serde_json::from_str(&text).unwrap();
-        assert_eq!((document.format_version.as_str(), FORMAT_VERSION), ("1.14", "1.14"));
+        assert_eq!((document.format_version.as_str(), FORMAT_VERSION), ("1.15", "1.15"));
         assert_eq!(format!("{}\n", serde_json::to_string_pretty(&document).unwrap()), text);
     }
 }
 
 #[test]
+fn the_architecture_of_an_older_plan_is_derived_from_its_settings() {
+    let examples = crate::house::files("examples");
+    let plans: Vec<_> = examples.iter().filter(|(name, _)| name.ends_with("/plan/plan.json")).collect();
+    assert!(plans.len() >= 10);
+    for (name, text) in plans {
+        let mut cluster = serde_json::from_str::<PlanDocument>(text).unwrap().cluster;
+        let written = cluster.architecture.take();
+        assert_eq!(Some(cluster.architecture()), written, "{name}");
+    }
+}
+
+#[test]
 fn the_plan_that_says_everything_satisfies_the_schema_of_plans() {
-    let validator = jsonschema::validator_for(&replank::render::document::schema()).unwrap();
+    let validator = jsonschema::validator_for(&replank::format::schema()).unwrap();
     let plan = plan(WHOLE);
     let errors: Vec<String> = validator.iter_errors(&plan).map(|error| error.to_string()).collect();
     assert!(errors.is_empty(), "{errors:?}");

@@ -35,7 +35,7 @@ fn the_schema_of_diagnostics_is_current() {
 
 #[test]
 fn the_schema_of_a_plan_is_current() {
-    is_current("plan.v1.json", &replank::render::document::schema());
+    is_current("plan.v1.json", &replank::format::schema());
 }
 
 #[test]

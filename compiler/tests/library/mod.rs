@@ -14,7 +14,7 @@ use std::os::unix::fs::PermissionsExt;
 use std::path::PathBuf;
 use std::process::{Command, Stdio};
 
-use replank::render::document::PlanDocument;
+use replank::format::PlanDocument;
 
 use crate::house::root;
 use crate::run::site::{Ran, ended};

@@ -1,9 +1,9 @@
 //! Specs of clusters that ocboot installs, and what they compile to. The first is the one of a published document: the first of three
 //! servers has died.
 
+use replank::format::StepDocument;
 use replank::pipeline::{Compiled, Refusal, compile};
 use replank::render::Language;
-use replank::render::document::StepDocument;
 use replank::source::SourceFile;
 
 use crate::calls::is_call_of;

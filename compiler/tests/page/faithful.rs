@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use replank::render::document::{FrameDocument, PlanDocument};
+use replank::format::{FrameDocument, PlanDocument};
 use replank::render::timetable::{Flag, Mark, Timetable};
 use serde_json::{Value, json};
 

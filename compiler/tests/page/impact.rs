@@ -2,8 +2,8 @@
 
 use std::collections::BTreeSet;
 
+use replank::format::{ChangeKind, Changes, Disruption, DistributionDocument, Effect, Pause, StateDocument, TopologyDocument};
 use replank::page::upgrade;
-use replank::render::document::{ChangeKind, Changes, Disruption, DistributionDocument, Effect, Pause, StateDocument, TopologyDocument};
 
 use super::PLANS;
 

@@ -10,10 +10,10 @@ mod using;
 
 use std::sync::LazyLock;
 
+use replank::format::PlanDocument;
 use replank::page::{Input, Record, page};
 use replank::pipeline::compile;
 use replank::render::Language;
-use replank::render::document::PlanDocument;
 use replank::source::SourceFile;
 
 use crate::fleet::{fleet, with_workers};

@@ -4,8 +4,8 @@
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
+use replank::format::Command as Told;
 use replank::rehearse::{self, EARLIER_PLAN, Earlier, Report};
-use replank::render::document::Command as Told;
 
 use super::rehearsing::{Plan, QUICK, play, require_rehearsal};
 

@@ -3,7 +3,7 @@
 use std::io::Write;
 use std::process::{Command, Stdio};
 
-use replank::render::document::Command as Told;
+use replank::format::Command as Told;
 
 use super::rehearsing::{Plan, require_rehearsal};
 

@@ -1,8 +1,8 @@
 //! A cluster whose machines get another operating system in place, by kubean: the example passes, and what documents written by hand
 //! get wrong is found at its step.
 
+use replank::format::Command;
 use replank::rehearse::{Finding, Kind};
-use replank::render::document::Command;
 
 use super::rehearsing::{Plan, QUICK, plays_as_promised, require_rehearsal};
 

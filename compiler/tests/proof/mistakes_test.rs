@@ -4,8 +4,8 @@
 
 use std::collections::BTreeSet;
 
+use replank::format::Command;
 use replank::rehearse::{Extent, Finding, Kind, Options, Report};
-use replank::render::document::Command;
 
 use super::rehearsing::{Plan, QUICK, require_rehearsal};
 

@@ -3,9 +3,9 @@
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
+use replank::format::PlanDocument;
 use replank::pipeline::Compiled;
 use replank::rehearse::{self, Event, Extent, Hooks, Options, Report, Through};
-use replank::render::document::PlanDocument;
 use replank::write::{Force, replace};
 
 use super::requirements::{HOSTS, require_root};
@@ -63,7 +63,7 @@ impl Plan {
     }
 
     /// The step whose id is given, for a change of the document.
-    pub fn step(&mut self, id: &str) -> &mut replank::render::document::StepDocument {
+    pub fn step(&mut self, id: &str) -> &mut replank::format::StepDocument {
         self.document.steps.iter_mut().find(|step| step.id == id).unwrap_or_else(|| panic!("no step {id}"))
     }
 

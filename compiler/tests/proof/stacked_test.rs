@@ -1,7 +1,7 @@
 //! Control planes with stacked etcd, played with real etcd, HAProxy and keepalived.
 
+use replank::format::Command;
 use replank::rehearse::{Extent, Options};
-use replank::render::document::Command;
 
 use super::readers::read_plans;
 use super::rehearsing::{Plan, QUICK, SAMPLED, plays_as_promised, require_rehearsal, whole};

@@ -7,9 +7,9 @@ use super::{embedded, systemd};
 use crate::proof::kubean::generate;
 use proptest::strategy::{Strategy, ValueTree};
 use proptest::test_runner::{Config, RngAlgorithm, TestRng, TestRunner};
+use replank::format::{DistributionDocument, PlanDocument};
 use replank::ir::{Action, EndpointAction, Step};
 use replank::pipeline::{Compiled, compile};
-use replank::render::document::{DistributionDocument, PlanDocument};
 use replank::source::SourceFile;
 use serde_json::json;
 

@@ -4,9 +4,9 @@
 use std::collections::BTreeMap;
 
 use proptest::prelude::*;
+use replank::format::{PlanDocument, StepDocument};
 use replank::pipeline::{Refusal, compile};
 use replank::render::Language;
-use replank::render::document::{PlanDocument, StepDocument};
 use serde_json::json;
 
 use super::{cases, file};

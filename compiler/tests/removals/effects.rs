@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 use std::sync::{Arc, Mutex};
 
-use replank::render::document::{Command, PlanDocument};
+use replank::format::{Command, PlanDocument};
 
 use super::acts::{self, Act};
 use super::library::settings_of;

@@ -4,7 +4,8 @@ use std::collections::BTreeMap;
 use std::rc::Rc;
 use std::sync::LazyLock;
 
-use replank::render::{document, library};
+use replank::format;
+use replank::render::library;
 
 use super::effects::Site;
 use super::expansion::{UNKNOWN, guessed, plain};
@@ -28,7 +29,7 @@ pub fn settings_of(script: &str) -> &str {
 
 impl<'a> Walk<'a> {
     /// Follows a command to its end.
-    pub fn of(command: &document::Command, site: &'a Site<'a>, facts: &'a [Fact], choices: &'a [bool]) -> Self {
+    pub fn of(command: &format::Command, site: &'a Site<'a>, facts: &'a [Fact], choices: &'a [bool]) -> Self {
         let scope = Scope { input: UNKNOWN.into(), ..Scope::default() };
         let (choices, status) = ((choices, 0), None);
         let (answers, calls, files, locals, printed, ended) = Default::default();

@@ -3,8 +3,8 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
+use replank::format::{Command, PlanDocument, StepDocument};
 use replank::render::Tree;
-use replank::render::document::{Command, PlanDocument, StepDocument};
 
 use super::acts::Act;
 use super::effects::{Effect, Effects, Known, Site};

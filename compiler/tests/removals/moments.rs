@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use replank::render::document::{DistributionDocument, FrameDocument, PlanDocument};
+use replank::format::{DistributionDocument, FrameDocument, PlanDocument};
 
 use super::needs::Role;
 

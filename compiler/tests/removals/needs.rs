@@ -1,6 +1,6 @@
 //! What each role needs on its machine: files, directories with all below them, services, pods.
 
-use replank::render::document::{DistributionDocument, K3sDocument, SecretDocument};
+use replank::format::{DistributionDocument, K3sDocument, SecretDocument};
 
 use super::acts::Act;
 use super::settings::Settings;

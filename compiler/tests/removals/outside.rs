@@ -3,7 +3,7 @@
 //! Read in their sources: kubernetes/kubernetes `cmd/kubeadm/app/cmd/phases/reset`, k3s-io/k3s `install.sh`, kubernetes-sigs/kubespray
 //! `playbooks/remove_node.yml` and `roles/reset/tasks/main.yml`.
 
-use replank::render::document::DistributionDocument;
+use replank::format::DistributionDocument;
 
 use super::acts::Act;
 use super::settings::Settings;

@@ -2,8 +2,8 @@
 
 use std::collections::BTreeSet;
 
+use replank::format::{PlanDocument, Text, Trouble};
 use replank::render::Tree;
-use replank::render::document::{PlanDocument, Text, Trouble};
 
 use super::effects::Known;
 use super::library::settings_of;

@@ -1,6 +1,6 @@
 //! What the spec says about the cluster, as `plan.json` repeats it, in the form in which this test asks for it.
 
-use replank::render::document::{ClusterDocument, DatastoreDocument, DistributionDocument, EtcdDeploymentDocument, PlanDocument};
+use replank::format::{ClusterDocument, DatastoreDocument, DistributionDocument, EtcdDeploymentDocument, PlanDocument};
 
 pub struct Settings<'a> {
     pub plan: &'a PlanDocument,
@@ -24,7 +24,7 @@ impl<'a> Settings<'a> {
 
     /// The manifest of etcd's pod, where members are pods that the kubelet runs from a file.
     pub fn static_pod(&self) -> Option<&'a str> {
-        let of_kubespray = |kubean: &replank::render::document::KubeanDocument| kubean.etcd_deployment == EtcdDeploymentDocument::Kubeadm;
+        let of_kubespray = |kubean: &replank::format::KubeanDocument| kubean.etcd_deployment == EtcdDeploymentDocument::Kubeadm;
         match &self.cluster().distribution {
             DistributionDocument::Kubean(kubean) if of_kubespray(kubean) => Some("/etc/kubernetes/manifests/etcd.yaml"),
             _ if self.is_stacked() => Some("/etc/kubernetes/manifests/etcd.yaml"),

@@ -1,8 +1,8 @@
 //! Review, runbook and page: the same step numbers, the disruptions, and the steps that wait for a person.
 
+use replank::format::PlanDocument;
 use replank::page::{Input, page};
 use replank::render::Language;
-use replank::render::document::PlanDocument;
 
 use super::{example, k3s, new_endpoint};
 use crate::fleet::{compiled, fleet, with_workers};

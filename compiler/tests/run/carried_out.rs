@@ -6,7 +6,7 @@ use std::os::unix::process::CommandExt;
 use std::process::Command;
 use std::time::{Duration, Instant};
 
-use replank::render::document::Command as Told;
+use replank::format::Command as Told;
 
 use super::site::{FIRST, LAST, SECOND, Site, ended, told};
 

@@ -5,8 +5,8 @@ use std::os::unix::fs::PermissionsExt;
 use std::path::PathBuf;
 use std::process::{Child, Command, Stdio};
 
+use replank::format::{Command as Told, PlanDocument, StepDocument, Text, Words};
 use replank::pipeline::compile;
-use replank::render::document::{Command as Told, PlanDocument, StepDocument, Text, Words};
 use replank::render::{Language, digest};
 use replank::source::SourceFile;
 

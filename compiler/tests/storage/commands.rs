@@ -129,7 +129,7 @@ fn a_spec_without_storage_has_no_word_of_it() {
 
 #[test]
 fn the_plan_with_volumes_satisfies_the_schema_of_plans() {
-    let validator = jsonschema::validator_for(&replank::render::document::schema()).unwrap();
+    let validator = jsonschema::validator_for(&replank::format::schema()).unwrap();
     let document = document(DEAD_SERVER);
     let errors: Vec<String> = validator.iter_errors(&document).map(|error| error.to_string()).collect();
     assert_eq!(errors, Vec::<String>::new());

@@ -1,6 +1,6 @@
 //! What each action does to the cluster, moment by moment.
 //!
-//! One exhaustive match: a new action cannot be forgotten. Between two changes inside an action the observer sees the cluster
+//! The matches are exhaustive: a new action cannot be forgotten. Between two changes inside an action the observer sees the cluster
 //! as it is then; the moment after the last change is the caller's. Does not judge, and does not fail: an action that does not
 //! fit the state changes what it can.
 
@@ -19,74 +19,107 @@ pub type Observer<'a> = dyn FnMut(&State, While) + 'a;
 pub fn apply(action: &Action, state: &mut State, migration: &Migration, observe: &mut Observer<'_>) {
     state.virtual_ip.predicted_gap_milliseconds = None;
     match action {
-        Action::Host(HostAction::PrepareWorkstation) | Action::RunHook { .. } => {}
-        Action::Host(HostAction::PrepareMachine { machine }) => drop(state.records.prepared.insert(machine.clone())),
-        Action::Endpoint(EndpointAction::VerifyVirtualIp { candidates, below }) => {
+        Action::Host(action) => apply_host(action, state, migration),
+        Action::Endpoint(action) => apply_endpoint(action, state, migration, observe),
+        Action::Etcd(action) => apply_etcd(action, state, migration, observe),
+        Action::Node(action) => apply_node(action, state, migration, observe),
+        Action::Cutover(action) => apply_cutover(action, state, observe),
+        Action::Config(action) => apply_config(action, state),
+        Action::Inventory(action) => apply_inventory(action, state, migration, observe),
+        Action::RunHook { .. } => {}
+        Action::FenceMachine { machine } => drop(state.records.fenced.insert(machine.clone())),
+        Action::RecoverVolume { application, claim, to, .. } => recover_volume(state, application, claim, to, observe),
+    }
+}
+
+fn apply_host(action: &HostAction, state: &mut State, migration: &Migration) {
+    match action {
+        HostAction::PrepareWorkstation => {}
+        HostAction::PrepareMachine { machine } => drop(state.records.prepared.insert(machine.clone())),
+        // A backup counts only if there is something to back up on that machine.
+        HostAction::BackUpEtcd { member } => state.records.etcd_backed_up |= state.etcd.is_live_voter(member),
+        HostAction::BackUpControlPlane { machine } => state.records.control_plane_backed_up |= state.serves(machine),
+        HostAction::RepointWorkstation { join } => repoint_workstation(state, join),
+        HostAction::Reinstall { machine, os } => reinstall(state, machine, os, migration),
+        HostAction::CleanUp { machine } => clean_up(state, machine),
+    }
+}
+
+fn apply_endpoint(action: &EndpointAction, state: &mut State, migration: &Migration, observe: &mut Observer<'_>) {
+    match action {
+        EndpointAction::VerifyVirtualIp { candidates, below } => {
             state.virtual_ip.proved.extend(candidates.iter().map(|name| (name.clone(), *below)));
         }
-        // A backup counts only if there is something to back up on that machine.
-        Action::Host(HostAction::BackUpEtcd { member }) => state.records.etcd_backed_up |= state.etcd.is_live_voter(member),
-        Action::Host(HostAction::BackUpControlPlane { machine }) => state.records.control_plane_backed_up |= state.serves(machine),
-        Action::Etcd(EtcdAction::AddMember { machine, join }) => add_etcd_member(state, machine, *join, observe),
-        Action::Etcd(EtcdAction::RemoveMember { machine, .. }) => {
+        EndpointAction::StartLoadBalancer { machine, upstreams } | EndpointAction::ReconfigureLoadBalancer { machine, upstreams } => {
+            state.balancers.set(machine, upstreams);
+        }
+        EndpointAction::AwaitLoadBalancer { upstreams } => state.awaited = Some(upstreams.clone()),
+        EndpointAction::StartVirtualIp { machine, priority } => state.virtual_ip.start(machine, *priority),
+        EndpointAction::ReconfigureVirtualIp { machine, priority } => state.virtual_ip.reconfigure(machine, *priority),
+        EndpointAction::HandOverVirtualIp { leaving } => hand_over(state, leaving, migration, observe),
+    }
+}
+
+fn apply_etcd(action: &EtcdAction, state: &mut State, migration: &Migration, observe: &mut Observer<'_>) {
+    match action {
+        EtcdAction::AddMember { machine, join } => add_etcd_member(state, machine, *join, observe),
+        EtcdAction::RemoveMember { machine, .. } => {
             state.etcd.remove(machine);
             state.records.membership_changes();
         }
-        Action::Etcd(EtcdAction::RewriteUnit { machine }) => rewrite_etcd_unit(state, machine, migration, observe),
-        Action::Node(NodeAction::AddControlPlane { machine, datastore, cordoned }) => {
+        EtcdAction::RewriteUnit { machine } => rewrite_etcd_unit(state, machine, migration, observe),
+        EtcdAction::Verify { member } => state.records.etcd_proved |= state.etcd.is_live_voter(member),
+    }
+}
+
+fn apply_node(action: &NodeAction, state: &mut State, migration: &Migration, observe: &mut Observer<'_>) {
+    match action {
+        NodeAction::AddControlPlane { machine, datastore, cordoned } => {
             control_plane::add(state, machine, datastore, cordoned, migration, observe)
         }
-        Action::Cutover(CutoverAction::InstallControlPlane { machine, datastore }) => hand_over::install(state, machine, datastore),
-        Action::Cutover(CutoverAction::HandOverControlPlane { from, to, datastore }) => {
-            hand_over::apply(state, from, to, datastore, observe)
-        }
-        Action::Cutover(CutoverAction::RepointNodes { nodes, join, datastore }) => hand_over::repoint_nodes(state, nodes, join, datastore),
-        Action::Cutover(CutoverAction::StartControllers { machine }) => hand_over::start_controllers(state, machine),
-        Action::Cutover(CutoverAction::RollDns { server, datastore }) => hand_over::roll_dns(state, server, datastore),
-        Action::Node(NodeAction::DemoteControlPlane { machine }) => control_plane::demote(state, machine, migration, observe),
-        Action::Endpoint(
-            EndpointAction::StartLoadBalancer { machine, upstreams } | EndpointAction::ReconfigureLoadBalancer { machine, upstreams },
-        ) => {
-            state.balancers.set(machine, upstreams);
-        }
-        Action::Endpoint(EndpointAction::AwaitLoadBalancer { upstreams }) => state.awaited = Some(upstreams.clone()),
-        Action::Config(ConfigAction::IssueCertificate { machine }) => control_plane::issue_certificate(state, machine),
-        Action::Config(ConfigAction::PublishEndpoint) => state.records.endpoint_published = true,
-        Action::Node(NodeAction::RepointControlPlane { machine, datastore }) => {
-            repoint_control_plane(state, machine, datastore, migration, observe)
-        }
-        Action::Endpoint(EndpointAction::StartVirtualIp { machine, priority }) => state.virtual_ip.start(machine, *priority),
-        Action::Endpoint(EndpointAction::ReconfigureVirtualIp { machine, priority }) => state.virtual_ip.reconfigure(machine, *priority),
-        Action::Endpoint(EndpointAction::HandOverVirtualIp { leaving }) => hand_over(state, leaving, migration, observe),
-        Action::Node(NodeAction::AddWorker { machine, join }) => state.nodes.register(machine, NodeRole::Worker, Some(join), migration),
-        Action::Node(NodeAction::RepointWorker { machine, join }) => {
-            hand_over::repoint_nodes(state, std::slice::from_ref(machine), join, &[])
-        }
-        Action::Host(HostAction::RepointWorkstation { join }) => repoint_workstation(state, join),
-        Action::Config(ConfigAction::RepointKubeProxy { join }) => repoint_service_proxies(state, join),
-        Action::Config(ConfigAction::RepointNetwork { datastore }) => state.network.repoint(datastore),
-        Action::Config(ConfigAction::PublishControlPlane { servers, datastore }) => {
-            state.published = Published { servers: servers.clone(), datastore: datastore.clone() };
-        }
-        Action::Node(NodeAction::Remove { machine, cordoned }) => remove_node(state, machine, cordoned, migration, observe),
-        Action::FenceMachine { machine } => drop(state.records.fenced.insert(machine.clone())),
-        Action::Node(NodeAction::RewriteServerConfig { machine, join }) => describe_server(state, machine, join, migration),
-        Action::RecoverVolume { application, claim, to, .. } => recover_volume(state, application, claim, to, observe),
-        Action::Inventory(InventoryAction::PrepareInstaller) => state.installer.is_prepared = true,
-        Action::Inventory(InventoryAction::ImportPackages { os }) => drop(state.records.packages.insert(os.clone())),
-        Action::Node(NodeAction::Join { machine, roles, join }) => {
-            installer::join_cluster(state, machine, roles, *join, migration, observe)
-        }
-        Action::Node(NodeAction::Leave { machine, unlisted, cordoned, .. }) => {
+        NodeAction::DemoteControlPlane { machine } => control_plane::demote(state, machine, migration, observe),
+        NodeAction::RepointControlPlane { machine, datastore } => repoint_control_plane(state, machine, datastore, migration, observe),
+        NodeAction::AddWorker { machine, join } => state.nodes.register(machine, NodeRole::Worker, Some(join), migration),
+        NodeAction::RepointWorker { machine, join } => hand_over::repoint_nodes(state, std::slice::from_ref(machine), join, &[]),
+        NodeAction::Remove { machine, cordoned } => remove_node(state, machine, cordoned, migration, observe),
+        NodeAction::RewriteServerConfig { machine, join } => describe_server(state, machine, join, migration),
+        NodeAction::Join { machine, roles, join } => installer::join_cluster(state, machine, roles, *join, migration, observe),
+        NodeAction::Leave { machine, unlisted, cordoned, .. } => {
             cordoned.iter().for_each(|node| state.nodes.cordon(node, migration));
             installer::leave_cluster(state, machine, unlisted, migration, observe);
         }
-        Action::Host(HostAction::Reinstall { machine, os }) => reinstall(state, machine, os, migration),
-        Action::Inventory(InventoryAction::Reorder { control_plane, etcd }) => installer::reorder_inventory(state, control_plane, etcd),
-        Action::Inventory(InventoryAction::Apply) => installer::apply_inventory(state, migration, observe),
-        Action::Inventory(InventoryAction::RepointBootstrap { to }) => state.installer.bootstrap = Some(to.clone()),
-        Action::Host(HostAction::CleanUp { machine }) => clean_up(state, machine),
-        Action::Etcd(EtcdAction::Verify { member }) => state.records.etcd_proved |= state.etcd.is_live_voter(member),
+    }
+}
+
+fn apply_cutover(action: &CutoverAction, state: &mut State, observe: &mut Observer<'_>) {
+    match action {
+        CutoverAction::InstallControlPlane { machine, datastore } => hand_over::install(state, machine, datastore),
+        CutoverAction::HandOverControlPlane { from, to, datastore } => hand_over::apply(state, from, to, datastore, observe),
+        CutoverAction::RepointNodes { nodes, join, datastore } => hand_over::repoint_nodes(state, nodes, join, datastore),
+        CutoverAction::StartControllers { machine } => hand_over::start_controllers(state, machine),
+        CutoverAction::RollDns { server, datastore } => hand_over::roll_dns(state, server, datastore),
+    }
+}
+
+fn apply_config(action: &ConfigAction, state: &mut State) {
+    match action {
+        ConfigAction::IssueCertificate { machine } => control_plane::issue_certificate(state, machine),
+        ConfigAction::PublishEndpoint => state.records.endpoint_published = true,
+        ConfigAction::RepointKubeProxy { join } => repoint_service_proxies(state, join),
+        ConfigAction::RepointNetwork { datastore } => state.network.repoint(datastore),
+        ConfigAction::PublishControlPlane { servers, datastore } => {
+            state.published = Published { servers: servers.clone(), datastore: datastore.clone() };
+        }
+    }
+}
+
+fn apply_inventory(action: &InventoryAction, state: &mut State, migration: &Migration, observe: &mut Observer<'_>) {
+    match action {
+        InventoryAction::PrepareInstaller => state.installer.is_prepared = true,
+        InventoryAction::ImportPackages { os } => drop(state.records.packages.insert(os.clone())),
+        InventoryAction::Reorder { control_plane, etcd } => installer::reorder_inventory(state, control_plane, etcd),
+        InventoryAction::Apply => installer::apply_inventory(state, migration, observe),
+        InventoryAction::RepointBootstrap { to } => state.installer.bootstrap = Some(to.clone()),
     }
 }
 

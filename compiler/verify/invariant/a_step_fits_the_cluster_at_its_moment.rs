@@ -66,80 +66,98 @@ fn no_volume(scene: &Scene<'_>) -> Option<String> {
 
 fn misfit(state: &State, action: &Action) -> Option<String> {
     match action {
-        Action::Host(HostAction::PrepareWorkstation)
-        | Action::Etcd(EtcdAction::AddMember { .. } | EtcdAction::RemoveMember { .. })
-        | Action::RunHook { .. } => None,
-        Action::RecoverVolume { .. }
-        | Action::Endpoint(EndpointAction::AwaitLoadBalancer { .. })
-        | Action::Config(ConfigAction::PublishEndpoint) => None,
-        Action::Host(HostAction::CleanUp { .. })
-        | Action::Inventory(InventoryAction::PrepareInstaller | InventoryAction::ImportPackages { .. } | InventoryAction::Apply) => None,
-        Action::Node(NodeAction::Join { machine, roles, .. }) => {
-            has_role(state, machine).or_else(|| roles.is_empty().then(|| format!("expected a role for {machine}; found none")))
-        }
-        Action::Node(NodeAction::Leave { machine, .. }) => {
-            state.role_of(machine).is_none().then(|| format!("expected a machine of the cluster; {machine} is not one"))
-        }
-        Action::Host(HostAction::Reinstall { machine, .. }) => has_role(state, machine),
-        Action::Inventory(InventoryAction::Reorder { control_plane, etcd }) => other_machines(state, control_plane, etcd),
-        Action::FenceMachine { machine } => {
-            let answers = state.etcd.is_live_voter(machine) || state.serves(machine);
-            answers.then(|| format!("expected a failed machine; {machine} is running"))
-        }
-        Action::Node(NodeAction::RewriteServerConfig { machine, join: JoinAddress::Machine(other) }) => {
-            not_serving(state, machine).or_else(|| not_serving(state, other))
-        }
-        Action::Node(NodeAction::RewriteServerConfig { machine, .. }) => not_serving(state, machine),
-        Action::Inventory(InventoryAction::RepointBootstrap { to }) => not_serving(state, to),
-        Action::Host(HostAction::PrepareMachine { machine }) => state
-            .records
-            .prepared
-            .contains(machine)
-            .then(|| format!("expected each machine to be prepared once; {machine} is already prepared")),
-        Action::Host(HostAction::BackUpEtcd { member })
-        | Action::Etcd(EtcdAction::Verify { member } | EtcdAction::RewriteUnit { machine: member }) => {
-            (!state.etcd.is_live_voter(member)).then(|| format!("expected a voting etcd member; {member} is not one"))
-        }
-        Action::Host(HostAction::BackUpControlPlane { machine }) | Action::Node(NodeAction::RepointControlPlane { machine, .. }) => {
-            not_serving(state, machine)
-        }
-        Action::Node(NodeAction::AddControlPlane { machine, .. }) => is_control_plane(state, machine),
-        Action::Node(NodeAction::DemoteControlPlane { machine }) | Action::Config(ConfigAction::IssueCertificate { machine }) => {
-            not_serving(state, machine)
-        }
-        Action::Endpoint(EndpointAction::StartLoadBalancer { machine, .. }) => balances(state, machine),
-        Action::Endpoint(EndpointAction::ReconfigureLoadBalancer { machine, .. }) => match balances(state, machine) {
-            Some(_) => None,
-            None => Some(format!("expected a machine with a load balancer; {machine} has none")),
-        },
-        Action::Cutover(CutoverAction::InstallControlPlane { machine, .. }) => {
-            state.api.get(machine).map(|_| format!("expected a machine that is not a control plane yet; {machine} is one"))
-        }
-        Action::Cutover(CutoverAction::HandOverControlPlane { from, to, datastore }) => {
-            not_serving(state, from).or_else(|| not_installed(state, to, datastore))
-        }
-        Action::Cutover(CutoverAction::RepointNodes { nodes, join, .. }) => {
-            nodes.iter().find_map(|node| not_a_worker(state, node)).or_else(|| unreachable(state, join))
-        }
-        Action::Cutover(CutoverAction::StartControllers { machine }) => not_serving(state, machine),
-        Action::Cutover(CutoverAction::RollDns { server, .. }) => not_serving(state, server).or_else(|| nobody_starts_pods(state)),
+        Action::Etcd(EtcdAction::AddMember { .. } | EtcdAction::RemoveMember { .. }) => None,
+        Action::Etcd(EtcdAction::Verify { member } | EtcdAction::RewriteUnit { machine: member }) => not_a_voter(state, member),
+        Action::Endpoint(action) => endpoint_misfit(state, action),
+        Action::Host(action) => host_misfit(state, action),
+        Action::Node(action) => node_misfit(state, action),
+        Action::Config(ConfigAction::IssueCertificate { machine }) => not_serving(state, machine),
         Action::Config(ConfigAction::RepointKubeProxy { join }) => unreachable(state, join),
-        Action::Config(ConfigAction::RepointNetwork { .. } | ConfigAction::PublishControlPlane { .. }) => None,
-        Action::Node(NodeAction::AddWorker { machine, join }) => is_node(state, machine).or_else(|| unreachable(state, join)),
-        Action::Node(NodeAction::RepointWorker { machine, join }) => {
-            without_an_address(state, machine).or_else(|| unreachable(state, join))
+        Action::Config(ConfigAction::PublishEndpoint | ConfigAction::RepointNetwork { .. } | ConfigAction::PublishControlPlane { .. }) => {
+            None
         }
-        Action::Host(HostAction::RepointWorkstation { join }) => unreachable(state, join),
-        Action::Node(NodeAction::Remove { machine, .. }) => {
-            state.nodes.get(machine).is_none().then(|| format!("expected a node; {machine} is not one"))
+        Action::Cutover(action) => cutover_misfit(state, action),
+        Action::Inventory(InventoryAction::Reorder { control_plane, etcd }) => other_machines(state, control_plane, etcd),
+        Action::Inventory(InventoryAction::RepointBootstrap { to }) => not_serving(state, to),
+        Action::Inventory(InventoryAction::PrepareInstaller | InventoryAction::ImportPackages { .. } | InventoryAction::Apply) => None,
+        Action::FenceMachine { machine } => {
+            let is_running = state.etcd.is_live_voter(machine) || state.serves(machine);
+            is_running.then(|| format!("expected a failed machine; {machine} is running"))
         }
-        Action::Endpoint(EndpointAction::StartVirtualIp { machine, .. }) => {
+        Action::RecoverVolume { .. } | Action::RunHook { .. } => None,
+    }
+}
+
+fn endpoint_misfit(state: &State, action: &EndpointAction) -> Option<String> {
+    match action {
+        EndpointAction::StartVirtualIp { machine, .. } => {
             is_candidate(state, machine).then(|| format!("expected a machine that is not a candidate yet; {machine} is one"))
         }
-        Action::Endpoint(EndpointAction::ReconfigureVirtualIp { machine, .. }) => not_a_candidate(state, std::slice::from_ref(machine)),
-        Action::Endpoint(EndpointAction::VerifyVirtualIp { candidates, .. }) => not_a_candidate(state, candidates),
-        Action::Endpoint(EndpointAction::HandOverVirtualIp { leaving }) => not_a_candidate(state, leaving),
+        EndpointAction::ReconfigureVirtualIp { machine, .. } => not_a_candidate(state, std::slice::from_ref(machine)),
+        EndpointAction::VerifyVirtualIp { candidates, .. } | EndpointAction::HandOverVirtualIp { leaving: candidates } => {
+            not_a_candidate(state, candidates)
+        }
+        EndpointAction::StartLoadBalancer { machine, .. } => balances(state, machine),
+        EndpointAction::ReconfigureLoadBalancer { machine, .. } => {
+            balances(state, machine).is_none().then(|| format!("expected a machine with a load balancer; {machine} has none"))
+        }
+        EndpointAction::AwaitLoadBalancer { .. } => None,
     }
+}
+
+fn host_misfit(state: &State, action: &HostAction) -> Option<String> {
+    match action {
+        HostAction::PrepareWorkstation | HostAction::CleanUp { .. } => None,
+        HostAction::PrepareMachine { machine } => {
+            let is_prepared = state.records.prepared.contains(machine);
+            is_prepared.then(|| format!("expected each machine to be prepared once; {machine} is already prepared"))
+        }
+        HostAction::BackUpEtcd { member } => not_a_voter(state, member),
+        HostAction::BackUpControlPlane { machine } => not_serving(state, machine),
+        HostAction::RepointWorkstation { join } => unreachable(state, join),
+        HostAction::Reinstall { machine, .. } => has_role(state, machine),
+    }
+}
+
+fn node_misfit(state: &State, action: &NodeAction) -> Option<String> {
+    match action {
+        NodeAction::Join { machine, roles, .. } => {
+            has_role(state, machine).or_else(|| roles.is_empty().then(|| format!("expected a role for {machine}; found none")))
+        }
+        NodeAction::Leave { machine, .. } => {
+            state.role_of(machine).is_none().then(|| format!("expected a machine of the cluster; {machine} is not one"))
+        }
+        NodeAction::RewriteServerConfig { machine, join: JoinAddress::Machine(other) } => {
+            not_serving(state, machine).or_else(|| not_serving(state, other))
+        }
+        NodeAction::RewriteServerConfig { machine, .. }
+        | NodeAction::RepointControlPlane { machine, .. }
+        | NodeAction::DemoteControlPlane { machine } => not_serving(state, machine),
+        NodeAction::AddControlPlane { machine, .. } => is_control_plane(state, machine),
+        NodeAction::AddWorker { machine, join } => is_node(state, machine).or_else(|| unreachable(state, join)),
+        NodeAction::RepointWorker { machine, join } => without_an_address(state, machine).or_else(|| unreachable(state, join)),
+        NodeAction::Remove { machine, .. } => state.nodes.get(machine).is_none().then(|| format!("expected a node; {machine} is not one")),
+    }
+}
+
+fn cutover_misfit(state: &State, action: &CutoverAction) -> Option<String> {
+    match action {
+        CutoverAction::InstallControlPlane { machine, .. } => {
+            state.api.get(machine).map(|_| format!("expected a machine that is not a control plane yet; {machine} is one"))
+        }
+        CutoverAction::HandOverControlPlane { from, to, datastore } => {
+            not_serving(state, from).or_else(|| not_installed(state, to, datastore))
+        }
+        CutoverAction::RepointNodes { nodes, join, .. } => {
+            nodes.iter().find_map(|node| not_a_worker(state, node)).or_else(|| unreachable(state, join))
+        }
+        CutoverAction::StartControllers { machine } => not_serving(state, machine),
+        CutoverAction::RollDns { server, .. } => not_serving(state, server).or_else(|| nobody_starts_pods(state)),
+    }
+}
+
+fn not_a_voter(state: &State, member: &MachineName) -> Option<String> {
+    (!state.etcd.is_live_voter(member)).then(|| format!("expected a voting etcd member; {member} is not one"))
 }
 
 fn other_machines(state: &State, control_plane: &[MachineName], etcd: &[MachineName]) -> Option<String> {

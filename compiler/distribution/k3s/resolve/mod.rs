@@ -1,6 +1,6 @@
 //! k3s's own fields: a release, the files of its installation, and whom nodes ask.
 //!
-//! Does not know roles. Releases with faults are `k3s_version`'s, keys of its configuration `k3s_config`'s.
+//! Does not know roles. Releases with faults are in `version`, the keys of its configuration in `config`.
 
 mod addresses;
 mod config;

@@ -35,19 +35,11 @@ const AGENT_SERVICE: &str = "k3s-agent";
 
 impl Lowering for K3s {
     fn host(&self, moment: &Moment<'_>, action: &HostAction) -> Option<Sheet> {
-        self.ocboot
-            .as_ref()
-            .and_then(|ocboot| ocboot::lower(moment, self, ocboot))
-            .or_else(|| embedded::lower(moment, self))
-            .or_else(|| host_step(moment, self, action))
+        variant_step(moment, self).or_else(|| host_step(moment, self, action))
     }
 
     fn node(&self, moment: &Moment<'_>, action: &NodeAction) -> Option<Sheet> {
-        self.ocboot
-            .as_ref()
-            .and_then(|ocboot| ocboot::lower(moment, self, ocboot))
-            .or_else(|| embedded::lower(moment, self))
-            .or_else(|| node_step(moment, self, action))
+        variant_step(moment, self).or_else(|| node_step(moment, self, action))
     }
 
     fn shared_context(&self, _moment: &Moment<'_>) -> Map<String, Value> {
@@ -80,6 +72,11 @@ impl Lowering for K3s {
     fn advertised_address(&self, machine: &Machine) -> std::net::IpAddr {
         node::published_at(self, machine)
     }
+}
+
+/// The step, if ocboot or the embedded etcd changes it.
+fn variant_step(moment: &Moment<'_>, k3s: &K3s) -> Option<Sheet> {
+    k3s.ocboot.as_ref().and_then(|ocboot| ocboot::lower(moment, k3s, ocboot)).or_else(|| embedded::lower(moment, k3s))
 }
 
 fn host_step(moment: &Moment<'_>, k3s: &K3s, action: &HostAction) -> Option<Sheet> {

@@ -1,6 +1,6 @@
 //! What kubean's fields and the two ends must agree on: groups that kubespray accepts, and members that it tells apart.
 //!
-//! Does not know the steps of a plan, nor operating systems; `kubean_machines` does.
+//! Does not know the steps of a plan, nor operating systems; `machines` does.
 
 use std::collections::BTreeSet;
 

@@ -1,6 +1,6 @@
 //! kubean's own fields: the image with what is inside, the names of the cluster's objects, where packages are found.
 //!
-//! Does not know roles; `kubean_checks` holds these fields against them.
+//! Does not know roles; `checks` holds these fields against them.
 
 mod checks;
 mod machines;

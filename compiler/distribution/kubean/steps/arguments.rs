@@ -18,7 +18,7 @@ pub struct Arguments {
 impl Arguments {
     pub fn read(text: &str) -> Self {
         let mut arguments = Self::default();
-        let mut words = words(text).into_iter();
+        let mut words = shlex::Shlex::new(text);
         while let Some(word) = words.next() {
             let (option, value) = match word.split_once('=') {
                 Some((option, value)) if option.starts_with("--") => (option.to_owned(), Some(value.to_owned())),
@@ -51,26 +51,6 @@ impl Arguments {
 
 fn patterns(text: &str) -> Vec<String> {
     text.split([',', ':']).filter(|part| !part.is_empty()).map(str::to_owned).collect()
-}
-
-/// Words as the shell splits them, without their quotes.
-fn words(text: &str) -> Vec<String> {
-    let (mut words, mut word, mut quote) = (Vec::new(), None::<String>, None);
-    let mut characters = text.chars();
-    while let Some(character) = characters.next() {
-        match (character, quote) {
-            ('\\', None | Some('"')) => word.get_or_insert_default().extend(characters.next()),
-            (character, Some(open)) if character == open => quote = None,
-            ('"' | '\'', None) => {
-                quote = Some(character);
-                word.get_or_insert_default();
-            }
-            (' ' | '\t' | '\n', None) => words.extend(word.take()),
-            (other, _) => word.get_or_insert_default().push(other),
-        }
-    }
-    words.extend(word);
-    words
 }
 
 /// The machines that a pattern stands for; `None` for one that the inventory does not know.
@@ -113,11 +93,5 @@ mod tests {
         assert_eq!(Arguments::read("-e node=a -e node=b").variable("node"), Some("b"));
         assert_eq!(Arguments::read("--limit 'all:!m-1'").limit, Some(vec!["all".to_owned(), "!m-1".to_owned()]));
         assert_eq!(Arguments::read(""), Arguments::default());
-    }
-
-    #[test]
-    fn quotes_and_escapes_keep_a_word_together() {
-        assert_eq!(words(r#"a "b c" 'd "e' f\ g"#), ["a", "b c", "d \"e", "f g"]);
-        assert_eq!(words(r#"  "" "#), [""]);
     }
 }

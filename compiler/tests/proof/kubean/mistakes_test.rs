@@ -8,9 +8,9 @@ use std::collections::BTreeSet;
 use crate::calls::is_call_of;
 use crate::compiled::document;
 use replank::diag::Code;
+use replank::format::StepDocument;
 use replank::pipeline::{Compiled, Refusal, compile};
 use replank::render::Language;
-use replank::render::document::StepDocument;
 use replank::source::SourceFile;
 use serde_json::Value;
 

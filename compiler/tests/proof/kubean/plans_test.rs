@@ -4,8 +4,8 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::path::Path;
 use std::sync::OnceLock;
 
+use replank::format::{PlanDocument, StepDocument};
 use replank::pipeline::Compiled;
-use replank::render::document::{PlanDocument, StepDocument};
 use serde_json::Value;
 
 use super::super::requirements::{ANSIBLE, require_programs};

@@ -152,7 +152,7 @@ mod tests {
     fn exactly(code: Code, findings: &Findings, text: &str) {
         let shown = shown(findings, text);
         assert_eq!(findings.iter().map(|finding| finding.code).collect::<Vec<_>>(), [code], "{shown}");
-        insta::with_settings!({ snapshot_path => "../../../../snapshots/diagnostics", prepend_module_to_snapshot => false, omit_expression => true }, {
+        insta::with_settings!({ snapshot_path => "../../../../../snapshots/diagnostics", prepend_module_to_snapshot => false, omit_expression => true }, {
             insta::assert_snapshot!(format!("{}-{}", code.name(), code.slug()), shown);
         });
     }

@@ -1,12 +1,15 @@
 //! `plan.json`, format 1: the whole plan as data. Every other view is derived from it.
 //!
-//! The shape is a contract (DESIGN 1.3): a minor version may add fields, consumers ignore what they do not know. Figures are
+//! The shape is a contract: a minor version may add fields, consumers ignore what they do not know. Figures are
 //! counts unless the field's name carries a unit.
 
+mod architecture;
 mod changes;
 mod cluster;
 mod impact;
-mod join;
+mod k3s;
+mod kubeadm;
+mod kubean;
 mod ledger;
 mod ocboot;
 mod requirements;
@@ -18,14 +21,16 @@ use indexmap::IndexMap;
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
+pub use architecture::{ArchitectureDocument, DatastoreKind, EndpointKind, InstallerKind};
 pub use changes::{ChangeKind, Changes, Component, Effect, EndpointChange, MachineChange, MachineGroup, Role};
 pub use cluster::{
-    CalicoDocument, ClusterDocument, DatastoreDocument, DistributionDocument, EtcdApiDocument, EtcdDeploymentDocument, EtcdDocument,
-    K3sDocument, KubeVipDocument, KubeadmDocument, KubeanDocument, LoadBalancerDocument, RuntimeDocument, SecretDocument,
-    StaticPodDocument, TakesPodsDocument, TlsDocument, VirtualIpDocument, WorkersOnlyDocument,
+    ClusterDocument, DistributionDocument, EtcdApiDocument, EtcdDocument, LoadBalancerDocument, SecretDocument, StaticPodDocument,
+    TlsDocument, VirtualIpDocument,
 };
 pub use impact::{ChangeWindowDocument, Disruption, Impact, Pause, ScheduleDocument};
-pub use join::JoinDocument;
+pub use k3s::{DatastoreDocument, K3sDocument, RuntimeDocument};
+pub use kubeadm::{CalicoDocument, JoinDocument, KubeVipDocument, KubeadmDocument, TakesPodsDocument, WorkersOnlyDocument};
+pub use kubean::{EtcdDeploymentDocument, KubeanDocument};
 pub use ledger::{CandidateDocument, EtcdFrame, ExposureDocument, FrameDocument, VirtualIpFrameDocument};
 pub use ocboot::OcbootDocument;
 pub use requirements::{AcceptedFinding, Program, Requirements};
@@ -41,8 +46,8 @@ pub use systemd::{ComponentDocument, DnsDocument, FlannelDocument, SettingDocume
 /// volumes are `healed`; 1.9 `schedule`, `phases`, `nodes`, kubeadm's `workersOnly`, and the `impact` of each step; 1.10 stacked etcd,
 /// and who answers at the endpoint; 1.11 the `manifest` of keepalived and of the load balancer; 1.12 `changes`, `specVersion`,
 /// the `settings` of the plan and of a step, and the `call` of a command; 1.13 `requirements`, `acceptedFindings`, the `checks` of a
-/// step, and `inAdvance` of a command; 1.14 `acceptedEntries`.
-pub const FORMAT_VERSION: &str = "1.14";
+/// step, and `inAdvance` of a command; 1.14 `acceptedEntries`; 1.15 the cluster's `architecture`.
+pub const FORMAT_VERSION: &str = "1.15";
 
 /// A compiled migration plan.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
