@@ -109,6 +109,9 @@ impl<'source> Builder<'source> {
 
     pub(super) fn close(&mut self, end: Span) -> Result<(), Stop> {
         let Some(level) = self.levels.pop() else { return Ok(()) };
+        // The span of a closing bracket includes the rest of its line, with a comment (saphyr-parser 0.3, `fetch_flow_collection_end`).
+        let is_bracket = self.source.text().get(end.start..end.end).is_some_and(|text| text.starts_with([']', '}']));
+        let end = if is_bracket { Span::new(end.start, end.start + 1) } else { end };
         let spans = [self.place_of_block(level.start, end), self.extent(&level, end)];
         let node = match level.values {
             Values::List(items) => Node::list(spans, items),

@@ -65,6 +65,18 @@ fn lists_of_lines_keep_their_comments_and_quotes() {
     assert!(new.contains(expected), "{new}");
 }
 
+/// Every line of a draft of `replank import` has such a comment.
+#[test]
+fn a_comment_behind_each_bracket_stays() {
+    let commented = |text: &str| text.replace("]\n", "]  # origin\n").replace("}\n", "}  # origin\n");
+    let text = commented(&text());
+    for step in ["30-grow-etcd/phy-1", "60-add-workers/phy-4", "70-remove-nodes/vm-1"] {
+        let (new, usual) = (continued(&text, step).unwrap(), continued(&self::text(), step).unwrap());
+        assert_eq!(new.replace("  # origin", ""), usual, "{step}");
+        assert_eq!(new.matches("  # origin").count(), text.matches("  # origin").count(), "{step}");
+    }
+}
+
 #[test]
 fn line_ends_and_a_byte_order_mark_stay() {
     let windows = format!("\u{feff}{}", text().replace('\n', "\r\n"));
