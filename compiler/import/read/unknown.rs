@@ -44,7 +44,7 @@ pub fn text(text: &str) -> String {
         "HTML or XML"
     } else if first.starts_with("NAME") {
         "a table of other objects than nodes"
-    } else if first.starts_with('[') {
+    } else if first.starts_with('[') && !first.contains("](") {
         "an INI or TOML file"
     } else if statements(text).all(|line| line.contains('=')) {
         "variables of another program than etcd or k3s"
