@@ -25,7 +25,9 @@ fn descendants(of: u32) -> Vec<u32> {
 }
 
 fn start(plan: &Plan, report: &Path) -> Child {
-    let mut command = Command::new(env!("CARGO_BIN_EXE_replank"));
+    // SIGINT is ignored in everything that a script starts in the background.
+    let mut command = Command::new("env");
+    command.args(["--default-signal=INT", env!("CARGO_BIN_EXE_replank")]);
     command.arg("rehearse").arg(plan.directory()).arg("--report").arg(report).args(["--extent", "quick"]);
     command.stdin(Stdio::null()).stdout(Stdio::null()).stderr(Stdio::piped()).spawn().unwrap()
 }
