@@ -11,6 +11,7 @@ use crate::format::{DistributionDocument, PlanDocument};
 use super::finding::{Result, Stop};
 use super::stage::Stage;
 use super::world::WORKSTATION;
+use crate::render::library::{KUBE_CONTEXT, KUBECONFIG};
 
 /// Names another one than the first on `PATH`.
 const VARIABLE: &str = "REPLANK_KUBECTL";
@@ -68,6 +69,10 @@ pub fn bring(stage: &Stage<'_>) -> Result<()> {
     };
     if !brought.succeeded() {
         return Err(Stop::Machine(format!("kubectl cannot be brought to the workstation: {}", brought.stderr)));
+    }
+    // Every command of such a plan needs the kubeconfig, which does not exist yet. The first step checks kubectl.
+    if [KUBECONFIG, KUBE_CONTEXT].iter().any(|name| stage.plan.setting(name).is_some()) {
+        return Ok(());
     }
     let mut checks = stage.plan.steps.iter().flat_map(|step| &step.preconditions);
     let Some(check) = checks.find(|command| command.on == WORKSTATION && command.shell.contains("kubectl version --client")) else {

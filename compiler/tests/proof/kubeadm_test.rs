@@ -1,9 +1,8 @@
 //! Masters that move behind a load balancer and a virtual IP: the example passes, and nobody who is connected through the address hangs.
 
-use replank::rehearse::Report;
-
 use super::rehearsing::{Plan, QUICK, plays_as_promised, whole};
 use crate::kubeadm::clusters::{Front, cluster};
+use replank::rehearse::Report;
 
 const EXAMPLE: &str = "kubeadm-relocate-masters";
 const HAND_OVER: &str = "50-move-virtual-ip/hand-over";
@@ -31,9 +30,13 @@ fn as_root_three_masters_move_and_clients_at_the_virtual_ip_hardly_notice() {
     hardly_notices(&report);
 }
 
+/// With a login and a kubeconfig that are not the defaults.
 #[test]
 fn as_root_a_worker_is_replaced_behind_a_load_balancer_of_others() {
-    plays_as_promised("kubeadm-workers", &QUICK);
+    let access = "\nspec:\n  ssh: {user: ops, port: 2222}\n  kubeconfig: {file: /root/shop.yaml, context: shop-admin}\n";
+    let plan = Plan::of_text(&include_str!("../../../examples/kubeadm-workers/migration.yaml").replace("\nspec:\n", access));
+    assert_eq!(plan.document.setting("PLAN_KUBE_CONTEXT"), Some("shop-admin"));
+    whole(&plan, &QUICK);
 }
 
 fn hardly_notices(report: &Report) {
