@@ -74,14 +74,14 @@ impl Footprint for KubeadmFootprint<'_> {
                 &[Role::Node, Role::ControlPlane, Role::VirtualIp, Role::LoadBalancer],
                 self.removed(machine),
             ),
-            // One address or one file is written anew, after it was kept.
+            // One address or one file is replaced after a backup.
             NodeAction::RepointControlPlane { .. } | NodeAction::RepointWorker { .. } => Vec::new(),
             NodeAction::RewriteServerConfig { .. } => return None,
         })
     }
 
     fn config(&self, _action: &ConfigAction) -> Option<Vec<Removal>> {
-        // One address or one file is written anew, after it was kept.
+        // One address or one file is replaced after a backup.
         Some(Vec::new())
     }
 }

@@ -66,7 +66,7 @@ impl Footprint for KubeanFootprint<'_> {
         Some(match action {
             HostAction::Reinstall { machine, .. } => removal(machine, Part::Run, "reinstalling it", &[], vec![Item::path("/")]),
             HostAction::CleanUp { machine } => removal(machine, Part::Run, "cleaning up", &[], reset()),
-            // Playbooks that write configuration anew, and ConfigMaps that were kept.
+            // Playbooks only replace configuration files, and ConfigMaps have a backup.
             HostAction::PrepareMachine { .. } => Vec::new(),
             HostAction::PrepareWorkstation
             | HostAction::BackUpEtcd { .. }
@@ -104,7 +104,7 @@ impl Footprint for KubeanFootprint<'_> {
     }
 
     fn inventory(&self, _action: &InventoryAction) -> Option<Vec<Removal>> {
-        // Playbooks that write configuration anew, and ConfigMaps that were kept.
+        // Playbooks only replace configuration files, and ConfigMaps have a backup.
         Some(Vec::new())
     }
 }

@@ -49,7 +49,7 @@ impl Footprint for SystemdFootprint<'_> {
 
     fn node(&self, action: &NodeAction) -> Option<Vec<Removal>> {
         Some(match action {
-            // Units are started, or written anew after they were compared and kept.
+            // Units are only started, or replaced after a backup.
             NodeAction::RepointControlPlane { .. } => Vec::new(),
             NodeAction::AddControlPlane { .. }
             | NodeAction::DemoteControlPlane { .. }
@@ -74,7 +74,7 @@ impl Footprint for SystemdFootprint<'_> {
                 self.removal(from, Part::Run, "putting its units aside", &[Role::ControlPlane]),
                 self.removal(to, Part::Rollback, "stopping the new control plane", &[Role::ControlPlane]),
             ],
-            // Units are started, or written anew after they were compared and kept.
+            // Units are only started, or replaced after a backup.
             CutoverAction::RepointNodes { .. } | CutoverAction::StartControllers { .. } | CutoverAction::RollDns { .. } => Vec::new(),
         })
     }
