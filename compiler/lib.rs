@@ -7,6 +7,7 @@ pub mod continuation;
 pub mod diag;
 pub mod diff;
 pub mod distribution;
+mod external;
 pub mod format;
 pub mod import;
 pub mod ir;

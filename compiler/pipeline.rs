@@ -64,6 +64,10 @@ pub fn judge_and_summarize(source: &SourceFile) -> Result<(Judged, Changes), Ref
 fn judge_with_backend(source: &SourceFile) -> Result<(Judged, Box<dyn Backend>), Refusal> {
     let document = spec::read(source).map_err(Refusal::Spec)?;
     let (migration, backend, mut warnings) = distribution::resolve(&document).map_err(Refusal::Spec)?;
+    warnings.extend(backend.compare_files(&migration));
+    if warnings.has_errors() {
+        return Err(Refusal::Spec(warnings));
+    }
     let plan = plan::plan(&migration).map_err(Refusal::Spec)?;
     warnings.extend(plan::unused_estimates(&migration, &plan));
     let (ledger, found) = verify::judge(&migration, &plan);

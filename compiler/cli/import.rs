@@ -23,7 +23,8 @@ const DEEPEST: usize = 16;
 const MOST_SHOWN: usize = 20;
 
 pub fn run(arguments: &ImportArguments, output: &Output) -> Exit {
-    let mut reader = Reader::default();
+    let spec_directory = arguments.output.as_deref().and_then(Path::parent).map(Path::to_path_buf).unwrap_or_default();
+    let mut reader = Reader { spec_directory, ..Reader::default() };
     let outcome = arguments.paths.iter().try_for_each(|path| reader.read_argument(path));
     show(&reader.skipped.iter().map(|message| format!("skipped: {message}")).collect::<Vec<_>>(), output);
     if let Err((exit, message)) = outcome {
@@ -72,6 +73,7 @@ type Failure = (Exit, String);
 
 #[derive(Default)]
 struct Reader {
+    spec_directory: PathBuf,
     evidence: Evidence,
     skipped: Vec<String>,
     known: usize,
@@ -141,8 +143,22 @@ impl Reader {
                 format!("{name}: expected at most {} GiB in all files, found more; name those of one cluster", MOST_BYTES >> 30),
             ));
         }
-        Ok(import::read(&mut self.evidence, name.trim_start_matches("./"), bytes).inspect(|()| self.known += 1))
+        let name = name.trim_start_matches("./");
+        self.evidence
+            .paths_from_spec
+            .extend(relative(path, &self.spec_directory).filter(|_| !is_standard_input).map(|path| (name.to_owned(), path)));
+        Ok(import::read(&mut self.evidence, name, bytes).inspect(|()| self.known += 1))
     }
+}
+
+/// The path of a file from a directory. A file that is a link keeps its name: Ansible looks for `group_vars` beside the link.
+fn relative(file: &Path, directory: &Path) -> Option<String> {
+    let real = |directory: &Path| Path::new(".").join(directory).canonicalize().ok();
+    let (from, to) = (real(directory)?, real(file.parent()?)?.join(file.file_name()?));
+    let common = from.components().zip(to.components()).take_while(|(one, other)| one == other).count();
+    let upwards = from.components().skip(common).map(|_| Some(".."));
+    let parts: Option<Vec<&str>> = upwards.chain(to.components().skip(common).map(|part| part.as_os_str().to_str())).collect();
+    Some(parts?.join("/"))
 }
 
 fn cannot_read(path: &Path, error: &io::Error) -> Failure {

@@ -8,7 +8,7 @@ use std::fs::File;
 use std::io::{self, Read};
 use std::path::Path;
 
-use crate::source::{self, NotText, STANDARD_INPUT, SourceFile};
+use crate::source::{self, Neighbors, NotText, STANDARD_INPUT, SourceFile};
 
 use super::{Exit, Output};
 
@@ -24,9 +24,26 @@ pub fn read(path: &Path, output: &Output) -> Result<SourceFile, Exit> {
         output.error(&format!("cannot read `{name}`: {error}"));
         Exit::Machine
     })?;
-    source::decode(bytes).map(|text| SourceFile::new(&name, text)).map_err(|NotText { encoding, line, byte }| {
-        output.error(&format!("`{name}` is not {encoding} text: line {line}, byte {byte} of the file; save it as UTF-8"));
-        Exit::Spec
+    source::decode(bytes).map(|text| SourceFile::new(&name, text).with_neighbors(neighbors(path))).map_err(
+        |NotText { encoding, line, byte }| {
+            output.error(&format!("`{name}` is not {encoding} text: line {line}, byte {byte} of the file; save it as UTF-8"));
+            Exit::Spec
+        },
+    )
+}
+
+/// The files beside a spec. For standard input, those of the current directory.
+pub fn neighbors(spec: &Path) -> Neighbors {
+    let directory = spec.parent().map(Path::to_path_buf).unwrap_or_default();
+    Neighbors::new(move |name| {
+        let path = directory.join(name);
+        let read = || {
+            if !path.metadata()?.is_file() {
+                return Err(io::Error::other("it is not a regular file"));
+            }
+            limited(File::open(&path)?, LIMIT, "a file that a spec names")
+        };
+        read().map_err(|error| format!("cannot read `{}`: {error}", path.display()))
     })
 }
 

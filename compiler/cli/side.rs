@@ -7,15 +7,14 @@ use std::panic::resume_unwind;
 use std::path::Path;
 use std::thread;
 
+use super::{Exit, Output, compile, input, progress, report};
 use crate::diff::{Files, Side};
 use crate::pipeline::{self, Compiled, Refusal};
 use crate::render::digest::{self, Sums};
 use crate::render::{self, Language};
 use crate::repository::{Found, Reference};
-use crate::source::SourceFile;
+use crate::source::{Neighbors, SourceFile};
 use crate::write::{self, Listed, WriteError};
-
-use super::{Exit, Output, compile, input, progress, report};
 
 /// Fetches both sides. What is wrong has been said when this fails, of the older one first.
 ///
@@ -96,13 +95,24 @@ fn from_git(argument: &str, output: &Output) -> Result<Side, Exit> {
             side.map_err(|problem| problem.said(argument, output))
         }
         Found::File(bytes) => match String::from_utf8(bytes) {
-            Ok(text) => from_spec(&SourceFile::new(argument, text), output),
+            Ok(text) => from_spec(&SourceFile::new(argument, text).with_neighbors(neighbors(argument)), output),
             Err(_) => {
                 output.error(&format!("`{argument}` is not UTF-8 text"));
                 Err(Exit::Spec)
             }
         },
     }
+}
+
+/// The files beside a spec. For a spec of a git revision, those of the same revision.
+fn neighbors(argument: &str) -> Neighbors {
+    let Some(spec) = Reference::parse(argument).ok().filter(|_| Reference::is_meant(argument)) else {
+        return input::neighbors(Path::new(argument));
+    };
+    Neighbors::new(move |name| match spec.beside(name).read().map_err(|problem| problem.to_string())? {
+        Found::File(bytes) => Ok(bytes),
+        Found::Folder(_) => Err(format!("`{name}` is a directory")),
+    })
 }
 
 fn sums(files: &BTreeMap<String, Vec<u8>>) -> Option<Sums> {
@@ -131,6 +141,6 @@ pub fn of(file: &SourceFile, Compiled { tree, .. }: Compiled) -> Result<Side, Re
 
 /// The plan of a spec that is like another one but for an edit; none where there is no such plan.
 pub fn quietly(name: &str, text: &str) -> Option<Side> {
-    let file = SourceFile::new(name, text);
+    let file = SourceFile::new(name, text).with_neighbors(neighbors(name));
     pipeline::compile(&file, LANGUAGES).and_then(|compiled| of(&file, compiled)).ok()
 }

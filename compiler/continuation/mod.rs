@@ -155,7 +155,7 @@ impl<'a> Interrupted<'a> {
     /// The text with these changes, and what it means.
     fn described(&self, changes: &[Change]) -> Result<(SourceFile, model::Migration), Impossible> {
         let text = spec::edited(&self.document, self.file, changes).map_err(Impossible::NotEditable)?;
-        let spec = SourceFile::new(self.file.name(), text);
+        let spec = self.file.with_text(text);
         let resolved = spec::read(&spec).and_then(|document| distribution::resolve(&document));
         match resolved {
             Ok((migration, ..)) => Ok((spec, migration)),

@@ -61,7 +61,7 @@ fn restored(file: &SourceFile, document: &Document, plan: &PlanDocument) -> Resu
     }
     changes.extend(states(document, plan));
     let text = spec::edited(document, file, &changes).map_err(|_| Stranger(different(plan, "its target cannot be compared")))?;
-    spec::read(&SourceFile::new(file.name(), text)).map_err(|_| Stranger(different(plan, "with the target of the plan it is not valid")))
+    spec::read(&file.with_text(text)).map_err(|_| Stranger(different(plan, "with the target of the plan it is not valid")))
 }
 
 /// What makes exactly those machines failed that had failed when the plan was made.

@@ -1,10 +1,13 @@
 //! The distributions: one folder each, behind `Backend`.
 //!
-//! `resolve` is the only place that names all of them. No folder imports another one, and no earlier module imports this one.
+//! `resolve` is the only place that names all of them. No distribution imports another one, and no earlier module imports this one.
+//! `playbooks` is not a distribution: it has what those with kubespray share.
 
 pub mod k3s;
 pub mod kubeadm;
 pub mod kubean;
+pub mod kubespray;
+pub mod playbooks;
 pub mod systemd;
 
 use crate::diag::{Code, Diagnostic, Findings};
@@ -20,6 +23,11 @@ use crate::verify::Reached;
 pub trait Backend: Lowering + Send {
     /// Its settings in `plan.json`.
     fn document(&self) -> DistributionDocument;
+
+    /// Compares the files that its section names with the source. `resolve` does not: a plan that has run in part has changed them.
+    fn compare_files(&self, _migration: &Migration) -> Findings {
+        Findings::default()
+    }
 
     /// The edits of its section that describe the cluster after a part of the plan.
     fn continued(&self, _document: &Document, _original: &Migration, _reached: &Reached<'_>) -> Vec<Change> {
@@ -39,8 +47,9 @@ pub fn resolve(document: &Document) -> Result<Resolution, Findings> {
         Distribution { k3s: Some(section), .. } => resolve_with::<k3s::model::K3s>(document, section),
         Distribution { kubeadm: Some(section), .. } => resolve_with::<kubeadm::model::Kubeadm>(document, section),
         Distribution { kubean: Some(section), .. } => resolve_with::<kubean::model::Kubean>(document, section),
+        Distribution { kubespray: Some(section), .. } => resolve_with::<kubespray::model::Kubespray>(document, section),
         Distribution { systemd: Some(section), .. } => resolve_with::<systemd::model::Systemd>(document, section),
-        Distribution { k3s: None, kubeadm: None, kubean: None, systemd: None } => {
+        Distribution { k3s: None, kubeadm: None, kubean: None, kubespray: None, systemd: None } => {
             let place = document.place("/spec/cluster/distribution");
             Err(Diagnostic::at(Code::S205, &place, "expected the settings of a distribution, found none").into())
         }

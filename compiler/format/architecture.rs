@@ -75,6 +75,7 @@ impl ClusterDocument {
             },
             DistributionDocument::Kubeadm(kubeadm) => self.of_kubeadm(kubeadm),
             DistributionDocument::Kubean(kubean) => of_kubean(kubean),
+            DistributionDocument::Kubespray(kubespray) => of_playbooks(kubespray.etcd_deployment, kubespray.load_balancer.is_some(), false),
             DistributionDocument::Systemd(systemd) => ArchitectureDocument {
                 api_port: systemd.api_server_port,
                 datastore: DatastoreKind::ExternalEtcd,
@@ -103,14 +104,19 @@ impl ClusterDocument {
 }
 
 fn of_kubean(kubean: &KubeanDocument) -> ArchitectureDocument {
+    let has_kube_vip = kubean.variables.get("kube_vip_enabled").is_some_and(|is_on| is_on == true);
+    of_playbooks(kubean.etcd_deployment, kubean.load_balancer.is_some(), has_kube_vip)
+}
+
+fn of_playbooks(deployment: EtcdDeploymentDocument, has_balancer: bool, has_kube_vip: bool) -> ArchitectureDocument {
     ArchitectureDocument {
         // A spec with another `kube_apiserver_port` is refused.
         api_port: 6443,
-        datastore: etcd(kubean.etcd_deployment == EtcdDeploymentDocument::Kubeadm),
-        endpoint: match kubean.load_balancer {
-            None => EndpointKind::LocalProxy,
-            Some(_) if kubean.variables.get("kube_vip_enabled").is_some_and(|is_on| is_on == true) => EndpointKind::KubeVip,
-            Some(_) => EndpointKind::Unmanaged,
+        datastore: etcd(deployment == EtcdDeploymentDocument::Kubeadm),
+        endpoint: match (has_balancer, has_kube_vip) {
+            (false, _) => EndpointKind::LocalProxy,
+            (true, true) => EndpointKind::KubeVip,
+            (true, false) => EndpointKind::Unmanaged,
         },
         installer: InstallerKind::Inventory,
     }

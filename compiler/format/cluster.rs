@@ -7,7 +7,7 @@ use indexmap::IndexMap;
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use super::{ArchitectureDocument, K3sDocument, KubeadmDocument, KubeanDocument, SystemdDocument};
+use super::{ArchitectureDocument, K3sDocument, KubeadmDocument, KubeanDocument, KubesprayDocument, SystemdDocument};
 
 /// What both ends share.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
@@ -34,6 +34,7 @@ pub struct ClusterDocument {
 pub enum DistributionDocument {
     K3s(K3sDocument),
     Kubean(KubeanDocument),
+    Kubespray(KubesprayDocument),
     Kubeadm(KubeadmDocument),
     Systemd(Box<SystemdDocument>),
 }
@@ -44,6 +45,7 @@ impl DistributionDocument {
         let place = match self {
             Self::K3s(k3s) => &k3s.load_balancer,
             Self::Kubean(kubean) => &kubean.load_balancer,
+            Self::Kubespray(kubespray) => &kubespray.load_balancer,
             Self::Kubeadm(kubeadm) => kubeadm.workers_only.as_ref().map_or(&kubeadm.load_balancer, |only| &only.endpoint),
             Self::Systemd(_) => &None,
         };
@@ -55,10 +57,17 @@ impl DistributionDocument {
         host_and_port(self.kubeadm()?.former_endpoint.as_ref()?)
     }
 
+    pub fn k3s(&self) -> Option<&K3sDocument> {
+        match self {
+            Self::K3s(k3s) => Some(k3s),
+            Self::Kubeadm(_) | Self::Kubean(_) | Self::Kubespray(_) | Self::Systemd(_) => None,
+        }
+    }
+
     pub fn kubeadm(&self) -> Option<&KubeadmDocument> {
         match self {
             Self::Kubeadm(kubeadm) => Some(kubeadm),
-            Self::K3s(_) | Self::Kubean(_) | Self::Systemd(_) => None,
+            Self::K3s(_) | Self::Kubean(_) | Self::Kubespray(_) | Self::Systemd(_) => None,
         }
     }
 }

@@ -10,6 +10,7 @@ mod impact;
 mod k3s;
 mod kubeadm;
 mod kubean;
+mod kubespray;
 mod ledger;
 mod ocboot;
 mod requirements;
@@ -31,6 +32,7 @@ pub use impact::{ChangeWindowDocument, Disruption, Impact, Pause, ScheduleDocume
 pub use k3s::{DatastoreDocument, K3sDocument, RuntimeDocument};
 pub use kubeadm::{CalicoDocument, JoinDocument, KubeVipDocument, KubeadmDocument, TakesPodsDocument, WorkersOnlyDocument};
 pub use kubean::{EtcdDeploymentDocument, KubeanDocument};
+pub use kubespray::KubesprayDocument;
 pub use ledger::{CandidateDocument, EtcdFrame, ExposureDocument, FrameDocument, VirtualIpFrameDocument};
 pub use ocboot::OcbootDocument;
 pub use requirements::{AcceptedFinding, Program, Requirements};
@@ -46,8 +48,8 @@ pub use systemd::{ComponentDocument, DnsDocument, FlannelDocument, SettingDocume
 /// volumes are `healed`; 1.9 `schedule`, `phases`, `nodes`, kubeadm's `workersOnly`, and the `impact` of each step; 1.10 stacked etcd,
 /// and who answers at the endpoint; 1.11 the `manifest` of keepalived and of the load balancer; 1.12 `changes`, `specVersion`,
 /// the `settings` of the plan and of a step, and the `call` of a command; 1.13 `requirements`, `acceptedFindings`, the `checks` of a
-/// step, and `inAdvance` of a command; 1.14 `acceptedEntries`; 1.15 the cluster's `architecture`.
-pub const FORMAT_VERSION: &str = "1.15";
+/// step, and `inAdvance` of a command; 1.14 `acceptedEntries`; 1.15 the cluster's `architecture`; 1.16 the distribution `kubespray`.
+pub const FORMAT_VERSION: &str = "1.16";
 
 /// A compiled migration plan.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]

@@ -1,11 +1,13 @@
 //! What the files contain about a cluster, before any two of them are compared.
 
-use super::inventory::{Inventory, VariableFile};
-use super::origin::{Found, Origin};
-use super::tree::Tree;
+use crate::external::inventory::{Inventory, VariableFile};
+use crate::external::origin::{Found, Origin};
+use crate::external::tree::Tree;
 
 #[derive(Default)]
 pub struct Evidence {
+    /// For each file that was read, its path from the directory of the spec. The caller fills it.
+    pub paths_from_spec: std::collections::BTreeMap<String, String>,
     pub(super) node_lists: Vec<Found<Vec<Node>>>,
     pub(super) member_lists: Vec<Found<Vec<Member>>>,
     /// Each `ClusterConfiguration` of kubeadm.

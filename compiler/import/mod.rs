@@ -5,15 +5,9 @@
 
 mod draft;
 mod evidence;
-mod inventory;
-mod json;
-mod origin;
+mod flags;
 mod read;
 mod secrets;
-mod text;
-mod tree;
-mod words;
-mod yaml;
 
 pub use draft::{Draft, DraftError, Edit, NewMachine, Role, draft};
 pub use evidence::Evidence;

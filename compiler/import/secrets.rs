@@ -1,10 +1,8 @@
 //! Decides which values must not reach a draft or a message.
 
-use super::tree::boolean;
+use crate::external::tree::HIDDEN;
+use crate::external::tree::boolean;
 use crate::spec::secret_form;
-
-/// Replaces a secret in the files of `collect.sh`, and a value that Ansible Vault has encrypted.
-pub const HIDDEN: &str = "<secret>";
 
 /// `collect_hide_secrets` in `templates/lib/collect.sh` has the same endings.
 const ENDINGS: &[&str] = &[

@@ -55,6 +55,8 @@ pub enum ArtifactKind {
     MachineList,
     NodeList,
     SettingList,
+    InventoryDiff,
+    Playbook,
 }
 
 impl ArtifactKind {
@@ -78,6 +80,8 @@ impl ArtifactKind {
             ArtifactKind::MachineList => "machine-list",
             ArtifactKind::NodeList => "node-list",
             ArtifactKind::SettingList => "setting-list",
+            ArtifactKind::InventoryDiff => "inventory-diff",
+            ArtifactKind::Playbook => "playbook",
         }
     }
 }

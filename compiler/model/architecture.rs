@@ -4,7 +4,8 @@
 
 use std::collections::BTreeSet;
 
-use super::{Endpoint, EndpointChange, Host, Machine, MachineName, OperatingSystem, Port};
+use super::{Endpoint, EndpointChange, Host, Machine, MachineName, OperatingSystem, Port, Release};
+use crate::source::Located;
 
 #[derive(Debug, Clone)]
 pub struct Architecture {
@@ -86,12 +87,20 @@ pub enum Installer {
         etcd_restarts: EtcdRestarts,
         /// The systems whose packages are uploaded to an offline repository first.
         imported_packages: Vec<OperatingSystem>,
+        unknown_release: Option<UnknownRelease>,
     },
     /// The plan writes systemd units. There is one API server at a time, and its machine is not a node.
     Units {
         /// How many nodes one step reconfigures: at least one.
         batch_size: usize,
     },
+}
+
+/// A release of the installer that is later than all whose behavior is known.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct UnknownRelease {
+    pub found: Located<Release>,
+    pub last_known: Release,
 }
 
 /// The keepalived priorities that an installer configures.
@@ -254,6 +263,11 @@ impl Architecture {
 
     pub fn imports_packages_of(&self, os: &OperatingSystem) -> bool {
         matches!(&self.installer, Installer::Inventory { imported_packages, .. } if imported_packages.contains(os))
+    }
+
+    pub fn unknown_release(&self) -> Option<&UnknownRelease> {
+        let Installer::Inventory { unknown_release, .. } = &self.installer else { return None };
+        unknown_release.as_ref()
     }
 
     pub fn etcd_restarts_at_once(&self, members: usize) -> usize {

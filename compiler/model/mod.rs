@@ -28,7 +28,7 @@ pub use access::Access;
 pub use address::{Cidr, Host, Port};
 pub use architecture::{
     ApiAccess, Architecture, Datastore, EndpointProvider, EtcdClients, EtcdRestarts, GivenPriorities, Installer, Membership,
-    PodsOnControlPlanes, WorkerAccess,
+    PodsOnControlPlanes, UnknownRelease, WorkerAccess,
 };
 pub use balancer::{Balancer, BalancerConfiguration, BalancerProgram};
 pub use cluster::{Cluster, EtcdApi, EtcdSettings, EtcdTls, TlsFiles, VirtualIp};

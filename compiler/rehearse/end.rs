@@ -2,13 +2,12 @@
 
 use std::time::{Duration, Instant};
 
-use crate::format::{DatastoreDocument, DistributionDocument, EtcdDeploymentDocument, FrameDocument, TopologyDocument};
-
 use super::compare;
 use super::cut::bring_the_address_home;
 use super::finding::{Kind, Result, Stop};
 use super::stage::Stage;
 use super::world::WORKSTATION;
+use crate::format::{DatastoreKind, DistributionDocument, FrameDocument, TopologyDocument};
 
 const A_WHILE: Duration = Duration::from_secs(30);
 
@@ -141,17 +140,12 @@ fn restarts(stage: &Stage<'_>, row: &FrameDocument, known: &[String]) -> Result<
 
 /// From its unit, or with the server that it is a part of; a static pod ends, and its kubelet, which is enabled, starts it again.
 fn restart(stage: &Stage<'_>) -> &'static str {
-    match &stage.cluster().distribution {
-        DistributionDocument::Kubeadm(kubeadm) if kubeadm.is_stacked || stage.cluster().etcd.static_pod.is_some() => POD,
-        DistributionDocument::K3s(k3s) => match k3s.datastore {
-            DatastoreDocument::External => UNIT,
-            DatastoreDocument::Embedded => "systemctl daemon-reload && systemctl is-enabled k3s && systemctl restart k3s",
-        },
-        DistributionDocument::Kubeadm(_) | DistributionDocument::Systemd(_) => UNIT,
-        DistributionDocument::Kubean(kubean) => match kubean.etcd_deployment {
-            EtcdDeploymentDocument::Host => UNIT,
-            EtcdDeploymentDocument::Kubeadm => POD,
-        },
+    let cluster = stage.cluster();
+    match (cluster.architecture().datastore == DatastoreKind::StackedEtcd, cluster.distribution.k3s()) {
+        (true, Some(_)) => "systemctl daemon-reload && systemctl is-enabled k3s && systemctl restart k3s",
+        (true, None) => POD,
+        (false, _) if cluster.etcd.static_pod.is_some() => POD,
+        (false, _) => UNIT,
     }
 }
 

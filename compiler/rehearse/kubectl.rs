@@ -28,13 +28,9 @@ const BRING_THE_STAND_IN: &str = "cp /run/rehearsal/stand-ins/binaries/kubectl.p
 
 /// Whether the plan is rehearsed with a real kubectl.
 pub fn is_real(plan: &PlanDocument) -> bool {
-    match &plan.cluster.distribution {
-        DistributionDocument::K3s(_) | DistributionDocument::Kubean(_) | DistributionDocument::Kubeadm(_) => true,
-        DistributionDocument::Systemd(systemd) => {
-            let minor = systemd.version.split('.').nth(1).and_then(|minor| minor.parse().ok());
-            minor.is_none_or(|minor: u32| minor >= FIRST_WITH_A_REAL_ONE)
-        }
-    }
+    let DistributionDocument::Systemd(systemd) = &plan.cluster.distribution else { return true };
+    let minor = systemd.version.split('.').nth(1).and_then(|minor| minor.parse().ok());
+    minor.is_none_or(|minor: u32| minor >= FIRST_WITH_A_REAL_ONE)
 }
 
 /// The file, or why there is none.

@@ -16,9 +16,10 @@ use super::running::Outcome;
 use super::world::{DESK, Host, Network, World};
 use super::{healed, runnable};
 use crate::format::{
-    ClusterDocument, DistributionDocument, EtcdApiDocument, FrameDocument, KubeadmDocument, LeftoversDocument, OcbootDocument,
-    PlanDocument, StateDocument, TlsDocument, TopologyDocument,
+    ClusterDocument, DistributionDocument, EtcdApiDocument, FrameDocument, InstallerKind, KubeadmDocument, LeftoversDocument,
+    OcbootDocument, PlanDocument, StateDocument, TlsDocument, TopologyDocument,
 };
+use std::path::PathBuf;
 
 /// The cluster's secrets during a rehearsal. Letters and digits, as keepalived and k3s want them.
 pub const TOKEN: &str = "S3cretJoinTokenOfTheCluster";
@@ -28,6 +29,8 @@ pub const DATABASE_PASSWORD: &str = "S3cretOfTheDatabase";
 pub struct Stage<'a> {
     pub world: World,
     pub plan: &'a PlanDocument,
+    /// The absolute path of the plan with which the hosts were opened.
+    pub directory: PathBuf,
     pub addresses: Vec<(String, IpAddr)>,
     /// What carries steps out.
     pub through: Through,
@@ -67,13 +70,21 @@ impl<'a> Stage<'a> {
             world.add_to_plan(&runnable::files(directory, &carried_out)?)?;
         }
         let addresses = hosts.into_iter().map(|host| (host.name, host.address)).collect();
-        Ok(Self { world, plan, addresses, through: Through::RunSh, login: None, repaired: Mutex::default() })
+        Ok(Self {
+            world,
+            plan,
+            directory: directory.canonicalize()?,
+            addresses,
+            through: Through::RunSh,
+            login: None,
+            repaired: Mutex::default(),
+        })
     }
 
     /// The same hosts with another plan for them.
     pub fn with<'b>(self, plan: &'b PlanDocument) -> Stage<'b> {
-        let Self { world, addresses, through, login, .. } = self;
-        Stage { world, plan, addresses, through, login, repaired: Mutex::default() }
+        let Self { world, directory, addresses, through, login, .. } = self;
+        Stage { world, plan, directory, addresses, through, login, repaired: Mutex::default() }
     }
 
     pub fn cluster(&self) -> &ClusterDocument {
@@ -98,10 +109,7 @@ impl<'a> Stage<'a> {
 
     /// Where ocboot installs the servers.
     pub fn ocboot(&self) -> Option<&'a OcbootDocument> {
-        match &self.plan.cluster.distribution {
-            DistributionDocument::K3s(k3s) => k3s.ocboot.as_deref(),
-            DistributionDocument::Kubean(_) | DistributionDocument::Kubeadm(_) | DistributionDocument::Systemd(_) => None,
-        }
+        self.plan.cluster.distribution.k3s()?.ocboot.as_deref()
     }
 
     pub fn kubeadm(&self) -> Option<&'a KubeadmDocument> {
@@ -208,12 +216,7 @@ impl<'a> Stage<'a> {
 
     /// The authority of the API's certificates, as a file beside the hosts; none where the API is plain HTTP.
     pub fn api_authority(&self) -> Option<String> {
-        match &self.cluster().distribution {
-            DistributionDocument::K3s(_) | DistributionDocument::Kubean(_) | DistributionDocument::Kubeadm(_) => {
-                Some(format!("{DESK}/api-ca.crt"))
-            }
-            DistributionDocument::Systemd(_) => None,
-        }
+        (self.cluster().architecture().installer != InstallerKind::Units).then(|| format!("{DESK}/api-ca.crt"))
     }
 
     /// The version of etcd's API that the cluster's clients speak.
@@ -227,26 +230,15 @@ impl<'a> Stage<'a> {
     /// The operator's kubectl. Where API servers have no address in common, or the operator's own has failed, it is told the row's: the operator
     /// follows a step later.
     pub fn kubectl(&self, row: &FrameDocument) -> Result<String> {
-        match (&self.cluster().distribution, row.api_servers.first()) {
-            (DistributionDocument::K3s(_) | DistributionDocument::Kubean(_), Some(machine))
-                if self.has_failed(&self.plan.topology.source.api) =>
-            {
-                Ok(format!("kubectl --server=https://{}", SocketAddr::new(self.address(machine)?, self.api_port())))
-            }
-            // Somebody's own load balancer may go on to lead every third connection to who has failed, for a minute each.
-            (DistributionDocument::Kubeadm(_), Some(machine))
-                if self.plan.topology.source.control_plane.iter().any(|machine| self.has_failed(machine)) =>
-            {
-                Ok(format!("kubectl --server=https://{}", SocketAddr::new(self.address(machine)?, self.api_port())))
-            }
-            (DistributionDocument::Systemd(_), Some(machine)) => {
-                Ok(format!("kubectl --server=http://{}", SocketAddr::new(self.address(machine)?, self.api_port())))
-            }
-            (DistributionDocument::Systemd(_), None)
-            | (DistributionDocument::K3s(_) | DistributionDocument::Kubean(_) | DistributionDocument::Kubeadm(_), _) => {
-                Ok("kubectl".to_owned())
-            }
-        }
+        let source = &self.plan.topology.source;
+        let scheme = match self.cluster().architecture().installer {
+            InstallerKind::Token | InstallerKind::Inventory => self.has_failed(&source.api).then_some("https"),
+            // A load balancer of the team may keep sending every third connection to the failed machine, for a minute each.
+            InstallerKind::Discovery => source.control_plane.iter().any(|machine| self.has_failed(machine)).then_some("https"),
+            InstallerKind::Units => Some("http"),
+        };
+        let Some((scheme, machine)) = scheme.zip(row.api_servers.first()) else { return Ok("kubectl".to_owned()) };
+        Ok(format!("kubectl --server={scheme}://{}", SocketAddr::new(self.address(machine)?, self.api_port())))
     }
 
     /// The machines that are nodes of the cluster: control planes of binaries run no kubelet.

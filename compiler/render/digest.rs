@@ -1,62 +1,15 @@
-//! SHA-256 as text, and the file `SHA256SUMS` that `sha256sum -c` reads without any tool of ours.
+//! The file `SHA256SUMS` that `sha256sum -c` reads without any tool of ours.
 //!
 //! Knows bytes and paths. Does not know what a plan is, nor where one lies.
 
 use std::collections::{BTreeMap, BTreeSet};
-use std::fmt::Write;
-use std::io::{self, Read};
 
 use rayon::prelude::*;
-use sha2::{Digest, Sha256};
+
+pub use crate::source::digest::{Begun, of_text, sha256, sha256_of};
 
 /// The name of the list of digests in a plan directory.
 pub const SUMS: &str = "SHA256SUMS";
-
-/// The SHA-256 of `bytes` in lower-case hexadecimal digits.
-pub fn sha256(bytes: &[u8]) -> String {
-    hexadecimal(&Sha256::digest(bytes))
-}
-
-/// A digest of which the last bytes are not known yet.
-pub struct Begun(Sha256);
-
-impl Begun {
-    pub fn with(bytes: &[u8]) -> Self {
-        Self(Sha256::new_with_prefix(bytes))
-    }
-
-    pub fn end(self, rest: &[u8]) -> String {
-        hexadecimal(&self.0.chain_update(rest).finalize())
-    }
-}
-
-/// The same of a text that people write. Their editors, and git on some systems, end its lines in another way, and begin it with a mark.
-pub fn of_text(text: &str) -> String {
-    sha256(text.trim_start_matches('\u{feff}').replace("\r\n", "\n").as_bytes())
-}
-
-/// The same of what a reader gives, piece by piece: a runbook of a fleet has fifty megabytes.
-///
-/// # Errors
-/// Those of the reader.
-pub fn sha256_of(reader: &mut impl Read) -> io::Result<String> {
-    let mut hash = Sha256::new();
-    let mut piece = vec![0; 1 << 16];
-    loop {
-        match reader.read(&mut piece)? {
-            0 => return Ok(hexadecimal(&hash.finalize())),
-            length => hash.update(piece.get(..length).unwrap_or(&piece)),
-        }
-    }
-}
-
-fn hexadecimal(digest: &[u8]) -> String {
-    digest.iter().fold(String::with_capacity(64), |mut text, byte| {
-        // Writing into a `String` cannot fail.
-        let _ = write!(text, "{byte:02x}");
-        text
-    })
-}
 
 /// The digests of these files, by path.
 pub fn of(files: &BTreeMap<String, String>) -> BTreeMap<String, String> {

@@ -44,6 +44,12 @@ impl Reference {
         argument.starts_with(PREFIX)
     }
 
+    /// A file of the same revision, by its path from the directory of this file.
+    pub fn beside(&self, path: &str) -> Self {
+        let path = self.path.rsplit_once('/').map_or_else(|| path.to_owned(), |(directory, _)| format!("{directory}/{path}"));
+        Self { revision: self.revision.clone(), path }
+    }
+
     /// Reads `git:REV:PATH`.
     ///
     /// # Errors

@@ -5,7 +5,7 @@
 
 use std::ops::Range;
 
-use super::Span;
+use super::{Neighbors, Span};
 
 /// The name of a text that came from standard input: no file has it.
 pub const STANDARD_INPUT: &str = "<stdin>";
@@ -19,6 +19,7 @@ pub struct SourceFile {
     /// How many characters begin before each multiple of `STRIDE` bytes.
     characters: Vec<usize>,
     content_end: usize,
+    neighbors: Neighbors,
 }
 
 const STRIDE: usize = 256;
@@ -41,7 +42,22 @@ impl SourceFile {
         });
         let characters = std::iter::once(0).chain(characters).collect();
         let content_end = text.trim_end_matches(['\r', '\n']).len();
-        Self { name: name.into(), text, line_starts, characters, content_end }
+        Self { name: name.into(), text, line_starts, characters, content_end, neighbors: Neighbors::default() }
+    }
+
+    #[must_use]
+    pub fn with_neighbors(self, neighbors: Neighbors) -> Self {
+        Self { neighbors, ..self }
+    }
+
+    /// Another text at the same place.
+    #[must_use]
+    pub fn with_text(&self, text: String) -> Self {
+        Self::new(&self.name, text).with_neighbors(self.neighbors.clone())
+    }
+
+    pub fn neighbors(&self) -> &Neighbors {
+        &self.neighbors
     }
 
     pub fn name(&self) -> &str {

@@ -7,12 +7,13 @@ use serde::Deserialize;
 use super::tree::{Content, Node};
 use super::{questions, schema, v1alpha1, yaml};
 use crate::diag::{Code, Diagnostic, Findings, suggest};
-use crate::source::{Place, SourceFile, Span};
+use crate::source::{Neighbors, Place, SourceFile, Span};
 
 /// A spec of the right form.
 #[derive(Debug, Clone)]
 pub struct Document {
     pub migration: v1alpha1::Migration,
+    pub neighbors: Neighbors,
     pub(super) root: Node,
     concealed: Findings,
 }
@@ -41,7 +42,7 @@ pub fn read(source: &SourceFile) -> Result<Document, Findings> {
     }
     let value = root.to_value();
     match v1alpha1::Migration::deserialize(&value) {
-        Ok(migration) => Ok(Document { migration, root, concealed: findings }),
+        Ok(migration) => Ok(Document { migration, neighbors: source.neighbors().clone(), root, concealed: findings }),
         Err(error) => {
             schema::check_whole_numbers(&root, &mut findings);
             if !findings.has_errors() {

@@ -23,4 +23,4 @@ pub use edit::{Change, NotEditable, edited};
 pub use generate::schema;
 pub use questions::QUESTION;
 pub use secret_forms::{NO_LONGER_SECRET, SecretForm, secret_form};
-pub use secrets::names_a_secret;
+pub use secrets::{assigns_a_secret, names_a_secret};

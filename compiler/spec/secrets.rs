@@ -39,7 +39,29 @@ pub(super) fn conceal_form(content: &Content, span: Span, findings: &mut Finding
 pub(super) fn conceal_value(key: &str, value: &Node, findings: &mut Findings) {
     if REFERENCES.contains(&key) || LITERALS.contains(&key) || is_telling_variable(key) {
         conceal(value, findings);
+    } else if key == "arguments" {
+        value.scalars(&mut |_, scalar| {
+            if matches!(&*scalar.content, Content::Text(text) if assigns_a_secret(text)) {
+                findings.conceal(scalar.span);
+            }
+        });
     }
+}
+
+/// Whether a text gives a literal value to a variable with the name of a secret, as `name=value` or `name: value`. A file or a template is none.
+pub fn assigns_a_secret(text: &str) -> bool {
+    let is_assignment = |(at, _): (usize, &str)| {
+        let (before, value) =
+            (text.get(..at).unwrap_or_default(), text.get(at + 1..).unwrap_or_default().trim_start_matches([' ', '"', '\'']));
+        let name = before
+            .trim_end_matches([' ', '"', '\''])
+            .rsplit(|one: char| !one.is_alphanumeric() && !"_-".contains(one))
+            .next()
+            .unwrap_or_default();
+        let is_secret = names_a_secret(name) || name.ends_with("_pass") || name.ends_with("_key");
+        is_secret && !name.ends_with("file") && !value.is_empty() && !value.starts_with("{{")
+    };
+    secret_form(text).is_some() || text.match_indices(['=', ':']).any(is_assignment)
 }
 
 /// The same for a key that is not of the spec, but looks like a slip for one that holds a secret.

@@ -34,6 +34,7 @@ mod judge;
 mod k3s;
 mod kubeadm;
 mod kubean;
+mod kubespray;
 mod library;
 mod login;
 mod needed;

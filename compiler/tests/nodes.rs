@@ -1,19 +1,17 @@
 //! What every plan does around a join, a drain and a restart, whatever the distribution. Real clusters showed each of these faults.
 
-use replank::format::{Command, StepDocument};
-use replank::pipeline::compile;
-use replank::source::SourceFile;
-
 use crate::calls::is_call_of;
 use crate::compiled::document;
-use crate::house::files;
+use crate::house::{files, with_inventories};
 use crate::kubeadm::machine::Machine;
+use replank::format::{Command, StepDocument};
+use replank::pipeline::compile;
 
 /// The steps of all examples, each with the path of its spec.
 fn steps() -> Vec<(String, &'static StepDocument)> {
     let specs = files("examples").into_iter().filter(|(path, _)| path.ends_with("/migration.yaml") && !path.contains("/plan/"));
     let of_spec = |(path, text): (String, String)| {
-        let plan = document(&compile(&SourceFile::new("migration.yaml", &text), &[]).unwrap());
+        let plan = document(&compile(&with_inventories("migration.yaml", &text), &[]).unwrap());
         plan.steps.iter().map(move |step| (path.clone(), step))
     };
     specs.flat_map(of_spec).collect()
@@ -22,7 +20,7 @@ fn steps() -> Vec<(String, &'static StepDocument)> {
 /// The first command of a step of kubeadm-workers that calls a function.
 fn command(step: &str, function: &str) -> &'static str {
     let spec = include_str!("../../examples/kubeadm-workers/migration.yaml");
-    let plan = document(&compile(&SourceFile::new("migration.yaml", spec), &[]).unwrap());
+    let plan = document(&compile(&with_inventories("migration.yaml", spec), &[]).unwrap());
     let step = plan.steps.iter().find(|each| each.id == step).unwrap();
     &step.run.iter().chain(&step.verify).find(|command| is_call_of(command, function)).unwrap().shell
 }

@@ -20,6 +20,7 @@ pub const RISKS: &[(&str, Code)] = &[
     ("etcd-no-tolerance", Code::V202),
     ("etcd-restart", Code::V211),
     ("etcd-revives-members", Code::V212),
+    ("unknown-release", Code::V213),
     ("virtual-ip-no-candidate", Code::V302),
     ("no-room-for-pods", Code::V402),
     ("application-outage", Code::V407),

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import base64
-import re
 import shutil
 import time
 from pathlib import Path
@@ -14,13 +13,11 @@ import yaml
 from ..checks import Topology
 from ..lab import programs
 from ..lab.machines import Lab, Machine, eventually, execute, require
-from . import kubeadm
-from .cluster import Cluster, deploy_workload, key_lines
+from . import kubeadm, kubespray
+from .cluster import Cluster
 from .kubean_image import JOB_IMAGE, KUBERNETES, VERSION, Release
 
 NAMESPACE = "kubean-system"
-STACKED_ETCDCTL = "--cacert /etc/kubernetes/ssl/etcd/ca.crt --cert /etc/kubernetes/ssl/etcd/peer.crt --key /etc/kubernetes/ssl/etcd/peer.key"
-HOST_ETCDCTL = "--cacert /etc/ssl/etcd/ssl/ca.pem --cert /etc/ssl/etcd/ssl/admin-$HOSTNAME.pem --key /etc/ssl/etcd/ssl/admin-$HOSTNAME-key.pem"
 
 
 def _chart(release: Release, directory: Path) -> str:
@@ -97,17 +94,10 @@ def _wait_for_installation(manager: Machine) -> None:
 
 def install(manager: Machine, name: str, topology: Topology, variables: dict[str, Any], client_of: Machine) -> Cluster:
     """The workstation uses the first control plane, as kubean's kubeconfig does. The client that writes uses `client_of`."""
-    lab, first = manager.lab, manager.lab[topology.control_planes[0]]
+    lab = manager.lab
     is_stacked = topology.members == topology.control_planes
     variables = {"kube_version": KUBERNETES, "etcd_deployment_type": "kubeadm" if is_stacked else "host", **variables}
     manager.run("kubectl create -f -", stdin=yaml.safe_dump_all(_objects(lab, name, topology, variables)).encode())
     _wait_for_installation(manager)
     lab.workstation.write("/root/.kube/config", manager.run(f"kubectl -n {NAMESPACE} get configmap {name}-kubeconf -o jsonpath='{{.data.config}}'"), "0600")
-    # kubespray restarts API servers, and no load balancer is in front of them. One that starts denies all users but those of system:masters.
-    privileged = re.sub(r"server: .*", f"server: https://{client_of.address}:6443", first.run("cat /etc/kubernetes/super-admin.conf"))
-    lab.workstation.write("/root/.kube/client.yaml", privileged, "0600")
-    eventually(lambda: lab.kubectl("apply -f /opt/lab/network.yaml"))
-    deploy_workload(lab)
-    keys = key_lines(first.run("cat /etc/kubernetes/ssl/ca.key"), first.run("cat /etc/kubernetes/ssl/sa.key"))
-    kubectls = ["kubectl", "kubectl --kubeconfig /etc/kubernetes/admin.conf"]
-    return Cluster(lab, STACKED_ETCDCTL if is_stacked else HOST_ETCDCTL, keys, kubectls, "/usr/local/bin/etcdctl", "/root/.kube/client.yaml")
+    return kubespray.with_workload(lab, topology, client_of)

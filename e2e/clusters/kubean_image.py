@@ -1,4 +1,4 @@
-"""What a site without internet provides for kubean: disk images, container images, and the files that kubespray downloads."""
+"""What a site without internet provides for kubespray and kubean: disk images, container images, and the files that kubespray downloads."""
 
 from __future__ import annotations
 
@@ -38,24 +38,35 @@ class Release:
     variables: dict[str, Any]
 
 
-def release() -> Release:
-    checkout, kubespray = programs.given("REPLANK_E2E_KUBEAN"), programs.given("REPLANK_E2E_KUBESPRAY")
-    operator, crictl = programs.given("REPLANK_E2E_KUBEAN_OPERATOR"), programs.given("REPLANK_E2E_CRICTL")
-    found = yaml.safe_load((checkout / "version.yml").read_text())["kubespray_version"]
-    require_equal(f"kubespray_version in {checkout}/version.yml, which must be that of kubean {VERSION}", found, KUBESPRAY_COMMIT)
-    kubeadm = kubeadm_image.release(KUBERNETES)
+def site() -> tuple[kubeadm_image.Release, dict[str, Any]]:
+    """A registry with the images and files that kubespray downloads, and the variables with which it finds them."""
+    kubeadm, crictl = kubeadm_image.release(KUBERNETES), programs.given("REPLANK_E2E_CRICTL")
     etcd = kubeadm.etcd_tag.removesuffix("-0")
 
     def build(registry: Path) -> None:
         execute("cp", "-al", kubeadm.registry, registry)
         _push_images(registry, etcd)
-        Image(f"ghcr.io/kubean-io/kubean-operator:{VERSION}", Layer(programs.debian()).with_go_program(operator, "/operator"), ["/operator"]).push(registry)
-        _job_image(checkout, kubespray).push(registry)
         _pack_files(registry, etcd, crictl)
 
-    kubeadm.registry = programs.cached(f"registries/kubean-{VERSION}", build)
+    kubeadm.registry = programs.cached(f"registries/kubespray-{KUBERNETES}", build)
     variables = yaml.safe_load((GUEST / "kubespray.yaml").read_text())
-    return Release(checkout, kubeadm, {**variables, "etcd_version": etcd, "downloads": _downloads(kubeadm.registry)})
+    return kubeadm, {**variables, "etcd_version": etcd, "downloads": _downloads(kubeadm.registry)}
+
+
+def release() -> Release:
+    checkout, kubespray = programs.given("REPLANK_E2E_KUBEAN"), programs.given("REPLANK_E2E_KUBESPRAY")
+    operator = programs.given("REPLANK_E2E_KUBEAN_OPERATOR")
+    found = yaml.safe_load((checkout / "version.yml").read_text())["kubespray_version"]
+    require_equal(f"kubespray_version in {checkout}/version.yml, which must be that of kubean {VERSION}", found, KUBESPRAY_COMMIT)
+    kubeadm, variables = site()
+
+    def build(registry: Path) -> None:
+        execute("cp", "-al", kubeadm.registry, registry)
+        Image(f"ghcr.io/kubean-io/kubean-operator:{VERSION}", Layer(programs.debian()).with_go_program(operator, "/operator"), ["/operator"]).push(registry)
+        _job_image(checkout, kubespray).push(registry)
+
+    kubeadm.registry = programs.cached(f"registries/kubean-{VERSION}", build)
+    return Release(checkout, kubeadm, variables)
 
 
 def system(suite: str) -> Path:
@@ -79,8 +90,8 @@ def _push_images(registry: Path, etcd: str) -> None:
     Image("docker.io/library/nginx:lab", nginx, ["sh", "-c", NGINX]).push(registry)
 
 
-def _job_image(checkout: Path, kubespray: Path) -> Image:
-    """Has what kubean's spray-job has (build/images/kubespray and build/images/spray-job), and Mitogen, which makes Ansible faster."""
+def ansible(kubespray: Path) -> Path:
+    """A Python environment with the requirements of kubespray, and with Mitogen, which makes Ansible faster."""
     python = programs.conda("python=3.12", "pip", "go-yq")
     execute(python / "bin/pip", "install", "-q", "--no-compile", "-r", kubespray / "requirements.txt", "mitogen")
     packages = python / "lib/python3.12/site-packages"
@@ -89,6 +100,18 @@ def _job_image(checkout: Path, kubespray: Path) -> Image:
         if collection.is_dir() and f"{collection.parent.name}.{collection.name}" not in [*needed, "community.library_inventory_filtering_v1"]:
             shutil.rmtree(collection)
     execute(python / "bin/python", "-m", "compileall", "-q", *(packages / name for name in ("ansible", "ansible_mitogen", "jinja2", "mitogen", "netaddr")))
+    return python
+
+
+def ansible_variables(python: Path) -> list[str]:
+    strategy = ["ANSIBLE_STRATEGY=mitogen_linear", f"ANSIBLE_STRATEGY_PLUGINS={python}/lib/python3.12/site-packages/ansible_mitogen/plugins/strategy"]
+    # For a delegated task, Mitogen takes the Python that was discovered on the delegating host. Debian 12 and 13 have different ones.
+    return ["LANG=C.UTF-8", "ANSIBLE_PYTHON_INTERPRETER=/usr/bin/python3", *strategy]
+
+
+def _job_image(checkout: Path, kubespray: Path) -> Image:
+    """Has what kubean's spray-job has (build/images/kubespray and build/images/spray-job)."""
+    python = ansible(kubespray)
 
     def build(root: Path) -> None:
         execute("cp", "-a", system("bookworm"), root)
@@ -104,9 +127,7 @@ def _job_image(checkout: Path, kubespray: Path) -> Image:
         for name in ("ansible", "ansible-playbook", "yq"):
             (root / "usr/local/bin" / name).symlink_to(python / "bin" / name)
 
-    strategy = ["ANSIBLE_STRATEGY=mitogen_linear", f"ANSIBLE_STRATEGY_PLUGINS={packages}/ansible_mitogen/plugins/strategy"]
-    # For a delegated task, Mitogen takes the Python that was discovered on the delegating host. Debian 12 and 13 have different ones.
-    environment = ["LANG=C.UTF-8", "ANSIBLE_CONFIG=/kubespray/ansible.cfg", "ANSIBLE_PYTHON_INTERPRETER=/usr/bin/python3", *strategy]
+    environment = ["ANSIBLE_CONFIG=/kubespray/ansible.cfg", *ansible_variables(python)]
     return Image(JOB_IMAGE, Tree(programs.cached(f"images/spray-job-{VERSION}", build)), environment=environment, directory="/kubespray")
 
 

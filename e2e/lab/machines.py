@@ -116,10 +116,10 @@ class Lab:
     def workstation(self) -> Machine:
         return self["workstation"]
 
-    def add_workstation(self, address: str, image: Path, registry: Path) -> None:
+    def add_workstation(self, address: str, image: Path, registry: Path, *shares: str) -> None:
         """The machine that carries plans out. It also serves container images, in place of the internet."""
         self.names.append(f"{address} registry.test")
-        machine = self._boot("workstation", address, image, "eth0", [f"{registry}:/srv/registry", f"{self.results}:/plans"])
+        machine = self._boot("workstation", address, image, "eth0", [f"{registry}:/srv/registry", f"{self.results}:/plans", *shares])
         machine.write("/root/.ssh/id_ed25519", (self.directory / "key").read_bytes(), "0600")
         machine.write("/root/.ssh/config", "StrictHostKeyChecking accept-new\nLogLevel ERROR\n")
         machine.start_service("registry", "/usr/bin/python3 -B /opt/lab/registry.py /srv/registry 5000")

@@ -6,7 +6,7 @@ from collections.abc import Callable
 
 from ..lab.machines import Lab
 from ..migration import Figures
-from . import hardened, k3s, kubeadm, kubean, own_units
+from . import hardened, k3s, kubeadm, kubean, kubespray, own_units
 
 Scenario = Callable[[Lab], Figures]
 
@@ -26,4 +26,6 @@ SCENARIOS: dict[str, Scenario] = {
     "k3s-hardened": hardened.k3s_by_its_guide,
     "kubean-first-in-place": kubean.first_in_place,
     "kubean-replace-nodes": kubean.replace_nodes,
+    "kubespray-worker-and-first": kubespray.worker_and_first_in_place,
+    "kubespray-dead-first": kubespray.dead_first,
 }

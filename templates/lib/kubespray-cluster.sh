@@ -14,8 +14,8 @@ kubespray_assert_version() {
 
 # kubespray_assert_unregistered OPERATION NAME MEMBER MEMBERS: unless an earlier attempt may have registered the machine.
 kubespray_assert_unregistered() {
-  kubean_find_attempt "$1"
-  if [ "$KUBEAN_ATTEMPT" -gt 0 ]; then kubean_describe_attempt; return 0; fi
+  operation_find_attempt "$1"
+  if [ "$ATTEMPT_NUMBER" -gt 0 ]; then operation_describe_attempt; return 0; fi
   node_assert_unknown "$2"
   on_machine "$3" etcd_assert_not_member "$2" "$4"
 }
@@ -27,8 +27,8 @@ kubespray_api_is_ready() { [ "$(kube_at "$1" --request-timeout=5s get --raw=/rea
 # `kubeadm reset` (roles/kubernetes/control-plane/tasks/kubeadm-secondary.yml). The API server of a control plane gets a minute to start.
 kubespray_join_state() {
   local found
-  kubean_find_attempt "$1"
-  if ! kubean_needs_attempt; then kubean_describe_attempt; return 0; fi
+  operation_find_attempt "$1"
+  if ! operation_needs_attempt; then operation_describe_attempt; return 0; fi
   found=$(on_machine "$2" existing_paths /var/lib/kubelet/config.yaml /etc/kubernetes/manifests/kube-apiserver.yaml)
   case $found in *config.yaml* | *kube-apiserver.yaml*) ;; *) echo 'there are no leftovers'; return 0 ;; esac
   if [ -n "${3:-}" ]; then
@@ -63,8 +63,8 @@ kubespray_clear_failed_stacked_join() {
 # kubespray_clear_failed_member OPERATION NAME MEMBER MEMBERS: removes a member that has never started, or has lost its data.
 kubespray_clear_failed_member() {
   local state data
-  kubean_find_attempt "$1"
-  if ! kubean_needs_attempt; then echo "nothing is removed: $(kubean_describe_attempt)"; return 0; fi
+  operation_find_attempt "$1"
+  if ! operation_needs_attempt; then echo "nothing is removed: $(operation_describe_attempt)"; return 0; fi
   state=$(on_machine "$3" etcd_member_state "$2" "$4")
   if [ -z "$state" ]; then echo "nothing is removed: $2 is not an etcd member"; return 0; fi
   if [[ $state != *' unstarted '* ]]; then
@@ -167,14 +167,14 @@ kubespray_pending_pods() {
 }
 
 # kubespray_save_pending_pods: only before the first removal.
-kubespray_save_pending_pods() { save_once "$(kubean_record pending-pods)" kubespray_pending_pods; }
+kubespray_save_pending_pods() { save_once "$(operation_record pending-pods)" kubespray_pending_pods; }
 
 # kubespray_assert_no_more_pending_pods: than before the first removal.
 kubespray_assert_no_more_pending_pods() {
   local found before
   found=$(kubespray_pending_pods)
-  [ -e "$(kubean_record pending-pods)" ] || return 0
-  before=$(wc -w < "$(kubean_record pending-pods)")
+  [ -e "$(operation_record pending-pods)" ] || return 0
+  before=$(wc -w < "$(operation_record pending-pods)")
   [ "$(wc -w <<< "$found")" -le "$before" ] || fail "at most $before Pending pods, as before the first removal" "$found"
 }
 
@@ -195,24 +195,24 @@ kubespray_save_labels() {
   local names
   names=$(node_names)
   if ! grep -qxF "$1" <<< "$names"; then echo 'the node is gone: the saved labels and taints stay'; return 0; fi
-  save_output "$(kubean_record "$1.labels")" kubespray_labels "$1"
-  save_output "$(kubean_record "$1.taints")" kubespray_taints "$1"
+  save_output "$(operation_record "$1.labels")" kubespray_labels "$1"
+  save_output "$(operation_record "$1.taints")" kubespray_taints "$1"
 }
 
 # kubespray_missing_labels NAME: prints the saved ones that the node lacks. They are compared by key, because a value may have changed since.
 kubespray_missing_labels() {
   local found
   found=$(kubespray_labels "$1")
-  [ -e "$(kubean_record "$1.labels")" ] || return 0
-  awk -F = 'NR == FNR { found[$1] = 1; next } NF && !($1 in found)' <(printf '%s\n' "$found") - < "$(kubean_record "$1.labels")"
+  [ -e "$(operation_record "$1.labels")" ] || return 0
+  awk -F = 'NR == FNR { found[$1] = 1; next } NF && !($1 in found)' <(printf '%s\n' "$found") - < "$(operation_record "$1.labels")"
 }
 
 # kubespray_missing_taints NAME: prints the saved ones that the node lacks.
 kubespray_missing_taints() {
   local found
   found=$(kubespray_taints "$1")
-  [ -e "$(kubean_record "$1.taints")" ] || return 0
-  awk 'NR == FNR { found[$0] = 1; next } NF && !($0 in found)' <(printf '%s\n' "$found") - < "$(kubean_record "$1.taints")"
+  [ -e "$(operation_record "$1.taints")" ] || return 0
+  awk 'NR == FNR { found[$0] = 1; next } NF && !($0 in found)' <(printf '%s\n' "$found") - < "$(operation_record "$1.taints")"
 }
 
 # kubespray_restore_labels NAME: and taints.

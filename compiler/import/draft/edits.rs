@@ -8,7 +8,7 @@ use super::machines::{Id, Machines};
 use super::outline::Outline;
 use super::roles::{Holders, Topology, ids};
 use crate::diag::suggest;
-use crate::import::origin::Origin;
+use crate::external::origin::Origin;
 
 #[derive(Debug, Clone)]
 pub enum Edit {

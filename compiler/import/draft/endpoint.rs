@@ -10,9 +10,9 @@ use super::machines::Id;
 use super::outline::{Outline, typed};
 use super::roles::{Holders, Topology, ids};
 use super::{Cluster, Distribution, kubeadm, ocboot};
+use crate::external::origin::Found;
+use crate::external::words::{host_and_port, is_address, is_local};
 use crate::import::evidence::{Evidence, Extent, Frontend, Subject, VrrpInstance};
-use crate::import::origin::Found;
-use crate::import::words::{host_and_port, is_address, is_local};
 
 /// The VRRP instances that hold the address of the API.
 pub struct Keepalived<'e> {
@@ -39,7 +39,7 @@ fn api_urls(evidence: &Evidence) -> Vec<Found<String>> {
 
 pub fn keepalived<'e>(cluster: &mut Cluster<'e>, source: &Topology) -> Option<Keepalived<'e>> {
     let evidence = cluster.evidence;
-    if cluster.distribution == Some(Distribution::Kubean) {
+    if cluster.has_playbooks() {
         return None;
     }
     if let Some(address) = evidence.ocboot.iter().find_map(ocboot::virtual_ip).filter(|_| evidence.vrrp_instances.is_empty()) {

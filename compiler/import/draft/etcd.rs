@@ -9,9 +9,9 @@ use super::outline::{Outline, is_template, typed};
 use super::roles::{Holders, Topology, ids};
 use super::views::{self, View};
 use super::{Cluster, Distribution, kubeadm};
+use crate::external::origin::Found;
+use crate::external::words::{host_and_port, is_address, is_local};
 use crate::import::evidence::{Configuration, Evidence, Layer, Subject};
-use crate::import::origin::Found;
-use crate::import::words::{host_and_port, is_address, is_local};
 use crate::model::is_free_etcd_flag;
 
 /// The machine at the host of a URL. One that no other file names is called like its member.

@@ -13,9 +13,9 @@ use super::roles::{Topology, ids};
 use super::views::{self, View};
 use super::{Cluster, node_versions, ocboot};
 use crate::distribution::k3s::resolve::keys;
+use crate::external::origin::Found;
+use crate::external::words::{host_and_port, is_local};
 use crate::import::evidence::{Layer, Subject};
-use crate::import::origin::Found;
-use crate::import::words::{host_and_port, is_local};
 
 pub fn outline(cluster: &mut Cluster<'_>, [source, target]: [&mut Topology; 2], edits: &[Edit]) -> Outline {
     let of_inventories = k3s_settings::of_inventories(cluster);
@@ -65,7 +65,7 @@ pub fn outline(cluster: &mut Cluster<'_>, [source, target]: [&mut Topology; 2], 
 
 /// The spec refuses `sqlite`, `mysql` and the like with advice.
 fn datastores(cluster: &Cluster<'_>, servers: &[View<'_>]) -> Vec<Found<String>> {
-    let word = |origin: &crate::import::origin::Origin, word: &str| origin.with(word.to_owned());
+    let word = |origin: &crate::external::origin::Origin, word: &str| origin.with(word.to_owned());
     let mut claims: Vec<_> =
         cluster.evidence.nodes().filter(|node| node.has_role("etcd")).map(|node| word(&node.name.origin, "embedded")).collect();
     claims.extend(cluster.evidence.ocboot.iter().map(|configuration| word(&configuration.origin, "embedded")));

@@ -9,10 +9,12 @@ use super::outline::{as_text, is_template};
 use super::roles::Topology;
 use super::views::View;
 use crate::distribution::k3s::resolve::keys;
+use crate::external::origin::Found;
+use crate::external::words::{self, Hash, is_local};
+use crate::external::yaml;
 use crate::import::evidence::{Configuration, Layer, Setting, Subject};
-use crate::import::origin::Found;
-use crate::import::words::{self, Hash, is_local};
-use crate::import::{read, yaml};
+use crate::import::flags::flags;
+use crate::import::read;
 
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub enum Role {
@@ -53,7 +55,7 @@ pub fn of_inventories(cluster: &mut Cluster<'_>) -> Vec<Configuration> {
                         .ok()
                         .map(|all| all.iter().flat_map(|tree| read::k3s_settings(tree, &origin)).collect()),
                     Layer::Environment | Layer::DropIn | Layer::Arguments | Layer::Effective => {
-                        words::split(&text, Hash::Text).map(|words| words::flags(words.into_iter().map(|word| origin.with(word))))
+                        words::split(&text, Hash::Text).map(|words| flags(words.into_iter().map(|word| origin.with(word))))
                     }
                 };
                 match settings {

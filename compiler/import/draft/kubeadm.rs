@@ -5,9 +5,9 @@ use serde_json::Value;
 use super::outline::{Outline, typed};
 use super::roles::{Topology, ids};
 use super::{Cluster, node_versions, views, with_v};
+use crate::external::origin::Found;
+use crate::external::tree::Tree;
 use crate::import::evidence::{Evidence, Node, Subject};
-use crate::import::origin::Found;
-use crate::import::tree::Tree;
 
 const PRINT_CONFIGURATION: &str = "kubectl -n kube-system get configmap kubeadm-config -o yaml";
 

@@ -1,16 +1,14 @@
-//! `kubean` of the spec, from its objects or from an inventory of kubespray.
+//! `kubean` of the spec, from its objects.
 
 use serde_json::Value;
 
-use super::outline::{Item, Outline, as_text, typed};
-use super::roles::{Topology, ids};
-use super::{Cluster, cluster_name, node_versions, with_v};
+use super::kubespray::{describe_releases, max_pods, variable, variable_sets};
+use super::outline::{Item, Outline, typed};
+use super::roles::Topology;
+use super::{Cluster, cluster_name, with_v};
+use crate::external::inventory::{Installer, Values};
+use crate::external::origin::Found;
 use crate::import::evidence::Subject;
-use crate::import::inventory::{Installer, Values};
-use crate::import::origin::Found;
-
-/// The groups whose variables hold for the whole cluster.
-const GROUPS: &[&str] = &["k8s-cluster", "k8s_cluster", "etcd"];
 
 /// Variables that other keys of the spec replace.
 const OF_THE_PLAN: &[&str] = &["kube_version", "etcd_deployment_type", "kubelet_max_pods", "loadbalancer_apiserver"];
@@ -20,11 +18,7 @@ const OF_A_HOST: &[&str] = &["ip", "access_ip", "etcd_member_name"];
 
 pub fn outline(cluster: &mut Cluster<'_>, source: &Topology) -> Outline {
     let evidence = cluster.evidence;
-    let mut sets: Vec<Values> = cluster.variables.iter().map(|variables| variables.of_groups(GROUPS)).collect();
-    if sets.is_empty() {
-        sets.push(evidence.variable_files.iter().flat_map(|file| file.values().clone()).collect());
-    }
-    let variable = |name: &str| -> Vec<Found<Value>> { sets.iter().filter_map(|values| values.get(name)).cloned().collect() };
+    let sets = variable_sets(cluster);
     let key = |name: &str| evidence.values(Subject::Kubean, name);
     let mut kubean = Outline::default();
     kubean.required(
@@ -33,15 +27,7 @@ pub fn outline(cluster: &mut Cluster<'_>, source: &Topology) -> Outline {
         "The release of kubean's operator, such as v0.34.0.",
     );
     kubean.required("image", &key("image"), "The spray-job image with which the cluster was deployed or last upgraded.");
-    let versions = node_versions(evidence)
-        .into_iter()
-        .chain(variable("kube_version").iter().map(as_text).map(|version| with_v(&version)).collect::<Vec<_>>());
-    kubean.required("kubernetes", &versions.collect::<Vec<_>>(), "The Kubernetes release: VERSION of `kubectl get nodes`.");
-    kubean.required(
-        "etcdDeployment",
-        &etcd_deployments(cluster, variable("etcd_deployment_type"), source),
-        "`etcd_deployment_type` of kubespray: `host` or `kubeadm`.",
-    );
+    describe_releases(cluster, source, &sets, &mut kubean);
     kubean.required(
         "managementKubeconfig",
         &key("managementKubeconfig"),
@@ -54,31 +40,12 @@ pub fn outline(cluster: &mut Cluster<'_>, source: &Topology) -> Outline {
         kubean.optional(object, &key(object), format!("{name}-{suffix}"));
     }
     kubean.optional("operationsLimit", &key("operationsLimit").iter().map(typed).collect::<Vec<_>>(), 5);
-    kubean.optional("kubeletMaxPods", &variable("kubelet_max_pods").iter().map(|pods| typed(&as_text(pods))).collect::<Vec<_>>(), 110);
+    kubean.optional("kubeletMaxPods", &max_pods(&sets), 110);
     kubean.optional("controlPlaneTakesPods", &takes_pods(cluster), false);
-    kubean.optional("loadBalancer", &variable("loadbalancer_apiserver"), Value::Null);
+    kubean.optional("loadBalancer", &variable(&sets, "loadbalancer_apiserver"), Value::Null);
     kubean.nested("variables", variables(&sets));
     remark_on_other_variables(cluster, &sets);
-    if evidence.of(Subject::Kubean).next().is_none() {
-        cluster
-            .remarks
-            .push("the inventory is one of kubespray; plans for it need kubean's operator, so the draft asks for its release".to_owned());
-    }
     kubean
-}
-
-/// Without the variable, kubespray runs etcd on the hosts. Only those can be machines without an API server.
-fn etcd_deployments(cluster: &Cluster<'_>, of_variables: Vec<Found<Value>>, source: &Topology) -> Vec<Found<Value>> {
-    let evidence = cluster.evidence;
-    let of_kubeadm = evidence.kubeadm.iter().filter_map(|one| one.filter_map(|tree| tree.at("etcd/local").map(|_| Value::from("kubeadm"))));
-    let claims: Vec<_> = of_variables.into_iter().chain(of_kubeadm).collect();
-    let is_default = !evidence.variable_files.is_empty() || ids(source.etcd.as_ref()) != ids(source.control_plane.as_ref());
-    let default = evidence
-        .inventories
-        .first()
-        .filter(|_| claims.is_empty() && is_default)
-        .map(|inventory| inventory.origin.with(Value::from("host")));
-    claims.into_iter().chain(default).collect()
 }
 
 /// One claim for each control plane: whether it is in `kube_node`.

@@ -4,10 +4,10 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use super::outline::{Outline, as_text, is_template, typed};
 use super::{ocboot, ssh};
+use crate::external::inventory::{Installer, Inventory, Variables};
+use crate::external::origin::{Found, Origin};
+use crate::external::words::{is_address, is_local};
 use crate::import::evidence::{Evidence, Subject};
-use crate::import::inventory::{Installer, Inventory, Variables};
-use crate::import::origin::{Found, Origin};
-use crate::import::words::{is_address, is_local};
 use crate::spec::QUESTION;
 
 /// The position of a machine in `Machines`.

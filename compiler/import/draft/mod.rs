@@ -7,6 +7,7 @@ mod k3s;
 mod k3s_settings;
 mod kubeadm;
 mod kubean;
+mod kubespray;
 mod machines;
 mod ocboot;
 mod outline;
@@ -16,8 +17,8 @@ mod ssh;
 mod views;
 
 use super::evidence::{Evidence, Subject};
-use super::inventory::{Installer, Variables};
-use super::origin::{Found, Origin};
+use crate::external::inventory::{Installer, Variables};
+use crate::external::origin::{Found, Origin};
 use crate::render::RenderError;
 pub use edits::{Edit, NewMachine, Role};
 use machines::Machines;
@@ -44,6 +45,7 @@ enum Distribution {
     K3s,
     Kubeadm,
     Kubean,
+    Kubespray,
 }
 
 /// The evidence with its machines.
@@ -54,6 +56,13 @@ struct Cluster<'e> {
     variables: Vec<Variables<'e>>,
     machines: Machines,
     remarks: Vec<String>,
+}
+
+impl Cluster<'_> {
+    /// Whether kubespray sets up etcd and the endpoint.
+    fn has_playbooks(&self) -> bool {
+        matches!(self.distribution, Some(Distribution::Kubean | Distribution::Kubespray))
+    }
 }
 
 /// # Errors
@@ -81,11 +90,12 @@ pub fn draft(evidence: &Evidence, edits: &[Edit]) -> Result<Draft, DraftError> {
             settings.nested("distribution", Outline::of("kubeadm", kubeadm::outline(&cluster, &source, changes_only_workers)))
         }
         Some(Distribution::Kubean) => settings.nested("distribution", Outline::of("kubean", kubean::outline(&mut cluster, &source))),
+        Some(Distribution::Kubespray) => settings.nested("distribution", Outline::of("kubespray", kubespray::outline(&cluster, &source))),
         None => settings.question("distribution", "No file shows the distribution. Import the output of `kubectl get nodes -o json` too."),
     }
     if changes_only_workers {
         [&mut source, &mut target].into_iter().for_each(Topology::keep_nodes_only);
-    } else if distribution != Some(Distribution::Kubean) {
+    } else if !cluster.has_playbooks() {
         settings.nested("etcd", etcd::outline(&cluster, &source));
         keepalived.into_iter().for_each(|keepalived| endpoint::describe(&cluster, &keepalived, &mut settings));
     }
@@ -130,7 +140,7 @@ fn distribution(evidence: &Evidence) -> Result<Option<Distribution>, DraftError>
     for Found { value, origin } in versions() {
         if let Some((_, name)) = UNSUPPORTED.iter().find(|(suffix, _)| value.contains(suffix)) {
             return Err(DraftError::Cluster(format!(
-                "{origin}: expected a node of k3s, kubeadm or kubean, found one of {name}, which is not supported"
+                "{origin}: expected a node of k3s, kubeadm or kubespray, found one of {name}, which is not supported"
             )));
         }
     }
@@ -146,13 +156,14 @@ fn distribution(evidence: &Evidence) -> Result<Option<Distribution>, DraftError>
         (Some(k3s), Some(other), _) | (Some(k3s), _, Some(other)) => Err(DraftError::Cluster(format!(
             "expected the files of one cluster, found k3s in {k3s} and another distribution in {other}; leave one out"
         ))),
-        (None, Some(_), _) => Ok(Some(Distribution::Kubean)),
+        (None, Some(_), _) if of_subject(Subject::Kubean).next().is_some() => Ok(Some(Distribution::Kubean)),
+        (None, Some(_), _) => Ok(Some(Distribution::Kubespray)),
         (None, None, Some(_)) => Ok(Some(Distribution::Kubeadm)),
         (Some(_), None, None) => Ok(Some(Distribution::K3s)),
         (None, None, None) => {
             let has_variable =
                 |prefix| evidence.variable_files.iter().flat_map(|file| file.values().keys()).any(|name| name.starts_with(prefix));
-            let of_variables = ["kube_", "etcd_"].into_iter().any(has_variable).then_some(Distribution::Kubean);
+            let of_variables = ["kube_", "etcd_"].into_iter().any(has_variable).then_some(Distribution::Kubespray);
             Ok(of_installer(Installer::K3sAnsible).next().map(|_| Distribution::K3s).or(of_variables))
         }
     }

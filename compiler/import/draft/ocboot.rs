@@ -5,9 +5,9 @@ use serde_json::Value;
 
 use super::machines::{Id, Machines, unnamed};
 use super::outline::{Outline, typed};
-use crate::import::origin::Found;
-use crate::import::tree::{Tree, boolean};
-use crate::import::words::{is_address, is_local};
+use crate::external::origin::Found;
+use crate::external::tree::{Tree, boolean};
+use crate::external::words::{is_address, is_local};
 
 /// The servers, and the agents.
 fn hosts(configuration: &Tree) -> [Vec<&Tree>; 2] {

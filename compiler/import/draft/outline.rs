@@ -3,7 +3,7 @@
 use indexmap::{IndexMap, IndexSet};
 use serde_json::Value;
 
-use crate::import::origin::{Found, Origin};
+use crate::external::origin::{Found, Origin};
 use crate::import::secrets::is_secret;
 use crate::spec::QUESTION;
 

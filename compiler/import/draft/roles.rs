@@ -6,10 +6,10 @@ use indexmap::IndexSet;
 
 use super::machines::{Id, Machines};
 use super::outline::{Item, Outline};
-use super::{Cluster, Distribution, etcd, ocboot};
+use super::{Cluster, etcd, ocboot};
+use crate::external::inventory::Inventory;
+use crate::external::origin::Found;
 use crate::import::evidence::Node;
-use crate::import::inventory::Inventory;
-use crate::import::origin::Found;
 
 /// The machines that have a role.
 #[derive(Clone)]
@@ -125,8 +125,7 @@ pub fn source(cluster: &mut Cluster<'_>) -> Topology {
         control_planes.push(with_role(true));
         workers.push(with_role(false));
     }
-    let has_own_list =
-        cluster.distribution == Some(Distribution::Kubean) || etcd::is_external(cluster, &member_lists, control_planes.first());
+    let has_own_list = cluster.has_playbooks() || etcd::is_external(cluster, &member_lists, control_planes.first());
     if has_own_list {
         members.extend(member_lists)
     } else {

@@ -7,9 +7,9 @@ use indexmap::IndexMap;
 use super::Cluster;
 use super::machines::{Id, Machine};
 use super::outline::{Outline, is_template};
+use crate::external::origin::Found;
+use crate::external::words::{self, Hash};
 use crate::import::evidence::{Evidence, Subject};
-use crate::import::origin::Found;
-use crate::import::words::{self, Hash};
 
 /// The user and port of most machines. Machines that join get them too.
 pub struct Defaults {

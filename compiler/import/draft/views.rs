@@ -7,8 +7,8 @@ use serde_json::Value;
 
 use super::machines::{Id, Machines};
 use super::outline::{Item, settle};
+use crate::external::origin::Found;
 use crate::import::evidence::{Configuration, Layer};
-use crate::import::origin::Found;
 
 /// The files from which one process takes its settings.
 pub struct View<'e> {

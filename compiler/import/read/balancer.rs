@@ -3,9 +3,9 @@
 use indexmap::IndexMap;
 
 use super::braces::{self, Statement, Syntax};
+use crate::external::origin::{Found, Malformed, Origin};
+use crate::external::text::statements;
 use crate::import::evidence::{Evidence, Extent, Frontend};
-use crate::import::origin::{Found, Malformed, Origin};
-use crate::import::text::statements;
 
 fn has_statement(text: &str, names: &[&str]) -> bool {
     statements(text).any(|line| line.split([' ', '\t', '{']).next().is_some_and(|name| names.contains(&name)))

@@ -1,7 +1,7 @@
 //! Reads configurations with blocks in braces: those of nginx (core/ngx_conf_file.c) and keepalived (lib/parser.c).
 
-use crate::import::origin::{Found, Malformed, Origin};
-use crate::import::tree::DEEPEST;
+use crate::external::origin::{Found, Malformed, Origin};
+use crate::external::tree::DEEPEST;
 
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub enum Syntax {

@@ -1,9 +1,9 @@
 //! Reads the text files of `collect.sh`: sections of `key=value` lines, and filtered configuration files (`templates/lib/collect.sh`).
 
 use super::{balancer, keepalived, members};
+use crate::external::json;
+use crate::external::origin::{Malformed, Origin};
 use crate::import::evidence::{Evidence, Layer, Setting, Subject};
-use crate::import::json;
-use crate::import::origin::{Malformed, Origin};
 
 const HEADING: &str = "# replank collect, format ";
 

@@ -1,11 +1,11 @@
 //! Recognizes YAML and JSON documents by their keys.
 
 use super::{Failure, k3s, members, nodes, pod, unknown};
+use crate::external::inventory::{self, Inventory, Scope, VariableFile};
+use crate::external::origin::{Malformed, Origin};
+use crate::external::tree::Tree;
+use crate::external::yaml;
 use crate::import::evidence::{Evidence, Layer, Setting, Subject};
-use crate::import::inventory::{self, Inventory, Scope, VariableFile};
-use crate::import::origin::{Malformed, Origin};
-use crate::import::tree::Tree;
-use crate::import::yaml;
 
 /// A file is known if one of its documents is.
 pub fn read(evidence: &mut Evidence, documents: &[Tree], file: &Origin) -> Result<(), Failure> {

@@ -1,10 +1,11 @@
 //! Reads the settings of k3s from its configuration file, and from the annotations of a node.
 
 use crate::distribution::k3s::resolve::keys;
+use crate::external::json;
+use crate::external::origin::{Found, Origin};
+use crate::external::tree::{Content, Tree, boolean};
 use crate::import::evidence::{Evidence, Layer, Setting, Subject};
-use crate::import::origin::{Found, Origin};
-use crate::import::tree::{Content, Tree, boolean};
-use crate::import::{json, words};
+use crate::import::flags::flags;
 
 /// What k3s writes into its annotations in place of a secret (k3s, pkg/nodeconfig/nodeconfig.go).
 const OMITTED: &str = "********";
@@ -63,9 +64,9 @@ pub fn read_annotations(evidence: &mut Evidence, node: &Tree, name: &Found<Strin
         let setting = |(name, value): (&str, &Tree)| Some(Setting::new(&flag_of_variable(name)?, value.text()?, &origin));
         settings.extend(variables.entries().into_iter().filter(|(name, _)| *name != "K3S_DATA_DIR").filter_map(setting));
     }
-    settings.extend(words::flags(arguments.items().iter().filter_map(Tree::text).map(|word| origin.with(word.to_owned()))));
+    settings.extend(flags(arguments.items().iter().filter_map(Tree::text).map(|word| origin.with(word.to_owned()))));
     for setting in settings.iter_mut().filter(|setting| setting.value.value == OMITTED) {
-        crate::import::secrets::HIDDEN.clone_into(&mut setting.value.value);
+        crate::external::tree::HIDDEN.clone_into(&mut setting.value.value);
     }
     let is_server = arguments.items().first().and_then(Tree::text) == Some("server");
     evidence.add(if is_server { Subject::K3sServer } else { Subject::K3sAgent }, Layer::Effective, &origin, settings);

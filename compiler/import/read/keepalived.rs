@@ -1,9 +1,9 @@
 //! Reads the VRRP instances of keepalived.conf(5). The password itself is not read.
 
 use super::braces::{self, Statement, Syntax};
+use crate::external::origin::{Malformed, Origin};
+use crate::external::text::statements;
 use crate::import::evidence::{Evidence, VrrpInstance};
-use crate::import::origin::{Malformed, Origin};
-use crate::import::text::statements;
 
 pub fn matches(text: &str) -> bool {
     statements(text).any(|line| line.split_whitespace().next() == Some("vrrp_instance"))

@@ -1,8 +1,8 @@
 //! Reads the output of `etcdctl member list`: JSON, the table, and the lines of the v3 and v2 APIs (etcd, etcdctl/ctlv3/command/printer.go).
 
+use crate::external::origin::{Found, Malformed, Origin};
+use crate::external::tree::Tree;
 use crate::import::evidence::{Evidence, Member};
-use crate::import::origin::{Found, Malformed, Origin};
-use crate::import::tree::Tree;
 
 /// The peer port of a member returns the list alone.
 fn items(tree: &Tree) -> &[Tree] {

@@ -13,9 +13,9 @@ mod unit;
 mod unknown;
 
 use super::evidence::Evidence;
-use super::origin::{Malformed, Origin};
-use super::text::{self, statements};
-use super::{inventory, json, yaml};
+use crate::external::origin::{Malformed, Origin};
+use crate::external::text::{self, statements};
+use crate::external::{inventory, json, yaml};
 use crate::source;
 pub(super) use k3s::settings as k3s_settings;
 

@@ -1,9 +1,9 @@
 //! Reads the output of `kubectl get nodes`: objects in JSON or YAML, and the table.
 
 use super::k3s;
+use crate::external::origin::{Found, Malformed, Origin};
+use crate::external::tree::Tree;
 use crate::import::evidence::{Evidence, Node};
-use crate::import::origin::{Found, Malformed, Origin};
-use crate::import::tree::Tree;
 
 const ROLE: &str = "node-role.kubernetes.io/";
 

@@ -1,9 +1,10 @@
 //! Reads the static pods of etcd, kube-vip, keepalived and HAProxy.
 
+use crate::external::origin::{Found, Origin};
+use crate::external::tree::Tree;
+use crate::external::words::{self, Hash};
 use crate::import::evidence::{Evidence, Layer, Setting, Subject};
-use crate::import::origin::{Found, Origin};
-use crate::import::tree::Tree;
-use crate::import::words::{self, Hash};
+use crate::import::flags::flags;
 
 /// Returns whether the pod is one of those.
 pub fn read(evidence: &mut Evidence, pod: &Tree, file: &Origin) -> bool {
@@ -42,7 +43,7 @@ fn etcd(pod: &Tree, container: &Tree, image: &Found<String>) -> Vec<Setting> {
         let words = item.text().and_then(|text| words::split(text, Hash::Text)).unwrap_or_default();
         words.into_iter().map(|word| file.at(item.line).with(word))
     });
-    settings.extend(words::flags(words.skip_while(|word| !word.value.starts_with("--"))));
+    settings.extend(flags(words.skip_while(|word| !word.value.starts_with("--"))));
     for setting in &mut settings {
         if let Some(path) = path_on_host(pod, container, &setting.value.value) {
             setting.value.value = path;

@@ -1,10 +1,11 @@
 //! Reads the systemd units and environment files of etcd and k3s (systemd.syntax(7), systemd.exec(5)).
 
 use super::{Failure, k3s, unknown};
+use crate::external::origin::{Found, Malformed, Origin};
+use crate::external::text::statements;
+use crate::external::words::{self, Hash};
 use crate::import::evidence::{Evidence, Layer, Setting, Subject};
-use crate::import::origin::{Found, Malformed, Origin};
-use crate::import::text::statements;
-use crate::import::words::{self, Hash};
+use crate::import::flags::flags;
 
 pub fn matches(text: &str) -> bool {
     statements(text).any(|line| line == "[Service]")
@@ -39,7 +40,7 @@ pub fn read(evidence: &mut Evidence, text: &str, file: &Origin) -> Result<(), Fa
         Some("agent") => Subject::K3sAgent,
         Some(_) | None => Subject::K3sServer,
     };
-    let mut settings = words::flags(rest);
+    let mut settings = flags(rest);
     if subject == Subject::Etcd {
         // Such a flag repeats what etcd reads from the variable itself.
         settings.retain(|setting| !setting.value.value.trim_start_matches(['$', '{']).starts_with("ETCD_"));

@@ -1,7 +1,7 @@
 //! Describes a file that `import` does not read, without quoting it.
 
-use crate::import::text::statements;
-use crate::import::tree::Tree;
+use crate::external::text::statements;
+use crate::external::tree::Tree;
 
 const FORMATS: &str = "`replank import --help` lists the formats";
 

@@ -13,7 +13,8 @@ pub fn differences(stage: &Stage<'_>, row: &FrameDocument) -> Result<Vec<String>
     match &stage.cluster().distribution {
         DistributionDocument::K3s(_) | DistributionDocument::Systemd(_) => in_the_table(stage, row, Tainted::Nobody),
         DistributionDocument::Kubean(kubean) if kubean.control_plane_takes_pods => in_the_table(stage, row, Tainted::Nobody),
-        DistributionDocument::Kubean(_) => in_the_table(stage, row, Tainted::ControlPlanes),
+        DistributionDocument::Kubespray(kubespray) if kubespray.control_plane_takes_pods => in_the_table(stage, row, Tainted::Nobody),
+        DistributionDocument::Kubean(_) | DistributionDocument::Kubespray(_) => in_the_table(stage, row, Tainted::ControlPlanes),
         DistributionDocument::Kubeadm(_) => in_full(stage, row),
     }
 }

@@ -3,7 +3,7 @@
 use indexmap::IndexMap;
 use serde_json::{Value, json};
 
-use crate::format::{DatastoreDocument, DistributionDocument, K3sDocument, RuntimeDocument};
+use crate::format::{DatastoreDocument, K3sDocument, RuntimeDocument};
 use crate::rehearse::finding::{Result, Stop};
 use crate::rehearse::stage::{Stage, TOKEN};
 use crate::rehearse::{stand_ins, together};
@@ -14,12 +14,7 @@ use super::{certificates, embedded, etcd, join_url, keepalived, ocboot, seed, se
 type Settings = IndexMap<String, Value>;
 
 fn k3s<'a>(stage: &Stage<'a>) -> Result<&'a K3sDocument> {
-    match &stage.plan.cluster.distribution {
-        DistributionDocument::K3s(k3s) => Ok(k3s),
-        DistributionDocument::Kubean(_) | DistributionDocument::Kubeadm(_) | DistributionDocument::Systemd(_) => {
-            Err(Stop::Machine("the cluster is not a k3s cluster".to_owned()))
-        }
-    }
+    stage.plan.cluster.distribution.k3s().ok_or_else(|| Stop::Machine("the cluster is not a k3s cluster".to_owned()))
 }
 
 /// Of the servers.

@@ -12,7 +12,12 @@ use super::{certificates, deploy, join_url, neighbour, seed, set_up_workstation,
 
 pub fn build(stage: &Stage<'_>, kubean: &KubeanDocument) -> Result<()> {
     serve_packages(stage, kubean)?;
-    deploy(stage, "kubean", &json!({"plan": stage.plan, "authority": certificates::make_authority(stage)?}))?;
+    install(stage, "kubean")
+}
+
+/// Runs `deploy.py` of a folder of the stand-ins, which leaves a cluster of kubespray.
+pub fn install(stage: &Stage<'_>, folder: &str) -> Result<()> {
+    deploy(stage, folder, &json!({"plan": stage.plan, "authority": certificates::make_authority(stage)?}))?;
     let first = stage.plan.topology.source.control_plane.first().map_or("", String::as_str);
     trust(stage, &stage.shell(first, "cat /etc/kubernetes/ssl/ca.crt")?)?;
     set_up_workstation(stage, &stage.shell(first, "cat /etc/kubernetes/admin.conf")?, &join_url(stage)?)?;

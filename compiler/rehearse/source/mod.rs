@@ -13,6 +13,7 @@ mod k3s;
 mod keepalived;
 mod kubeadm;
 mod kubean;
+mod kubespray;
 mod neighbour;
 mod ocboot;
 mod own_balancers;
@@ -46,6 +47,7 @@ pub fn build(stage: &mut Stage<'_>) -> Result<()> {
     match &stage.plan.cluster.distribution {
         DistributionDocument::K3s(k3s) => k3s::build(stage, k3s),
         DistributionDocument::Kubean(kubean) => kubean::build(stage, kubean),
+        DistributionDocument::Kubespray(kubespray) => kubespray::build(stage, kubespray),
         DistributionDocument::Kubeadm(_) => kubeadm::build(stage),
         DistributionDocument::Systemd(_) => systemd::build(stage),
     }?;
@@ -106,17 +108,16 @@ pub fn supply(stage: &Stage<'_>, machine: &str) -> Result<()> {
 
 /// What the operator exports before the plan: every secret that the spec takes from the environment.
 fn exported(stage: &Stage<'_>) -> std::collections::BTreeMap<String, String> {
-    let token = match &stage.cluster().distribution {
-        DistributionDocument::K3s(k3s) => Some(&k3s.token),
-        DistributionDocument::Kubean(_) | DistributionDocument::Kubeadm(_) | DistributionDocument::Systemd(_) => None,
-    };
+    let token = stage.cluster().distribution.k3s().map(|k3s| &k3s.token);
     let password = stage.cluster().virtual_ip.as_ref().and_then(|virtual_ip| virtual_ip.password.as_ref());
     let secrets = [(token, TOKEN), (password, VRRP_PASSWORD), (stage.ocboot().map(|ocboot| &ocboot.database_password), DATABASE_PASSWORD)];
     let variables = secrets.into_iter().filter_map(|(reference, value)| match reference? {
         SecretDocument::Env(name) => Some((name.clone(), value.to_owned())),
         SecretDocument::File(_) => None,
     });
-    variables.collect()
+    let has_checkout = matches!(stage.cluster().distribution, DistributionDocument::Kubespray(_));
+    let of_checkout = kubespray::ENVIRONMENT.into_iter().filter(|_| has_checkout).map(|(name, value)| (name.to_owned(), value.to_owned()));
+    variables.chain(of_checkout).collect()
 }
 
 /// The operator has the kubeconfig of a control plane, and reaches the API as the source's clients do.

@@ -29,7 +29,7 @@ const PACKAGES: &[(&str, Kind, &str)] = &[
     ("libc", Kind::Basic, "getent"),
     ("sed", Kind::Basic, "sed"),
     ("systemd", Kind::Basic, "journalctl systemctl systemd-escape"),
-    ("util-linux", Kind::Basic, "findmnt flock mount mountpoint nsenter runuser swapon umount"),
+    ("util-linux", Kind::Basic, "findmnt flock mount mountpoint nsenter runuser setsid swapon umount"),
     ("curl", Kind::Usual, "curl"),
     ("diffutils", Kind::Usual, "cmp diff"),
     ("docker", Kind::Usual, "docker"),
@@ -49,7 +49,11 @@ const PACKAGES: &[(&str, Kind, &str)] = &[
     ("kubeadm", Kind::OfKubernetes, "kubeadm"),
     ("kubectl", Kind::OfKubernetes, "kubectl"),
     ("kubelet", Kind::OfKubernetes, "kubelet"),
-    ("", Kind::Optional, "chattr dce5-installer dpkg getenforce getsebool iptables-restore iptables-save lsattr rpm setenforce sudo"),
+    (
+        "",
+        Kind::Optional,
+        "ansible-inventory ansible-playbook chattr dce5-installer dpkg getenforce getsebool git iptables-restore iptables-save lsattr python3 rpm setenforce sudo",
+    ),
 ];
 
 /// A function that runs a program only in some cases: where the plan has this setting, or else where the machine has the program.

@@ -11,7 +11,7 @@ use super::k3s::K3s;
 use super::kubeadm::{Balancer, Kubeadm};
 use super::kubean::Kubean;
 use super::systemd::Systemd;
-use super::word;
+use super::{Kubespray, word};
 
 /// Settings of the cluster that are the same before and after the migration.
 #[derive(Debug, Clone, Serialize, Deserialize, JsonSchema)]
@@ -31,18 +31,18 @@ pub struct Cluster {
 }
 
 const NOT_YET: &str = "this distribution is not supported yet: no plan can be made for it";
-const BY_KUBEAN: &str =
-    "write `kubean:` if kubean's operator runs kubespray, from another cluster; without that operator it is not supported yet";
 
 /// How Kubernetes was installed. Write exactly one of these keys.
 #[derive(Debug, Clone, Serialize, Deserialize, JsonSchema)]
 #[serde(deny_unknown_fields, rename_all = "camelCase")]
-#[schemars(extend("minProperties" = 1, "maxProperties" = 1, "x-instead" = {"rke2": NOT_YET, "k0s": NOT_YET, "microk8s": NOT_YET, "talos": NOT_YET, "kubespray": BY_KUBEAN}))]
+#[schemars(extend("minProperties" = 1, "maxProperties" = 1, "x-instead" = {"rke2": NOT_YET, "k0s": NOT_YET, "microk8s": NOT_YET, "talos": NOT_YET}))]
 pub struct Distribution {
     /// k3s with an external etcd, or with etcd embedded in its servers. k3s over SQLite or an SQL database is not supported.
     pub k3s: Option<K3s>,
     /// A cluster that kubean's operator deployed with kubespray, from another cluster.
     pub kubean: Option<Kubean>,
+    /// A cluster that you deployed with `ansible-playbook` from a checkout of kubespray.
+    pub kubespray: Option<Kubespray>,
     /// A cluster that kubeadm set up, with stacked or external etcd.
     pub kubeadm: Option<Kubeadm>,
     /// Kubernetes v1.2 to v1.19 as binaries under systemd, with an API server that listens on a port without TLS.

@@ -8,7 +8,7 @@ use serde::{Deserialize, Serialize};
 
 use super::word;
 
-/// A cluster that kubean's operator deployed with kubespray, from another cluster. A kubespray that you run yourself is not supported.
+/// A cluster that kubean's operator deployed with kubespray, from another cluster. For a checkout that you run yourself, write `kubespray`.
 #[derive(Debug, Clone, Serialize, Deserialize, JsonSchema)]
 #[serde(deny_unknown_fields, rename_all = "camelCase")]
 pub struct Kubean {
@@ -69,7 +69,7 @@ fn namespace() -> word::Label {
     word::Label("kubean-system".into())
 }
 
-fn kubelet_max_pods() -> u32 {
+pub(super) fn kubelet_max_pods() -> u32 {
     110
 }
 

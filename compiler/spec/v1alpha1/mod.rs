@@ -8,6 +8,7 @@ mod flag;
 mod k3s;
 mod kubeadm;
 mod kubean;
+mod kubespray;
 mod ocboot;
 mod policy;
 mod schedule;
@@ -28,6 +29,7 @@ pub use kubeadm::{
     Balancer, BalancerConfiguration, BalancerProgram, Calico, KubeVip, Kubeadm, KubeadmTarget, KubeletArgs, Monitoring, TakesPods,
 };
 pub use kubean::{Around, EtcdDeployment, HookMoment, HookScope, Import, ImportTool, Kubean, LoadBalancer, Offline, PlaybookHook};
+pub use kubespray::Kubespray;
 pub use ocboot::{Database, Network, Ocboot, Stack};
 pub use policy::{Accept, AcceptFinding, Command, EtcdJoin, EtcdPolicy, Hook, HookAt, HookTitle, Order, Policy, Translations};
 pub use schedule::{ChangeWindow, Schedule};

@@ -70,6 +70,10 @@ words! {
     MachinePath 1024 "^(/(?!\\.{1,2}(/|$))([A-Za-z0-9._+]|\\{machine\\})([A-Za-z0-9._+-]|\\{machine\\})*)+$" "expected an absolute path of letters, digits, `.`, `_`, `-`, `+` and `/`, without `..` and without a trailing slash; `{machine}` may stand for the machine's name";
     /// An absolute path, or one in the home directory.
     WorkstationPath 1024 "^~?(/[A-Za-z0-9._+@][A-Za-z0-9._+@-]*)+$" "expected a path that begins with `/` or `~/`, of letters, digits, `.`, `_`, `-`, `+`, `@` and `/`";
+    /// A path from the directory of the spec.
+    RelativePath 1024 "^[A-Za-z0-9._+@][A-Za-z0-9._+@-]*(/[A-Za-z0-9._+@][A-Za-z0-9._+@-]*)*$" "expected a path from the directory of the spec, such as inventory/hosts.yaml, of letters, digits, `.`, `_`, `-`, `+`, `@` and `/`";
+    /// One argument of a program. No shell reads it.
+    Argument 1024 "^[ -~]+$" "expected one argument of printable ASCII characters";
     /// Jump hosts, separated by commas.
     JumpHosts 512 "^[A-Za-z0-9_][A-Za-z0-9._@:-]*(,[A-Za-z0-9_][A-Za-z0-9._@:-]*)*$" "expected a jump host such as ops@bastion.example.org:2222; give an IPv6 address a name in ~/.ssh/config";
     /// The name of a context in a kubeconfig.

@@ -4,10 +4,10 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use replank::pipeline::compile;
 use replank::render::Tree;
-use replank::source::SourceFile;
 
 use super::alike::{self, Step};
 use super::templates::{self, Call};
+use crate::house::with_inventories;
 use crate::kubeadm::clusters::{Front, cluster};
 use crate::{kubeadm, ocboot, removals, storage, systemd};
 
@@ -33,7 +33,7 @@ pub fn steps() -> (Vec<Step>, Vec<Call>) {
 }
 
 fn tree(spec: &str) -> Tree {
-    compile(&SourceFile::new("migration.yaml", spec), &[]).unwrap_or_else(|refusal| panic!("{refusal:?}\n{spec}")).tree
+    compile(&with_inventories("migration.yaml", spec), &[]).unwrap_or_else(|refusal| panic!("{refusal:?}\n{spec}")).tree
 }
 
 /// A server that leaves while others manage the load balancer.

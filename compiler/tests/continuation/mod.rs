@@ -6,6 +6,7 @@ mod unsettled;
 
 use std::path::{Path, PathBuf};
 
+use crate::house::with_inventories;
 use replank::format::PlanDocument;
 use replank::source::SourceFile;
 
@@ -20,7 +21,7 @@ impl Example {
     pub fn read(folder: &Path) -> Self {
         let read = |file: &str| std::fs::read_to_string(folder.join(file)).unwrap();
         let name = folder.file_name().unwrap().to_str().unwrap().to_owned();
-        let spec = SourceFile::new("migration.yaml", read("migration.yaml"));
+        let spec = with_inventories("migration.yaml", &read("migration.yaml"));
         Self { name, spec, plan: serde_json::from_str(&read("plan/plan.json")).unwrap() }
     }
 

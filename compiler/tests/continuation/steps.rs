@@ -66,7 +66,9 @@ spec:
 
 #[test]
 fn after_every_step_there_is_a_true_spec_or_a_reason() {
-    let examples: Vec<Example> = Example::all().into_iter().chain([with_a_helper(), with_servers_that_are_reinstalled()]).collect();
+    // For a checkout of kubespray, the inventory changes with the steps: see `kubespray::continuation`.
+    let examples = Example::all().into_iter().filter(|example| !example.name.starts_with("kubespray"));
+    let examples: Vec<Example> = examples.chain([with_a_helper(), with_servers_that_are_reinstalled()]).collect();
     let found: Vec<(&str, usize, usize)> = examples
         .iter()
         .map(|example| {

@@ -3,12 +3,12 @@
 use std::collections::BTreeSet;
 
 use super::Example;
+use crate::house::with_inventories;
 use replank::ir::{Action, NodeAction};
-use replank::source::SourceFile;
 use replank::{pipeline, verify};
 
 fn actions(text: &str) -> BTreeSet<String> {
-    let judged = pipeline::judge(&SourceFile::new("migration.yaml", text)).unwrap_or_else(|refusal| panic!("{refusal:?}\n{text}"));
+    let judged = pipeline::judge(&with_inventories("migration.yaml", text)).unwrap_or_else(|refusal| panic!("{refusal:?}\n{text}"));
     judged.plan.steps.iter().map(|step| step.action.to_string()).collect()
 }
 
@@ -44,7 +44,7 @@ fn where_both_ends_are_the_same_everybody_is_told_again() {
 #[test]
 fn a_control_plane_that_is_not_told_is_found() {
     let text = unsettled(Example::named("k3s-replace-one").spec.text());
-    let judged = pipeline::judge(&SourceFile::new("migration.yaml", text)).ok().unwrap();
+    let judged = pipeline::judge(&with_inventories("migration.yaml", &text)).ok().unwrap();
     let mut plan = judged.plan.clone();
     plan.steps.retain(
         |step| !matches!(&step.action, Action::Node(NodeAction::RepointControlPlane { machine, .. }) if machine.as_str() == "node-2"),

@@ -13,9 +13,9 @@ use std::collections::BTreeMap;
 use std::fs;
 use std::path::{Path, PathBuf};
 
+use crate::house::with_inventories;
 use replank::diff::{self, DiffDocument, Side};
 use replank::pipeline::{Compiled, Refusal, compile};
-use replank::source::SourceFile;
 
 fn root() -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).to_owned()
@@ -23,7 +23,7 @@ fn root() -> PathBuf {
 
 /// The plan of a spec as one side of a difference.
 fn side(name: &str, text: &str) -> Side {
-    match compile(&SourceFile::new(name, text), &[]) {
+    match compile(&with_inventories(name, text), &[]) {
         Ok(compiled) => of(name, text, compiled),
         Err(Refusal::Spec(findings) | Refusal::Unsafe { findings, .. }) => panic!("{name}: {findings:#?}"),
         Err(Refusal::Bug(what)) => panic!("{name}: {what}"),
@@ -38,7 +38,7 @@ fn of(name: &str, text: &str, compiled: Compiled) -> Side {
 }
 
 pub fn quietly(text: &str) -> Option<Side> {
-    compile(&SourceFile::new("migration.yaml", text), &[]).ok().map(|compiled| of("migration.yaml", text, compiled))
+    compile(&with_inventories("migration.yaml", text), &[]).ok().map(|compiled| of("migration.yaml", text, compiled))
 }
 
 pub fn compare(before: &Side, after: &Side) -> DiffDocument {

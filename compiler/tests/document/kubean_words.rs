@@ -74,7 +74,7 @@ fn advice_is_for_what_the_machine_is_and_what_the_release_does() {
 fn a_backup_that_is_too_old_is_taken_again_where_a_member_is() {
     let plan = plan(IN_PLACE);
     let asked = said(&plan, "68-rebuild-control-plane/master-1/remove");
-    assert!(asked.contains(r#"["kubean_assert_recent_backup","master-2"]"#) && asked.contains("On master-2, as root, run"), "{asked}");
+    assert!(asked.contains(r#"["kubespray_assert_recent_backup","master-2"]"#) && asked.contains("On master-2, as root, run"), "{asked}");
     assert!(asked.contains("--endpoints=https://10.6.1.12:2379 snapshot save /root/etcd-latest.db"), "{asked}");
 }
 

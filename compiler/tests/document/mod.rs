@@ -2,11 +2,11 @@
 
 mod kubean_words;
 
+use crate::house::with_inventories;
 use indexmap::IndexMap;
 use replank::format::{FORMAT_VERSION, PlanDocument};
 use replank::model::{AbsolutePath, EnvironmentName};
 use replank::pipeline::compile;
-use replank::source::SourceFile;
 use serde_json::{Value, json};
 
 const WHOLE: &str = include_str!("whole.yaml");
@@ -17,7 +17,7 @@ const REPLACE_ONE: &str = include_str!("../../../examples/k3s-replace-one/migrat
 
 /// The text of `plan.json`.
 fn text_of(spec: &str) -> String {
-    let mut compiled = compile(&SourceFile::new("migration.yaml", spec), &[]).unwrap_or_else(|refusal| panic!("{refusal:?}"));
+    let mut compiled = compile(&with_inventories("migration.yaml", spec), &[]).unwrap_or_else(|refusal| panic!("{refusal:?}"));
     compiled.tree.files.remove("plan.json").unwrap()
 }
 
@@ -182,7 +182,7 @@ fn a_plan_reads_back_as_it_was_written() {
     for spec in [WHOLE, EXTERNAL_ETCD, REPLACE_ONE, RELOCATE_MASTERS, RELOCATE_MASTER] {
         let text = text_of(spec);
         let document: PlanDocument = serde_json::from_str(&text).unwrap();
-        assert_eq!((document.format_version.as_str(), FORMAT_VERSION), ("1.15", "1.15"));
+        assert_eq!((document.format_version.as_str(), FORMAT_VERSION), ("1.16", "1.16"));
         assert_eq!(format!("{}\n", serde_json::to_string_pretty(&document).unwrap()), text);
     }
 }

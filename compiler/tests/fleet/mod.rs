@@ -5,9 +5,9 @@ mod reach;
 mod review;
 mod together;
 
+use crate::house::with_inventories;
 use replank::pipeline::{Compiled, compile};
 use replank::render::Language;
-use replank::source::SourceFile;
 
 const EXTERNAL_ETCD: &str = include_str!("../../../examples/k3s-external-etcd/migration.yaml");
 
@@ -28,5 +28,5 @@ pub fn fleet(count: usize) -> Vec<(String, String)> {
 
 pub fn compiled(text: &str) -> Compiled {
     let languages = [Language::English, Language::Chinese];
-    compile(&SourceFile::new("migration.yaml", text), &languages).unwrap_or_else(|refusal| panic!("{refusal:?}\n{text}"))
+    compile(&with_inventories("migration.yaml", text), &languages).unwrap_or_else(|refusal| panic!("{refusal:?}\n{text}"))
 }

@@ -4,16 +4,16 @@ use std::collections::BTreeMap;
 
 use proptest::prelude::*;
 use replank::pipeline::compile;
-use replank::source::SourceFile;
 
 use super::{compiled, fleet, with_workers};
+use crate::house::with_inventories;
 
 /// A spec that has this word already, if only in a comment, is written down step by step.
 const ALONE: &str = "# zq-replank-\n";
 
 /// All but the digest of the spec and the places in it, which the comment changes.
 fn files(text: &str) -> Result<BTreeMap<String, String>, String> {
-    let compiled = compile(&SourceFile::new("migration.yaml", text), &[]).map_err(|refusal| format!("{refusal:?}"))?;
+    let compiled = compile(&with_inventories("migration.yaml", text), &[]).map_err(|refusal| format!("{refusal:?}"))?;
     let mut document = compiled.tree.document().unwrap();
     document.spec_digest.clear();
     let steps = serde_json::to_string_pretty(&document).unwrap();

@@ -1,5 +1,6 @@
 //! A small spec without a finding for each distribution, and edits of them.
 
+use crate::house::with_inventories;
 use replank::diag::Findings;
 use replank::diag::render::{Format, Style, render};
 use replank::distribution::Backend;
@@ -30,7 +31,7 @@ pub fn resolve(text: &str) -> Result<(Migration, Findings), Findings> {
 
 /// The distribution of a valid spec.
 pub fn backend(text: &str) -> Box<dyn Backend> {
-    let document = replank::spec::read(&SourceFile::new("migration.yaml", text)).unwrap();
+    let document = replank::spec::read(&with_inventories("migration.yaml", text)).unwrap();
     replank::distribution::resolve(&document).unwrap().1
 }
 

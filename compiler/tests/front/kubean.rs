@@ -33,14 +33,14 @@ fn the_base_is_read_without_a_finding() {
 #[test]
 fn what_is_not_written_is_derived() {
     let (migration, kubean) = (resolved(&[]), kubean(&[]));
-    assert_eq!(kubean.kubespray.value, Release::new(2, 23, 0));
-    assert_eq!(&*kubean.kubespray.place.pointer, "/spec/cluster/distribution/kubean/image");
-    assert_eq!(kubean.kube_version.to_string(), "v1.27.5");
+    assert_eq!(kubean.installation.release.value, Release::new(2, 23, 0));
+    assert_eq!(&*kubean.installation.release.place.pointer, "/spec/cluster/distribution/kubean/image");
+    assert_eq!(kubean.installation.kube_version.to_string(), "v1.27.5");
     assert_eq!(kubean.namespace.as_str(), "kubean-system");
     let names = [&kubean.resource, &kubean.hosts_conf, &kubean.vars_conf, &kubean.ssh_auth].map(|name| name.as_str());
     assert_eq!(names, ["centos", "centos-hosts-conf", "centos-vars-conf", "centos-ssh-auth"]);
-    assert_eq!((kubean.kubelet_max_pods, kubean.operations_limit.value), (110, 5));
-    assert!(kubean.variables.keys().is_sorted());
+    assert_eq!((kubean.installation.kubelet_max_pods, kubean.operations_limit.value), (110, 5));
+    assert!(kubean.installation.variables.keys().is_sorted());
     assert_eq!(migration.architecture().worker_access(), WorkerAccess::OwnProxy);
     assert_eq!(migration.architecture().membership(), Membership::Inventory);
     assert_eq!(migration.target.join_address.value, JoinAddress::Machine(MachineName::parse("master-1").unwrap()));
@@ -61,9 +61,9 @@ fn what_is_written_wins() {
     let (migration, kubean) = (resolved(&edits), kubean(&edits));
     let names = [&kubean.namespace, &kubean.resource, &kubean.hosts_conf, &kubean.vars_conf].map(|name| name.as_str());
     assert_eq!(names, ["ops", "prod", "prod-hosts-conf", "mine"]);
-    assert_eq!(kubean.kubespray.value, Release::new(2, 28, 1));
-    assert_eq!(kubean.kube_version.to_string(), "1.31.6");
-    let balancer = kubean.load_balancer.as_ref().unwrap();
+    assert_eq!(kubean.installation.release.value, Release::new(2, 28, 1));
+    assert_eq!(kubean.installation.kube_version.to_string(), "1.31.6");
+    let balancer = kubean.installation.load_balancer.as_ref().unwrap();
     assert_eq!((balancer.address, balancer.port.get()), (IpAddr::from([10, 6, 0, 100]), 8443));
     assert_eq!(migration.architecture().worker_access(), WorkerAccess::LoadBalancer);
 }
@@ -151,5 +151,5 @@ fn packages_and_hooks_are_kept_in_order() {
     let hook = &kubean.hooks[0];
     assert_eq!((hook.around, hook.moment, hook.scope), (Around::Add, PlaybookMoment::Before, Some(HookScope::Machine)));
     assert_eq!(hook.playbook.value, "disable-firewalld.yml");
-    assert_eq!(kubean.skip_tags, ["multus"]);
+    assert_eq!(kubean.installation.skip_tags, ["multus"]);
 }

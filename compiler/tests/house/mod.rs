@@ -18,6 +18,15 @@ pub fn root() -> &'static Path {
     Path::new(env!("CARGO_MANIFEST_DIR"))
 }
 
+/// A spec that finds the inventory of any example. Their paths differ.
+pub fn with_inventories(name: &str, text: &str) -> replank::source::SourceFile {
+    let read = |path: &str| {
+        let mut examples = fs::read_dir(root().join("examples")).unwrap();
+        examples.find_map(|example| fs::read(example.unwrap().path().join(path)).ok()).ok_or_else(|| format!("no example has {path}"))
+    };
+    replank::source::SourceFile::new(name, text).with_neighbors(replank::source::Neighbors::new(read))
+}
+
 /// Every file below a folder of the repository, with its path relative to the root, sorted. Empty when there is no such folder.
 pub fn files(folder: &str) -> Vec<(String, String)> {
     let mut found = Vec::new();

@@ -25,11 +25,26 @@ fn a_draft_overwrites_nothing_without_force() {
 #[test]
 fn check_refuses_each_question_at_its_place() {
     let (directory, drafted) = (tempfile::tempdir().unwrap(), import(&["kubespray"]));
-    assert!(drafted.exit == 0 && drafted.err.contains("3 questions are open"), "{drafted:?}");
+    assert!(drafted.exit == 0 && drafted.err.contains("2 questions are open"), "{drafted:?}");
     fs::write(directory.path().join("migration.yaml"), drafted.out).unwrap();
     let refused = replank_in(directory.path(), &["check", "migration.yaml"]);
     assert_eq!(refused.exit, 3);
     assert_shown("import-questions", &refused.err);
+}
+
+#[test]
+fn with_its_two_answers_the_draft_of_an_inventory_has_a_plan_in_another_directory() {
+    let directory = tempfile::tempdir().unwrap();
+    let file = directory.path().join("migration.yaml");
+    assert_eq!(import(&["kubespray", "--replace", "w01=w03:10.4.0.23", "-o", file.to_str().unwrap()]).exit, 0);
+    let answered = |line: &str| match line.split_once(": \"???") {
+        Some((key, _)) => format!("{key}: {}\n", if key.ends_with("checkout") { "/opt/kubespray" } else { "v2.29.1" }),
+        None => format!("{line}\n"),
+    };
+    fs::write(&file, fs::read_to_string(&file).unwrap().lines().map(answered).collect::<String>()).unwrap();
+    let compiled = replank_in(directory.path(), &["compile", "migration.yaml", "-o", "plan"]);
+    assert_eq!(compiled.exit, 0, "{compiled:?}");
+    assert!(fs::read_to_string(directory.path().join("plan/steps/60-add-workers/w03/inventory.diff")).unwrap().contains("\n+w03"));
 }
 
 #[test]

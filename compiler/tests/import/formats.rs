@@ -79,26 +79,19 @@ fn a_kubespray_inventory_keeps_its_order_and_gets_its_variables_from_all_places(
         "m3": {"address": "10.4.0.13"}, "w01": {"address": "10.4.0.21"}, "w02": {"address": "10.4.0.22", "ssh": {"user": "admin"}},
     });
     assert_eq!((&spec["machines"], &spec["ssh"]), (&machines, &json!({"user": "ops"})));
-    let kubean = &spec["cluster"]["distribution"]["kubean"];
-    assert_eq!((&kubean["kubernetes"], &kubean["kubeletMaxPods"]), (&json!("v1.33.4"), &json!(200)));
-    assert_eq!(
-        kubean["variables"],
-        json!({"kube_config_dir": "/etc/kubernetes", "kube_cert_dir": "{{ kube_config_dir }}/ssl", "helm_enabled": true})
-    );
-    assert!(draft.remarks[0].starts_with("kubespray/host_vars/w02:3: `node_labels` holds only for some hosts"), "{:?}", draft.remarks);
+    let kubespray = &spec["cluster"]["distribution"]["kubespray"];
+    assert_eq!((&kubespray["kubernetes"], &kubespray["kubeletMaxPods"]), (&json!("v1.33.4"), &json!(200)));
 }
 
 #[test]
-fn with_its_three_answers_the_draft_of_an_inventory_has_a_plan() {
-    let mut document: serde_json::Value =
-        serde_yaml::from_str(&Files::of(&["kubespray/"]).draft(&[replace("w01", "w03", "10.4.0.23")]).text).unwrap();
-    let answers = [("version", "v0.34.0"), ("image", "ghcr.io/kubean-io/spray-job:v0.34.0"), ("managementKubeconfig", "/root/management")];
-    for (key, answer) in answers {
-        let value = &mut document["spec"]["cluster"]["distribution"]["kubean"][key];
-        assert_asks(value, &[]);
-        *value = json!(answer);
-    }
-    assert_has_plan(&document.to_string());
+fn with_an_object_of_kubean_the_variables_of_an_inventory_are_copied() {
+    let cluster = "apiVersion: kubean.io/v1alpha1\nkind: Cluster\nmetadata: {name: shop}\n";
+    let draft = Files::of(&["kubespray/"]).with("cluster.yaml", cluster).draft(&[]);
+    assert_eq!(
+        spec_of(&draft)["cluster"]["distribution"]["kubean"]["variables"],
+        json!({"kube_config_dir": "/etc/kubernetes", "kube_cert_dir": "{{ kube_config_dir }}/ssl", "helm_enabled": true})
+    );
+    assert!(draft.remarks[0].starts_with("kubespray/host_vars/w02:3: `node_labels` holds only for some hosts"), "{:?}", draft.remarks);
 }
 
 #[test]

@@ -13,6 +13,7 @@ use serde_json::{Map, Value};
 use super::fields::{Field, Reach};
 use super::payloads::{Form, Payload};
 use super::specs::Base;
+use crate::house::with_inventories;
 
 /// A text at a field's place.
 #[derive(Debug, Clone)]
@@ -33,7 +34,7 @@ pub enum Outcome {
 /// The spec of a base as it is written here, without anything in it.
 pub fn base(base: &Base) -> Compiled {
     let text = serde_json::to_string_pretty(&base.spec).unwrap();
-    pipeline::compile(&SourceFile::new("migration.yaml", text), &[Language::English, Language::Chinese]).unwrap()
+    pipeline::compile(&with_inventories("migration.yaml", &text), &[Language::English, Language::Chinese]).unwrap()
 }
 
 /// Every payload alone, before, inside and after what the field holds; of `share` cases one, chosen by their words.
@@ -124,7 +125,7 @@ fn renamed(value: &Value, from: &str, to: &str) -> Value {
 
 /// Compiles the spec with the case in it.
 pub fn compile(field: &Field, case: &Case) -> Outcome {
-    let source = SourceFile::new("migration.yaml", text(field, case));
+    let source = with_inventories("migration.yaml", &text(field, case));
     let compiled = catch_unwind(AssertUnwindSafe(|| pipeline::compile(&source, &[Language::English, Language::Chinese])));
     match compiled {
         Ok(Ok(compiled)) => Outcome::Accepted(Box::new(compiled)),

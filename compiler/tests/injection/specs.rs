@@ -4,12 +4,10 @@
 
 use std::sync::LazyLock;
 
+use crate::house::{files, with_inventories};
 use replank::pipeline;
 use replank::render::Language;
-use replank::source::SourceFile;
 use serde_json::Value;
-
-use crate::house::files;
 
 /// A spec as data, which compiles as it stands.
 #[derive(Debug)]
@@ -30,7 +28,7 @@ pub static BASES: LazyLock<Vec<Base>> = LazyLock::new(|| {
 });
 
 fn base(path: String, text: &str) -> Option<Base> {
-    pipeline::compile(&SourceFile::new(path.clone(), text), &[Language::English]).ok()?;
+    pipeline::compile(&with_inventories(&path, text), &[Language::English]).ok()?;
     let spec: Value = serde_yaml::from_str(text).unwrap();
     let distribution = spec["spec"]["cluster"]["distribution"].as_object()?;
     let (name, fields) = distribution.iter().next()?;

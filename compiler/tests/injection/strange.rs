@@ -6,7 +6,6 @@ use std::path::{Path, PathBuf};
 
 use replank::pipeline::{Compiled, compile};
 use replank::render::Language;
-use replank::source::SourceFile;
 use serde_json::Value;
 
 use super::drive::{self, Case, Outcome};
@@ -14,6 +13,7 @@ use super::fields::{Field, Reach};
 use super::payloads::{self, Form};
 use super::specs::{BASES, Base};
 use super::{accepted, fields};
+use crate::house::with_inventories;
 
 /// Of so many cases of a field one is tried, until one is accepted.
 const TRIED: u64 = 60;
@@ -25,7 +25,7 @@ fn picked(field: &Field, payloads: &[payloads::Payload]) -> Option<Case> {
 }
 
 fn compiled(spec: &Value) -> Option<Compiled> {
-    compile(&SourceFile::new("migration.yaml", spec.to_string()), &[Language::English, Language::Chinese]).ok()
+    compile(&with_inventories("migration.yaml", &spec.to_string()), &[Language::English, Language::Chinese]).ok()
 }
 
 /// The spec with as many of the picks as go together.

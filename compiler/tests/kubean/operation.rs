@@ -59,7 +59,7 @@ fn a_failure_that_the_playbook_ignores_is_not_shown() {
 #[test]
 fn a_control_plane_that_a_failed_attempt_has_cordoned_is_uncordoned_and_one_that_was_cordoned_before_is_not() {
     let spec = include_str!("../../../examples/kubean-replace-nodes/migration.yaml");
-    let shell = of(spec).script("30-grow-etcd/etcd-4", "run", "workstation", "kubean_undo_cordons");
+    let shell = of(spec).script("30-grow-etcd/etcd-4", "run", "workstation", "kubespray_undo_cordons");
     let workstation = Machine::new();
     workstation.write("/nodes", "master-1 Ready\nmaster-2 Ready,SchedulingDisabled\nmaster-3 Ready\nworker-1 Ready\n");
     let kubectl =

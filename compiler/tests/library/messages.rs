@@ -39,3 +39,11 @@ fn versions_are_compared_by_their_numbers() {
     let ran = Shell::new("").run("for found in 3.5.9 3.5.10 3.10.0; do is_at_least $found 3.5.10 && echo yes || echo no; done");
     assert_eq!(ran.out, "no\nyes\nyes\n");
 }
+
+#[test]
+fn a_list_is_repeated_for_each_kind_only_where_a_machine_has_failed() {
+    let script = "kube() { echo >> tries; echo part; [ $(wc -l < tries) = 3 ] || { echo 'keepalive ping failed' >&2; false; }; }; cd \"$(mktemp -d -p ~)\"";
+    let ran = Shell::new("").run(&format!("{script}; PLAN_FAILED_MACHINES=a; kube_list nodes,pods"));
+    assert_eq!((ran.status, ran.out.as_str(), ran.err.as_str()), (0, "part\n", ""));
+    Shell::new("").run(&format!("{script}; PLAN_FAILED_MACHINES=''; kube_list nodes,pods")).says(97, &["keepalive ping failed"]);
+}

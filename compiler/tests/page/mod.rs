@@ -10,14 +10,12 @@ mod using;
 
 use std::sync::LazyLock;
 
+use crate::fleet::{fleet, with_workers};
+use crate::house::{root, with_inventories};
 use replank::format::PlanDocument;
 use replank::page::{Input, Record, page};
 use replank::pipeline::compile;
 use replank::render::Language;
-use replank::source::SourceFile;
-
-use crate::fleet::{fleet, with_workers};
-use crate::house::root;
 
 const FLAGSHIP: &str = "k3s-external-etcd";
 /// How many of `PLANS` are random: the last ones.
@@ -29,7 +27,7 @@ fn spec(example: &str) -> String {
 }
 
 fn plan(spec: &str) -> PlanDocument {
-    compile(&SourceFile::new("migration.yaml", spec), &[]).unwrap_or_else(|refusal| panic!("{refusal:?}")).tree.document().unwrap()
+    compile(&with_inventories("migration.yaml", spec), &[]).unwrap_or_else(|refusal| panic!("{refusal:?}")).tree.document().unwrap()
 }
 
 fn html(plan: &PlanDocument, earlier_runs: &[Record]) -> String {

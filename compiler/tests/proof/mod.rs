@@ -20,6 +20,7 @@ mod kubeadm_reset_test;
 mod kubeadm_test;
 pub mod kubean;
 mod kubean_test;
+mod kubespray_test;
 mod leftovers_test;
 mod load_balancer_test;
 mod member_that_stays_test;

@@ -30,6 +30,8 @@ impl Plan {
         let output = compile.arg("compile").arg(spec).arg("-o").arg(place.path().join("plan")).output().unwrap();
         assert!(output.status.success(), "{}", String::from_utf8_lossy(&output.stderr));
         let text = std::fs::read_to_string(place.path().join("plan/plan.json")).unwrap();
+        // A plan for kubespray looks for the inventory beside its directory.
+        std::os::unix::fs::symlink(spec.with_file_name("inventory"), place.path().join("inventory")).unwrap();
         Self { place, document: serde_json::from_str(&text).unwrap() }
     }
 

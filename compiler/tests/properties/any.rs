@@ -31,7 +31,7 @@ fn kind(plan: &PlanDocument) -> &'static str {
         DistributionDocument::K3s(_) => KINDS[0],
         DistributionDocument::Kubeadm(_) => KINDS[2],
         DistributionDocument::Systemd(_) => KINDS[3],
-        DistributionDocument::Kubean(_) => KINDS[4],
+        DistributionDocument::Kubean(_) | DistributionDocument::Kubespray(_) => KINDS[4],
     }
 }
 

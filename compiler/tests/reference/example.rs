@@ -4,12 +4,10 @@
 
 use std::sync::LazyLock;
 
-use replank::source::SourceFile;
-use serde_json::{Map, Value};
-
 use super::page::Section;
 use super::words::{Words, reference};
-use crate::house::files;
+use crate::house::{files, with_inventories};
+use serde_json::{Map, Value};
 
 const WIDEST: usize = 120;
 
@@ -20,8 +18,7 @@ static SPECS: LazyLock<[Vec<Value>; 3]> = LazyLock::new(|| {
         if !path.ends_with(".yaml") || !text.contains("kind: Migration") {
             continue;
         }
-        let document =
-            replank::spec::read(&SourceFile::new(path.clone(), text.clone())).unwrap_or_else(|findings| panic!("{path}: {findings:?}"));
+        let document = replank::spec::read(&with_inventories(&path, &text)).unwrap_or_else(|findings| panic!("{path}: {findings:?}"));
         replank::distribution::resolve(&document).unwrap_or_else(|findings| panic!("{path}: {findings:?}"));
         let spec: Value = serde_yaml::from_str(&text).unwrap();
         let is_last = spec.pointer("/spec/cluster/distribution/systemd").is_some();

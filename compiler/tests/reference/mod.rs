@@ -6,10 +6,8 @@ mod example;
 mod page;
 mod words;
 
+use crate::house::{root, with_inventories};
 use replank::pipeline;
-use replank::source::SourceFile;
-
-use crate::house::root;
 
 /// What stands above the tables.
 const HEAD: &str = include_str!("head.md");
@@ -28,7 +26,7 @@ fn the_reference_is_current_as_the_schemas_are() {
 #[test]
 fn the_first_spec_of_the_reference_has_a_plan() {
     let spec = HEAD.split("```yaml\n").find(|block| block.starts_with("apiVersion:")).unwrap().split("```").next().unwrap();
-    let judged = pipeline::judge(&SourceFile::new("migration.yaml", spec)).unwrap_or_else(|refusal| panic!("{refusal:?}"));
+    let judged = pipeline::judge(&with_inventories("migration.yaml", spec)).unwrap_or_else(|refusal| panic!("{refusal:?}"));
     assert!(!judged.plan.steps.is_empty());
 }
 

@@ -32,6 +32,7 @@ mod words;
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::Write;
 
+use crate::house::with_inventories;
 use rayon::prelude::*;
 use replank::lower::lower;
 use replank::pipeline::{Compiled, Judged, Refusal, compile, judge};
@@ -69,7 +70,7 @@ fn accepting<T>(spec: &mut Value, compile: impl Fn(&SourceFile) -> Result<T, Ref
     let mut accepted = BTreeSet::new();
     loop {
         let text = spec.to_string();
-        let findings = match compile(&SourceFile::new("migration.yaml", &text)) {
+        let findings = match compile(&with_inventories("migration.yaml", &text)) {
             Ok(compiled) => return Some(compiled),
             Err(Refusal::Bug(what)) => panic!("{what}\n{text}"),
             Err(Refusal::Spec(_)) => return None,
@@ -180,7 +181,7 @@ fn no_step_and_no_rollback_takes_what_a_role_still_needs() {
 fn what_commands_take_away_is_declared() {
     let mut missing = BTreeSet::new();
     for (name, text) in crate::house::files("examples").iter().filter(|(name, _)| name.ends_with("/migration.yaml")) {
-        let compiled = compile(&SourceFile::new("migration.yaml", text), &[]).unwrap();
+        let compiled = compile(&with_inventories("migration.yaml", text), &[]).unwrap();
         let taken = losses::taken(&compiled.tree.document().unwrap(), &compiled.tree, &Known::default());
         assert!(!taken.is_empty(), "{name} takes nothing away");
         missing.extend(

@@ -127,7 +127,9 @@ fn member(machine: &str, settings: &Settings<'_>) -> Vec<Thing> {
             needs.push(Thing::Path(format!("{}/etcd", etcd.binary_directory)));
         }
     }
-    if matches!(settings.cluster().distribution, DistributionDocument::Kubean(_)) && settings.static_pod().is_none() {
+    if matches!(settings.cluster().distribution, DistributionDocument::Kubean(_) | DistributionDocument::Kubespray(_))
+        && settings.static_pod().is_none()
+    {
         needs.push(Thing::Path("/etc/etcd.env".into()));
     }
     needs
@@ -139,7 +141,7 @@ fn server(machine: &str, settings: &Settings<'_>) -> Vec<Thing> {
             [k3s_node("k3s", k3s), paths("/var/lib/rancher/k3s", &["server"]), certificates(machine, settings)].concat()
         }
         DistributionDocument::Systemd(systemd) => service(&systemd.api_server.unit),
-        DistributionDocument::Kubeadm(_) | DistributionDocument::Kubean(_) => {
+        DistributionDocument::Kubeadm(_) | DistributionDocument::Kubean(_) | DistributionDocument::Kubespray(_) => {
             let keys = [
                 "ca.crt",
                 "ca.key",
@@ -190,7 +192,7 @@ fn node(settings: &Settings<'_>) -> Vec<Thing> {
                 .chain([Thing::Pods])
                 .collect()
         }
-        DistributionDocument::Kubeadm(_) | DistributionDocument::Kubean(_) => {
+        DistributionDocument::Kubeadm(_) | DistributionDocument::Kubean(_) | DistributionDocument::Kubespray(_) => {
             let files =
                 [paths("/etc/kubernetes", &["kubelet.conf"]), paths("/var/lib", &["kubelet"]), paths(settings.certificates(), &["ca.crt"])];
             [files.concat(), vec![Thing::Unit("kubelet".into()), Thing::Pods]].concat()

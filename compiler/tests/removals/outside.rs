@@ -52,7 +52,7 @@ fn flag<'a>(words: &'a [String], name: &str) -> Option<&'a str> {
 fn kubeadm_reset(words: &[String], on: &str, settings: &Settings<'_>) -> Vec<Act> {
     let skipped = flag(words, "--skip-phases").unwrap_or_default();
     let is_skipped = |phase: &str| skipped.split(',').any(|skipped| skipped == phase);
-    let of_kubespray = matches!(settings.cluster().distribution, DistributionDocument::Kubean(_));
+    let of_kubespray = matches!(settings.cluster().distribution, DistributionDocument::Kubean(_) | DistributionDocument::Kubespray(_));
     let is_set_up_by_kubeadm = of_kubespray && settings.static_pod().is_some();
     let mut acts = Vec::new();
     if !is_skipped("remove-etcd-member") {
@@ -102,6 +102,13 @@ pub fn playbooks(operation: &str) -> Vec<(String, Vec<String>)> {
         found.push((node, words));
     }
     found
+}
+
+/// The same for `playbooks.sh`, in which each playbook is on a continuation line.
+pub fn playbooks_of_script(script: &str) -> Vec<(String, Vec<String>)> {
+    let calls = script.lines().filter_map(|line| line.strip_prefix("  ")).map(|line| line.split_once(' ').unwrap_or((line, "")));
+    let of_checkout = calls.filter(|(playbook, _)| playbook.ends_with(".yml"));
+    playbooks(&of_checkout.map(|(playbook, arguments)| format!("action: {playbook}\nextraArgs: {arguments}\n")).collect::<String>())
 }
 
 /// `remove-node.yml`: the node is drained and its member removed first; then everything of the cluster goes, whoever needs it.

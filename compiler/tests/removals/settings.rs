@@ -16,6 +16,7 @@ impl<'a> Settings<'a> {
         let release = match &self.cluster().distribution {
             DistributionDocument::K3s(k3s) => &k3s.version,
             DistributionDocument::Kubean(kubean) => &kubean.kube_version,
+            DistributionDocument::Kubespray(kubespray) => &kubespray.kube_version,
             DistributionDocument::Kubeadm(kubeadm) => &kubeadm.version,
             DistributionDocument::Systemd(systemd) => &systemd.version,
         };
@@ -27,6 +28,9 @@ impl<'a> Settings<'a> {
         let of_kubespray = |kubean: &replank::format::KubeanDocument| kubean.etcd_deployment == EtcdDeploymentDocument::Kubeadm;
         match &self.cluster().distribution {
             DistributionDocument::Kubean(kubean) if of_kubespray(kubean) => Some("/etc/kubernetes/manifests/etcd.yaml"),
+            DistributionDocument::Kubespray(kubespray) if kubespray.etcd_deployment == EtcdDeploymentDocument::Kubeadm => {
+                Some("/etc/kubernetes/manifests/etcd.yaml")
+            }
             _ if self.is_stacked() => Some("/etc/kubernetes/manifests/etcd.yaml"),
             _ => self.cluster().etcd.static_pod.as_ref().map(|pod| pod.manifest.as_str()),
         }
@@ -52,7 +56,7 @@ impl<'a> Settings<'a> {
         match &self.cluster().distribution {
             DistributionDocument::Kubeadm(kubeadm) => kubeadm.configuration["certificatesDir"].as_str().unwrap_or("/etc/kubernetes/pki"),
             // kubespray links /etc/kubernetes/pki to it.
-            DistributionDocument::Kubean(_) => "/etc/kubernetes/ssl",
+            DistributionDocument::Kubean(_) | DistributionDocument::Kubespray(_) => "/etc/kubernetes/ssl",
             DistributionDocument::K3s(_) | DistributionDocument::Systemd(_) => "/etc/kubernetes/pki",
         }
     }

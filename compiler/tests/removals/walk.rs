@@ -261,6 +261,13 @@ impl Walk<'_> {
                 let playbooks = outside::playbooks(&plain(&self.scope.input));
                 self.calls.extend(playbooks.into_iter().map(|(on, words)| Call { on, words, writes: Vec::new() }));
             }
+            // The detached process of a step for a checkout of kubespray runs this file.
+            "setsid" => {
+                let step = self.scope.variables.get("PLAN_STEP").map(|step| plain(step)).unwrap_or_default();
+                let playbooks =
+                    outside::playbooks_of_script(&self.file(&format!("steps/{step}/playbooks.sh")).expect("the playbooks of the step"));
+                return self.calls.extend(playbooks.into_iter().map(|(on, words)| Call { on, words, writes: Vec::new() }));
+            }
             "cat" if words.len() == 1 && self.scope.reads_step_file => words.push(SHIPPED.to_owned()),
             "tar" if words.ends_with(&["-czf", "-", "-T", "-"].map(String::from)) => {
                 words.truncate(words.len() - 3);

@@ -41,6 +41,7 @@ mod the_endpoint_changes_in_its_order;
 mod the_installer_asks_who_stays;
 mod the_installer_lists_who_is_there;
 mod the_leader_moves_to_a_member_that_stays;
+mod the_release_of_the_installer_is_known;
 mod the_source_can_give_what_the_policy_asks;
 mod the_virtual_ip_has_candidates;
 mod what_is_drained_finds_room;
@@ -63,6 +64,7 @@ pub fn before(scene: &Scene<'_>, report: &mut Report) {
     the_endpoint_changes_in_its_order::check(scene, report);
     the_installer_asks_who_stays::check(scene, report);
     the_installer_lists_who_is_there::check(scene, report);
+    the_release_of_the_installer_is_known::check(scene, report);
     who_failed_is_fenced_before_it_is_forgotten::check(scene, report);
     no_data_is_lost_with_a_volume::check(scene, report);
     no_volume_is_left_behind::check(scene, report);

@@ -1,6 +1,6 @@
 # Made by replank 0.2.0. Change the spec, not this file.
 # The values that the functions in lib/ read. `yes` and the empty string are true and false.
-# shellcheck shell=bash disable=SC2034,SC2209
+# shellcheck shell=bash disable=SC2034,SC2088,SC2209
 
 LIBRARY='backup.sh core.sh etcd.sh fence.sh findings.sh host.sh k3s-embedded.sh k3s-recipe.sh k3s-removal.sh k3s-settings.sh k3s-unit.sh k3s.sh kubectl.sh '\
 'node-deletion.sh node.sh ocboot-server.sh ocboot.sh onecloud.sh recipe.sh references.sh ssh.sh step.sh virtual-ip.sh volume.sh workload-health.sh '\
@@ -10,6 +10,7 @@ PLAN_MIGRATION=replace-dead-server
 PLAN_CLUSTER=cloudpods
 PLAN_CERTIFICATES=/var/lib/rancher/k3s/server/tls
 PLAN_ACCEPTED_FINDINGS=''
+PLAN_FAILED_MACHINES=lzx-ha-env
 PLAN_SSH_OPTIONS=''
 PLAN_KUBECONFIG=''
 PLAN_KUBE_CONTEXT=''

@@ -1,6 +1,6 @@
 # Made by replank 0.2.0. Change the spec, not this file.
 # The values that the functions in lib/ read. `yes` and the empty string are true and false.
-# shellcheck shell=bash disable=SC2034,SC2209
+# shellcheck shell=bash disable=SC2034,SC2088,SC2209
 
 LIBRARY='backup.sh calico.sh core.sh cri.sh etcd-certificates.sh etcd-external.sh etcd-process.sh etcd-service.sh etcd.sh findings.sh host.sh '\
 'keepalived-hand-over.sh keepalived-settings.sh keepalived.sh kubeadm-clients.sh kubeadm-cluster.sh kubeadm-control-plane.sh kubeadm-external.sh '\

@@ -1,6 +1,6 @@
 # Made by replank 0.2.0. Change the spec, not this file.
 # The values that the functions in lib/ read. `yes` and the empty string are true and false.
-# shellcheck shell=bash disable=SC2034,SC2209
+# shellcheck shell=bash disable=SC2034,SC2088,SC2209
 
 LIBRARY='backup.sh core.sh cri.sh findings.sh home.sh host.sh kubeadm-cluster.sh kubeadm-recipe.sh kubeadm.sh kubectl.sh network.sh node.sh references.sh '\
 'ssh.sh step.sh workload-health.sh workloads.sh workstation.sh'
@@ -10,6 +10,7 @@ PLAN_CLUSTER=shop
 PLAN_API_REFUSES_ANONYMOUS=''
 PLAN_CERTIFICATES=/etc/kubernetes/pki
 PLAN_ACCEPTED_FINDINGS=''
+PLAN_FAILED_MACHINES=''
 PLAN_SSH_OPTIONS=''
 PLAN_KUBECONFIG=''
 PLAN_KUBE_CONTEXT=''

@@ -1,15 +1,17 @@
 # Made by replank 0.2.0. Change the spec, not this file.
 # The values that the functions in lib/ read. `yes` and the empty string are true and false.
-# shellcheck shell=bash disable=SC2034,SC2209
+# shellcheck shell=bash disable=SC2034,SC2088,SC2209
 
 LIBRARY='backup.sh bootstrap.sh core.sh etcd.sh findings.sh host.sh kubean-operation.sh kubean-settings.sh kubean.sh kubeconfig.sh kubectl.sh '\
-'kubespray-cluster.sh kubespray-machine.sh node.sh os.sh packages.sh references.sh ssh.sh step.sh workload-health.sh workloads.sh workstation.sh'
+'kubespray-cluster.sh kubespray-machine.sh kubespray-rewritten.sh node.sh operation.sh os.sh packages.sh references.sh ssh.sh step.sh workload-health.sh '\
+'workloads.sh workstation.sh'
 
 PLAN_MIGRATION=centos-to-ubuntu
 PLAN_CLUSTER=centos
 PLAN_API_PORT=6443
 PLAN_CERTIFICATES=/etc/kubernetes/pki
 PLAN_ACCEPTED_FINDINGS=''
+PLAN_FAILED_MACHINES=''
 PLAN_SSH_OPTIONS=''
 PLAN_KUBECONFIG=''
 PLAN_KUBE_CONTEXT=''
@@ -23,6 +25,7 @@ PLAN_ETCD_CA=/etc/kubernetes/ssl/etcd/ca.crt
 PLAN_ETCD_CLIENT_CERT=/etc/kubernetes/ssl/etcd/server.crt
 PLAN_ETCD_CLIENT_KEY=/etc/kubernetes/ssl/etcd/server.key
 PLAN_ETCD_CLIENT=etcd
+PLAN_RUNNER=kubean
 PLAN_KUBEAN_KUBECONFIG=/root/.kube/management.yaml
 PLAN_KUBEAN_NAMESPACE=kubean-system
 PLAN_KUBEAN_CLUSTER=centos

@@ -1,15 +1,17 @@
 # Made by replank 0.2.0. Change the spec, not this file.
 # The values that the functions in lib/ read. `yes` and the empty string are true and false.
-# shellcheck shell=bash disable=SC2034,SC2209
+# shellcheck shell=bash disable=SC2034,SC2088,SC2209
 
 LIBRARY='backup.sh bootstrap.sh core.sh etcd.sh fence.sh findings.sh home.sh host.sh kubean-operation.sh kubean-settings.sh kubean.sh kubeconfig.sh '\
-'kubectl.sh kubespray-cluster.sh kubespray-machine.sh node.sh os.sh references.sh service.sh ssh.sh step.sh workload-health.sh workloads.sh workstation.sh'
+'kubectl.sh kubespray-cluster.sh kubespray-machine.sh kubespray-rewritten.sh node.sh operation.sh os.sh references.sh service.sh ssh.sh step.sh '\
+'workload-health.sh workloads.sh workstation.sh'
 
 PLAN_MIGRATION=new-racks
 PLAN_CLUSTER=billing
 PLAN_API_PORT=6443
 PLAN_CERTIFICATES=/etc/kubernetes/pki
 PLAN_ACCEPTED_FINDINGS=''
+PLAN_FAILED_MACHINES=worker-2
 PLAN_SSH_OPTIONS=''
 PLAN_KUBECONFIG=''
 PLAN_KUBE_CONTEXT=''
@@ -23,6 +25,7 @@ PLAN_ETCD_CA=/etc/ssl/etcd/ssl/ca.pem
 PLAN_ETCD_CLIENT_CERT='/etc/ssl/etcd/ssl/admin-{machine}.pem'
 PLAN_ETCD_CLIENT_KEY='/etc/ssl/etcd/ssl/admin-{machine}-key.pem'
 PLAN_ETCD_CLIENT=etcd
+PLAN_RUNNER=kubean
 PLAN_KUBEAN_KUBECONFIG=/root/.kube/management.yaml
 PLAN_KUBEAN_NAMESPACE=kubean-system
 PLAN_KUBEAN_CLUSTER=billing

@@ -18,9 +18,9 @@ preconditions:
     call: kubean_assert_operator {{ kubean.operator }}
     timeoutSeconds: 60
     retryEverySeconds: 5
-  - note: {en: "The API server and all kubelets run {{ kubean.kube_release }}", zh: "API server 与所有 kubelet 的版本均为 {{ kubean.kube_release }}"}
+  - note: {en: "The API server and all kubelets run {{ installation.kube_release }}", zh: "API server 与所有 kubelet 的版本均为 {{ installation.kube_release }}"}
     on: workstation
-    call: kubespray_assert_version {{ kubean.kube_release }}
+    call: kubespray_assert_version {{ installation.kube_release }}
     timeoutSeconds: 60
     retryEverySeconds: 5
   - note: {en: "The last operation used the same image, and no operation is running", zh: "上一次操作使用相同的镜像，且没有正在执行的操作"}

@@ -7,36 +7,28 @@ use std::collections::BTreeSet;
 use serde_json::Value;
 
 use super::KUBEAN;
-use super::checks::Subject;
 use super::versions::Tag;
 use crate::diag::{Code, Diagnostic};
 use crate::distribution::kubean::model::{Around, Kubean, PlaybookHook, PlaybookMoment};
+use crate::distribution::playbooks::resolve::checks::Subject;
+use crate::distribution::playbooks::resolve::systems;
+use crate::model::OperatingSystem;
 use crate::model::resolve::context::{Context, escape};
 use crate::model::resolve::operating_systems;
 use crate::model::resolve::topology::End;
-use crate::model::{MachineState, OperatingSystem, Release};
-use crate::source::{Place, Span};
 
-/// What ansible means by itself, and groups of kubespray's and of older ones that it still reads; it writes an underscore for each dash.
-const GROUPS: &[&str] = &["all", "ungrouped", "localhost", "kube-master", "kube-node", "k8s-cluster", "calico-rr", "bastion", "vault"];
-
-pub(super) fn check_names(context: &mut Context<'_>, subject: &Subject<'_>) {
-    for machine in subject.machines.values().filter(|machine| GROUPS.contains(&machine.name.as_str())) {
-        let label = format!("expected a name that is not an Ansible group, found `{}`", machine.name);
-        let diagnostic = Diagnostic::at(Code::M628, &machine.place, label).why(
-            "Ansible and kubespray would read the name as a group: a run with `--limit` for this machine would run on others, or \
-                  on none.",
-        );
-        context.find(diagnostic.help("check under which name the machine was deployed; a machine that joins can have another name"));
-    }
+pub(super) fn check(context: &mut Context<'_>, kubean: &Kubean, subject: &Subject<'_>) {
+    check_etcd_hosts(context, kubean, subject);
+    check_python(context, kubean, subject);
+    systems::check_kernels(context, subject, (!passes_over_kernels(kubean)).then_some(PASS_OVER));
+    check_packages(context, kubean, subject);
 }
 
-pub(super) fn check_etcd_hosts(context: &mut Context<'_>, subject: &Subject<'_>) {
-    let kubean = subject.kubean;
-    if !Tag::parse(kubean.image.tag()).looks_etcd_hosts_up(kubean.kubespray.value) {
+fn check_etcd_hosts(context: &mut Context<'_>, kubean: &Kubean, subject: &Subject<'_>) {
+    if !Tag::parse(kubean.image.tag()).looks_etcd_hosts_up(kubean.installation.release.value) {
         return;
     }
-    let Some((machine, role)) = subject.machines.values().find_map(|machine| Some((machine, subject.removed_etcd_host(machine)?))) else {
+    let Some((machine, role)) = subject.removed_etcd_host() else {
         return;
     };
     let image = context.place(&format!("{KUBEAN}/image"));
@@ -48,30 +40,17 @@ pub(super) fn check_etcd_hosts(context: &mut Context<'_>, subject: &Subject<'_>)
 }
 
 /// ansible-core 2.17 needs Python 3.7; Enterprise Linux 7 has 2.7, and the package manager of 8 is bound to 3.6 (ansible issue 83357).
-pub(super) fn check_python(context: &mut Context<'_>, subject: &Subject<'_>) {
-    let kubean = subject.kubean;
+fn check_python(context: &mut Context<'_>, kubean: &Kubean, subject: &Subject<'_>) {
     let tag = Tag::parse(kubean.image.tag());
-    if tag.manages_older_python(kubean.kubespray.value) {
+    if tag.manages_older_python(kubean.installation.release.value) {
         return;
     }
-    let mut places: BTreeSet<Span> = BTreeSet::new();
-    let mut first: Option<(Place, String, u32)> = None;
-    for machine in subject.machines.values() {
-        // What has failed is not asked for anything.
-        let source = machine.os.source.as_ref().filter(|_| machine.state == MachineState::Running);
-        for (end, os) in [(End::Source, source), (End::Target, machine.os.target.as_ref())] {
-            let Some((os, release)) = os.and_then(|os| Some((os, os.enterprise_linux().filter(|release| *release <= 8)?))) else {
-                continue;
-            };
-            let place = operating_systems::place(context, &machine.name, end);
-            places.insert(place.span);
-            first.get_or_insert((place, format!("`{}` runs {os}", machine.name), release));
-        }
-    }
-    let Some((place, sentence, release)) = first else { return };
-    let sentence = if places.len() > 1 { format!("{sentence}, and other machines run such a system too") } else { sentence };
+    let Some((place, sentence, release)) = systems::with_older_python(context, subject) else { return };
     let image = context.place(&format!("{KUBEAN}/image"));
-    let label = format!("expected an image that manages Enterprise Linux {release}, found one with kubespray {}", kubean.kubespray.value);
+    let label = format!(
+        "expected an image that manages Enterprise Linux {release}, found one with kubespray {}",
+        kubean.installation.release.value
+    );
     let diagnostic = Diagnostic::at(Code::M607, &image, label)
         .related(place.span, sentence)
         .why("ansible-core 2.17 and later needs Python 3.7, and the package manager of this system requires an older one.");
@@ -83,42 +62,11 @@ pub(super) fn check_python(context: &mut Context<'_>, subject: &Subject<'_>) {
     });
 }
 
-/// Kubernetes v1.32 refuses kernels before 4.19 (kubespray's `docs/operations/kernel-requirements.md`).
-pub(super) fn check_kernels(context: &mut Context<'_>, subject: &Subject<'_>) {
-    let kubernetes = subject.kubean.kube_version.release;
-    if kubernetes < Release::new(1, 32, 0) {
-        return;
-    }
-    let mut reported: BTreeSet<Span> = BTreeSet::new();
-    for machine in subject.machines.values().filter(|machine| subject.is_installed(machine)) {
-        let Some(os) = &machine.os.target else { continue };
-        let (kernel, help) = match os.enterprise_linux() {
-            Some(7) => ("3.10", None),
-            Some(8) if !passes_over_kernels(subject.kubean) => ("4.18", Some(PASS_OVER)),
-            Some(_) | None => continue,
-        };
-        let place = operating_systems::place(context, &machine.name, End::Target);
-        if !reported.insert(place.span) {
-            continue;
-        }
-        let label = format!("expected a kernel of 4.19 or later for Kubernetes {kubernetes}, found {os}, which has {kernel}");
-        let diagnostic = Diagnostic::at(Code::M608, &place, label)
-            .why("kubeadm checks the kernel before a machine joins, and from Kubernetes v1.32 on refuses an older one.")
-            .help("install another operating system");
-        context.find(match help {
-            Some(variable) => {
-                diagnostic.help_copy("or let kubeadm ignore the check, as kubespray's documentation advises for this system", variable)
-            }
-            None => diagnostic,
-        });
-    }
-}
-
 const PASS_OVER: &str = "variables:\n  kubeadm_ignore_preflight_errors: [SystemVerification]\n  containerd_static_binary: true";
 
 /// Whether kubeadm is told to pass over the kernel: by its variable, or by kubean's playbook that sets it for the rest of an operation.
 fn passes_over_kernels(kubean: &Kubean) -> bool {
-    let ignored = kubean.variables.get("kubeadm_ignore_preflight_errors").and_then(Value::as_array);
+    let ignored = kubean.installation.variables.get("kubeadm_ignore_preflight_errors").and_then(Value::as_array);
     let is_wide = |check: &Value| check.as_str().is_some_and(|name| ["systemverification", "all"].contains(&name.to_lowercase().as_str()));
     let sets_it = |hook: &PlaybookHook| {
         hook.playbook.value == "rh8-compat.yml" && hook.around == Around::Add && hook.moment == PlaybookMoment::Before
@@ -127,8 +75,8 @@ fn passes_over_kernels(kubean: &Kubean) -> bool {
 }
 
 /// Machines without internet are installed from a repository that is known for their operating system.
-pub(super) fn check_packages(context: &mut Context<'_>, subject: &Subject<'_>) {
-    let Some(offline) = &subject.kubean.offline else { return };
+fn check_packages(context: &mut Context<'_>, kubean: &Kubean, subject: &Subject<'_>) {
+    let Some(offline) = &kubean.offline else { return };
     let mut needed: BTreeSet<&OperatingSystem> = BTreeSet::new();
     for machine in subject.machines.values().filter(|machine| subject.is_installed(machine)) {
         let Some(os) = &machine.os.target else {

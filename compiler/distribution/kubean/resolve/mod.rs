@@ -1,31 +1,32 @@
 //! kubean's own fields: the image with what is inside, the names of the cluster's objects, where packages are found.
 //!
-//! Does not know roles; `checks` holds these fields against them.
+//! Does not know roles; `machines` compares these fields with them.
 
-mod checks;
 mod machines;
 mod playbooks;
 mod rules;
 mod variables;
 mod versions;
 
-use std::net::IpAddr;
-
-use super::model::{EtcdDeployment, Import, ImportTool, KubeVersion, KubeVersionForm, Kubean, LoadBalancer, Offline};
+use super::model::{Import, ImportTool, Kubean, Offline};
 use crate::diag::{Code, Diagnostic};
+use crate::distribution::playbooks::installation::{Installation, KubeVersion, KubeVersionForm};
+use crate::distribution::playbooks::resolve::{Section, load_balancer};
 use crate::model::resolve::context::{Context, Machines};
-use crate::model::resolve::machines::{check_usable, parse_address};
-use crate::model::{
-    AbsolutePath, EtcdApi, EtcdProcess, EtcdSettings, EtcdTls, Image, Label, MachinePath, NameError, OperatingSystem, Port, Release,
-    TlsFiles, Token, UserName,
-};
+use crate::model::{AbsolutePath, Image, Label, NameError, OperatingSystem, Port, Release};
 use crate::source::Located;
 use crate::spec::v1alpha1 as spec;
 use versions::Tag;
 
-use indexmap::IndexMap;
-
 const KUBEAN: &str = "/spec/cluster/distribution/kubean";
+
+const SECTION: Section = Section {
+    key: "kubean",
+    max_pods: "/spec/cluster/distribution/kubean/kubeletMaxPods",
+    container: "an image",
+    kube_vip_help: "remove it; set kube-vip's settings under `variables`, and the address of the API under `loadBalancer`",
+    takes_pods: Some("controlPlaneTakesPods: true"),
+};
 
 fn resolve(context: &mut Context<'_>, written: &spec::Kubean, cluster: &str, machines: &Machines) -> Option<Kubean> {
     let operator = located(context, "version", &written.version.0, Release::parse);
@@ -36,7 +37,7 @@ fn resolve(context: &mut Context<'_>, written: &spec::Kubean, cluster: &str, mac
     let management_kubeconfig = context.parse(&at("managementKubeconfig"), &written.management_kubeconfig.0, AbsolutePath::parse);
     let names = names(context, written, cluster);
     let variables = variables::resolve(context, &written.variables);
-    let load_balancer = written.load_balancer.as_ref().map(|written| load_balancer(context, written, machines));
+    let load_balancer = written.load_balancer.as_ref().map(|written| load_balancer(context, SECTION, written, machines));
     let offline = written.offline.as_ref().map(|written| offline(context, written));
     let (operator, image, kubespray, kubernetes) = (operator?, image?, kubespray?, kubernetes?);
     let hooks = playbooks::resolve(context, &written.hooks, operator.value, tag);
@@ -48,12 +49,18 @@ fn resolve(context: &mut Context<'_>, written: &spec::Kubean, cluster: &str, mac
     Some(Kubean {
         operator,
         image,
-        counts_members: tag.counts_members(kubespray.value),
-        kubespray,
-        kube_version,
-        etcd_deployment: match written.etcd_deployment {
-            spec::EtcdDeployment::Host => EtcdDeployment::Host,
-            spec::EtcdDeployment::Kubeadm => EtcdDeployment::Kubeadm,
+        installation: Installation {
+            counts_members: tag.counts_members(kubespray.value),
+            release: kubespray,
+            unknown_release: None,
+            kube_version,
+            etcd_deployment: written.etcd_deployment.into(),
+            has_kube_vip: variables.get("kube_vip_enabled").is_some_and(|is_on| is_on == true),
+            variables,
+            kubelet_max_pods: written.kubelet_max_pods,
+            control_plane_takes_pods: written.control_plane_takes_pods,
+            load_balancer: all(load_balancer)?,
+            skip_tags: written.skip_tags.iter().map(|tag| tag.0.clone()).collect(),
         },
         management_kubeconfig: management_kubeconfig?,
         namespace,
@@ -61,11 +68,6 @@ fn resolve(context: &mut Context<'_>, written: &spec::Kubean, cluster: &str, mac
         hosts_conf,
         vars_conf,
         ssh_auth,
-        variables,
-        kubelet_max_pods: written.kubelet_max_pods,
-        control_plane_takes_pods: written.control_plane_takes_pods,
-        load_balancer: all(load_balancer)?,
-        skip_tags: written.skip_tags.iter().map(|tag| tag.0.clone()).collect(),
         offline: all(offline)?,
         hooks,
         operations_limit: Located::new(written.operations_limit, context.place(&at("operationsLimit"))),
@@ -199,22 +201,6 @@ fn check_apart(context: &mut Context<'_>, hosts_conf: &Label, vars_conf: &Label)
     context.find(diagnostic.help("use the names in `hostsConfRef` and `varsConfRef` of the kubean Cluster resource"));
 }
 
-fn load_balancer(context: &mut Context<'_>, written: &spec::LoadBalancer, machines: &Machines) -> Option<LoadBalancer> {
-    let pointer = at("loadBalancer/address");
-    let address: IpAddr = context.parse_address(&pointer, &written.address.0, parse_address)?;
-    let place = context.place(&pointer);
-    check_usable(context, &place, address);
-    if let Some(machine) = machines.values().find(|machine| machine.address == address) {
-        let there = context.place(&format!("/spec/machines/{}/address", machine.name));
-        let label = format!("expected the address of a load balancer in front of the machines, found that of `{}`", machine.name);
-        let diagnostic = Diagnostic::at(Code::M616, &place, label)
-            .related(there.span, format!("`{}` has it", machine.name))
-            .why("clients that use the address of one machine lose the API when that machine leaves.");
-        context.find(diagnostic.help("remove `loadBalancer`: without it each worker has a proxy with every control plane as upstream"));
-    }
-    Some(LoadBalancer { address, port: Port::new(u64::from(written.port)).ok()? })
-}
-
 fn offline(context: &mut Context<'_>, written: &spec::Offline) -> Option<Offline> {
     let repository = context.parse_address(&at("offline/repository"), &written.repository.0, parse_repository);
     let mut imports = Vec::new();
@@ -242,43 +228,4 @@ fn parse_repository(text: &str) -> Result<String, NameError> {
         return Ok(text.to_owned());
     }
     Err(NameError("expected an address such as http://10.6.0.5:9000, without a path".into()))
-}
-
-/// etcd as kubespray sets it up; the release has no say in any of this (kubespray v2.23 to v2.31, `roles/etcd/defaults`).
-fn etcd(context: &Context<'_>, kubean: &Kubean) -> Option<EtcdSettings> {
-    Some(EtcdSettings {
-        api: EtcdApi::V3,
-        // The installer runs its members by itself.
-        process: EtcdProcess::Service,
-        client_port: Port::new(2379).ok()?,
-        peer_port: Port::new(2380).ok()?,
-        data_dir: AbsolutePath::parse("/var/lib/etcd").ok()?,
-        binary_directory: AbsolutePath::parse("/usr/local/bin").ok()?,
-        cluster_token: Token::parse("k8s_etcd").ok()?,
-        user: UserName::parse("root").ok()?,
-        tls: EtcdTls::Files(certificates(kubean.etcd_deployment)?),
-        member_names: IndexMap::new(),
-        flags: IndexMap::new(),
-        place: context.key(&at("etcdDeployment")),
-    })
-}
-
-/// Where kubespray puts them: by the machine's name, or where kubeadm does (kubespray v2.23 to v2.31: roles/etcd/tasks/join_etcd_member.yml,
-/// roles/remove-node/remove-etcd-node).
-fn certificates(deployment: EtcdDeployment) -> Option<TlsFiles<MachinePath>> {
-    let (directory, [ca, certificate, key, client_certificate, client_key]) = match deployment {
-        EtcdDeployment::Host => {
-            let files = ["ca.pem", "member-{machine}.pem", "member-{machine}-key.pem", "admin-{machine}.pem", "admin-{machine}-key.pem"];
-            ("/etc/ssl/etcd/ssl", files)
-        }
-        EtcdDeployment::Kubeadm => ("/etc/kubernetes/ssl/etcd", ["ca.crt", "server.crt", "server.key", "server.crt", "server.key"]),
-    };
-    let path = |name: &str| MachinePath::parse(&format!("{directory}/{name}")).ok();
-    Some(TlsFiles {
-        ca: path(ca)?,
-        certificate: path(certificate)?,
-        key: path(key)?,
-        client_certificate: path(client_certificate)?,
-        client_key: path(client_key)?,
-    })
 }

@@ -8,6 +8,7 @@ use serde_json::Value;
 use super::KUBEAN;
 use crate::diag::render::is_hidden;
 use crate::diag::{Code, Diagnostic};
+use crate::distribution::playbooks::installation::relied_upon;
 use crate::model::resolve::context::Context;
 use crate::spec::{NO_LONGER_SECRET, SecretForm, names_a_secret, secret_form};
 
@@ -71,7 +72,11 @@ fn wrong_variable(context: &Context<'_>, name: &str, value: &Value, pointer: &st
                 .help(advice),
         );
     }
-    if let Some(default) = relied_upon(name).filter(|default| *value != *default && !is_default_template(name, value)) {
+    let mut defaults = relied_upon().into_iter().chain([("loadbalancer_apiserver_type", "nginx".into())]);
+    if let Some(default) = defaults
+        .find_map(|(known, default)| (known == name).then_some(default))
+        .filter(|default| *value != *default && !is_default_template(name, value))
+    {
         let label = format!("expected `{name}` to be {default}, found another value");
         let diagnostic = Diagnostic::at(Code::M617, &place, label).why("the plan's own commands rely on kubespray's default.");
         return Some(diagnostic.help("remove the variable; clusters that were deployed with another value are not supported yet"));
@@ -104,23 +109,6 @@ fn instead(name: &str) -> Option<&'static str> {
         _ => return None,
     };
     Some(advice)
-}
-
-/// Defaults of kubespray on which the plan's own commands rely.
-fn relied_upon(name: &str) -> Option<Value> {
-    let default = match name {
-        "kube_apiserver_port" => return Some(Value::from(6443)),
-        "etcd_events_cluster_enabled" | "upgrade_cluster_setup" => return Some(Value::from(false)),
-        "loadbalancer_apiserver_type" => "nginx",
-        "bin_dir" => "/usr/local/bin",
-        "etcd_data_dir" => "/var/lib/etcd",
-        "etcd_config_dir" => "/etc/ssl/etcd",
-        "etcd_cert_dir" => "/etc/ssl/etcd/ssl",
-        "kube_config_dir" => "/etc/kubernetes",
-        "kube_cert_dir" => "/etc/kubernetes/ssl",
-        _ => return None,
-    };
-    Some(Value::from(default))
 }
 
 /// The defaults as kubespray's sample inventory has them. The variables that they name are checked themselves.

@@ -3,7 +3,7 @@
 //! A tag between two rows of the table counts as the row before it.
 //! Does not know what the user wrote besides the tag.
 
-use crate::distribution::kubean::model::{CountsMembers, KubeVersionForm};
+use crate::distribution::playbooks::installation::{CountsMembers, KubeVersionForm};
 use crate::model::Release;
 
 /// What a tag of the spray-job image means.

@@ -3,31 +3,18 @@
 //! Responsible for: the playbooks, their order, and for each the machines that it is kept to. Does not know how an operation looks as an
 //! object, nor whether it is right: `examine` reads it again without trusting this file.
 
-use std::collections::BTreeSet;
-
-use serde_json::Value;
-
 use super::api::{Call, SourceReference};
 use super::name::operation_name;
 use super::operation::{Operation, Origin, OwnPlaybook, Part};
-use super::playbook::{
-    self, CLUSTER, CLUSTER_INFO, DISABLE_FIREWALL, ENABLE_REPOSITORY, FACTS, KUBECONFIG, PING, REMOVE_NODE, SCALE, Scope, UPGRADE_CLUSTER,
-    wants_odd_members,
-};
-use super::{own_playbook, packages};
-use crate::distribution::kubean::model::{Around, EtcdDeployment, HookScope, Kubean, PlaybookHook, PlaybookMoment};
-use crate::ir::{Action, Inventory, InventoryAction, MachineRole, NodeAction, Phase, Step};
-use crate::lower::moment::bracketed;
+use super::packages;
+use super::playbook::{self, CLUSTER_INFO, DISABLE_FIREWALL, ENABLE_REPOSITORY, KUBECONFIG, PING};
+use crate::distribution::kubean::model::{Around, HookScope, Kubean, PlaybookHook, PlaybookMoment};
+use crate::distribution::playbooks::steps::calls::Calls;
+use crate::distribution::playbooks::steps::own_playbook;
+use crate::distribution::playbooks::steps::playbook::{FACTS, Scope};
+use crate::ir::{Action, MachineRole, NodeAction, Step};
 use crate::lower::sheet::LineMoment;
-use crate::model::{MachineName, Migration, Release, Topology};
-
-/// Control planes and members of etcd; machines join both with one run.
-const CORE: &str = "--limit=etcd,kube_control_plane";
-
-/// The same, with its pods where they are. `upgrade-cluster.yml` would drain each of them with `--force`, which deletes pods that nobody makes
-/// again, and stops at a budget that is used up; the version stays, and `cluster.yml` has just done the same without draining anybody.
-/// As JSON, because kubespray takes any text for true (`roles/upgrade/pre-upgrade`, v2.16.0 to v2.31.0).
-const CORE_UNDRAINED: &str = "--limit=etcd,kube_control_plane -e '{\"drain_nodes\": false}'";
+use crate::model::{MachineName, Migration, Release};
 
 /// The step, and everything that its operation depends on.
 #[derive(Clone, Copy)]
@@ -40,13 +27,15 @@ pub struct Site<'a> {
 impl Site<'_> {
     /// The operation of the step, if it makes one.
     pub fn operation(self) -> Option<Operation> {
+        let mut composer = Composer::new(self, Calls::of(self.migration, &self.kubean.installation, self.step)?);
         if let Action::Node(NodeAction::Join { machine, roles, .. }) = &self.step.action {
-            return Some(join(self, machine, roles));
+            join(&mut composer, machine, roles);
+        } else if let Action::Node(NodeAction::Leave { machine, .. }) = &self.step.action {
+            leave(&mut composer, machine);
+        } else {
+            apply(&mut composer);
         }
-        if let Action::Node(NodeAction::Leave { machine, .. }) = &self.step.action {
-            return Some(leave(self, machine));
-        }
-        (self.step.action == Action::Inventory(InventoryAction::Apply)).then(|| apply(self))
+        Some(composer.operation)
     }
 
     /// Lines of package repositories for a machine that joins without internet.
@@ -59,77 +48,34 @@ impl Site<'_> {
     }
 }
 
-fn join(site: Site<'_>, machine: &MachineName, roles: &[MachineRole]) -> Operation {
-    let mut inventory = site.step.standing.inventory.clone();
-    inventory.list(machine, roles);
-    let mut composer = Composer::new(site, inventory);
+fn join(composer: &mut Composer<'_>, machine: &MachineName, roles: &[MachineRole]) {
     let limit = format!("--limit={machine}");
     composer.call(LineMoment::Before, PING, &limit);
-    let lines = site.repository_lines(machine);
+    let lines = composer.site.repository_lines(machine);
     if !lines.is_empty() {
         composer.call(LineMoment::Before, ENABLE_REPOSITORY, &format!("{limit} {}", packages::repository_argument(&lines)));
     }
     composer.call(LineMoment::Before, DISABLE_FIREWALL, &limit);
     composer.gather_facts();
     composer.team(Around::Add, PlaybookMoment::Before, machine);
-    let is_worker = roles == [MachineRole::Worker];
-    if is_worker {
-        composer.main(SCALE, &limit, &site.kubean.skip_tags);
-    } else {
-        composer.main(CLUSTER, CORE, &site.kubean.skip_tags);
-    }
+    composer.main();
     composer.team(Around::Add, PlaybookMoment::After, machine);
-    if changes_endpoints(site, machine, roles) {
-        composer.call(LineMoment::After, UPGRADE_CLUSTER, CORE_UNDRAINED);
-    }
-    if !is_worker {
+    composer.upgrade();
+    if roles != [MachineRole::Worker] {
         composer.call(LineMoment::After, CLUSTER_INFO, "");
     }
-    composer.operation
 }
 
-/// API servers list the addresses of an etcd that runs apart from them, and `cluster.yml` does not rewrite those that run. A machine that
-/// comes back has the address that it had.
-fn changes_endpoints(site: Site<'_>, machine: &MachineName, roles: &[MachineRole]) -> bool {
-    let is_new_member = roles.contains(&MachineRole::EtcdMember) && !site.migration.source.is_etcd_member(machine);
-    match site.kubean.etcd_deployment {
-        EtcdDeployment::Host => is_new_member,
-        EtcdDeployment::Kubeadm => false,
-    }
-}
-
-/// The last list of the plan is applied, and others are members than before: nothing else takes those that have left out of what API
-/// servers and `kubeadm-config` say of an etcd that runs apart.
-fn settles_endpoints(site: Site<'_>) -> bool {
-    let members = |topology: &Topology| topology.etcd.iter().map(|role| role.value.clone()).collect::<BTreeSet<_>>();
-    let is_last = site.step.phase == Phase::SettleControlPlane;
-    let differ = members(&site.migration.source) != members(&site.migration.target);
-    match site.kubean.etcd_deployment {
-        EtcdDeployment::Host => is_last && differ,
-        EtcdDeployment::Kubeadm => false,
-    }
-}
-
-fn leave(site: Site<'_>, machine: &MachineName) -> Operation {
-    let inventory = site.step.standing.inventory.clone();
-    let is_control_plane = inventory.control_plane.contains(machine);
-    let is_failed = site.migration.is_failed(machine);
-    let mut composer = Composer::new(site, inventory);
+fn leave(composer: &mut Composer<'_>, machine: &MachineName) {
+    let site = composer.site;
+    let is_control_plane = composer.operation.inventory.control_plane.contains(machine);
     composer.team(Around::Remove, PlaybookMoment::Before, machine);
     let node = format!("-e node={machine}");
-    let leaves_static_pods = !is_failed && site.kubean.leaves_static_pods();
+    let leaves_static_pods = !site.migration.is_failed(machine) && site.kubean.installation.leaves_static_pods();
     if leaves_static_pods {
         composer.own(LineMoment::Before, own_playbook::gather_services(), "services", &node);
     }
-    if is_failed {
-        // No pod of a dead node ends, so the drain always waits for its limit, by default six minutes (`roles/remove_node/pre_remove`).
-        let arguments = format!("{node} -e reset_nodes=false -e allow_ungraceful_removal=true -e drain_timeout=20s");
-        composer.main(REMOVE_NODE, &words([Some(arguments), own_member(site, machine)]), &[]);
-    } else {
-        // The reset would end by restarting the network, which fails on Enterprise Linux 7 after everything is wiped. As JSON: before
-        // v2.24.0 kubespray takes any text for true (`roles/reset`).
-        composer.main(REMOVE_NODE, &format!("{node} -e '{{\"reset_restart_network\": false}}'"), &[]);
-    }
+    composer.main();
     composer.team(Around::Remove, PlaybookMoment::After, machine);
     if is_control_plane && leaves_static_pods {
         composer.own(LineMoment::After, own_playbook::clean_api_server(), "clean", &node);
@@ -137,29 +83,16 @@ fn leave(site: Site<'_>, machine: &MachineName) -> Operation {
     if is_control_plane {
         composer.call(LineMoment::After, CLUSTER_INFO, "");
     }
-    composer.operation
 }
 
-fn apply(site: Site<'_>) -> Operation {
-    let mut composer = Composer::new(site, site.step.standing.inventory.clone());
-    composer.main(CLUSTER, "", &site.kubean.skip_tags);
-    if settles_endpoints(site) {
-        composer.call(LineMoment::After, UPGRADE_CLUSTER, CORE_UNDRAINED);
-    }
+fn apply(composer: &mut Composer<'_>) {
+    composer.main();
+    composer.upgrade();
     // It writes the first control plane's own address into the kubeconfig; a load balancer's stays.
-    if site.kubean.load_balancer.is_none() {
+    if composer.site.kubean.installation.load_balancer.is_none() {
         composer.call(LineMoment::After, KUBECONFIG, "");
     }
     composer.call(LineMoment::After, CLUSTER_INFO, "");
-    composer.operation
-}
-
-/// By which address the member of a machine is found that nobody asks: kubespray would make it of facts that it gathers for a reset alone
-/// (issue 12986, since v2.29.1).
-fn own_member(site: Site<'_>, machine: &MachineName) -> Option<String> {
-    let is_listed = site.step.standing.inventory.etcd.contains(machine);
-    let machine = site.migration.machines.get(machine).filter(|_| is_listed)?;
-    Some(format!("-e etcd_peer_url=https://{}:{}", bracketed(machine.address), site.migration.cluster.etcd.peer_port))
 }
 
 /// Whether the operator starts `facts.yml` by name, and the image's file of that name works: its imports lead nowhere before the image
@@ -168,20 +101,21 @@ fn brings_facts(kubean: &Kubean) -> bool {
     let knows = playbook::known(FACTS, kubean.operator.value).is_some();
     let tag = kubean.image.tag().filter(|tag| tag.starts_with('v'));
     let release = tag.and_then(|tag| Release::parse(tag.strip_suffix("-ansible10next").unwrap_or(tag)).ok());
-    let works = release.map_or(kubean.kubespray.value >= Release::new(2, 29, 0), |release| release >= Release::new(0, 28, 3));
+    let works = release.map_or(kubean.installation.release.value >= Release::new(2, 29, 0), |release| release >= Release::new(0, 28, 3));
     knows && works
 }
 
 /// An operation while it is being written.
 struct Composer<'a> {
     site: Site<'a>,
+    calls: Calls<'a>,
     operation: Operation,
 }
 
 impl<'a> Composer<'a> {
-    fn new(site: Site<'a>, inventory: Inventory) -> Self {
+    fn new(site: Site<'a>, calls: Calls<'a>) -> Self {
         let name = operation_name(site.migration, site.step);
-        Self { site, operation: Operation { name, parts: Vec::new(), own: Vec::new(), inventory } }
+        Self { site, operation: Operation { name, parts: Vec::new(), own: Vec::new(), inventory: calls.inventory.clone() }, calls }
     }
 
     fn add(&mut self, moment: LineMoment, call: Call, origin: Origin) {
@@ -190,21 +124,26 @@ impl<'a> Composer<'a> {
 
     /// A playbook of the operator.
     fn call(&mut self, moment: LineMoment, playbook: &str, arguments: &str) {
-        let arguments = self.despite_even_members(playbook, arguments);
+        let arguments = self.calls.arguments(playbook, arguments);
         self.add(moment, Call::builtin(playbook, &arguments), Origin::Plan);
     }
 
-    fn main(&mut self, playbook: &str, arguments: &str, skip_tags: &[String]) {
-        let arguments = self.despite_even_members(playbook, arguments);
-        let skipped = (!skip_tags.is_empty()).then(|| format!("--skip-tags={}", skip_tags.join(",")));
-        self.add(LineMoment::Main, Call::builtin(playbook, &words([Some(arguments), skipped])), Origin::Plan);
+    fn main(&mut self) {
+        let (playbook, arguments) = self.calls.main();
+        self.add(LineMoment::Main, Call::builtin(playbook, &arguments), Origin::Plan);
+    }
+
+    fn upgrade(&mut self) {
+        if let Some((playbook, arguments)) = self.calls.upgrade() {
+            self.add(LineMoment::After, Call::builtin(playbook, &arguments), Origin::Plan);
+        }
     }
 
     /// A playbook in a ConfigMap of this operation.
-    fn own(&mut self, moment: LineMoment, (file, playbook, content): (&'static str, &'static str, Value), purpose: &str, arguments: &str) {
+    fn own(&mut self, moment: LineMoment, (file, playbook, content): own_playbook::Playbook, purpose: &str, arguments: &str) {
         let config_map = format!("{}-{purpose}", self.operation.name);
         let reference = SourceReference { name: config_map.clone(), namespace: self.site.kubean.namespace.to_string() };
-        let arguments = self.despite_even_members(playbook, arguments);
+        let arguments = self.calls.arguments(playbook, arguments);
         self.add(moment, Call::own(playbook, reference, &arguments), Origin::Plan);
         self.operation.own.push(OwnPlaybook { file, config_map, playbook, content });
     }
@@ -214,15 +153,8 @@ impl<'a> Composer<'a> {
         if brings_facts(self.site.kubean) {
             self.call(LineMoment::Before, FACTS, "");
         } else {
-            self.own(LineMoment::Before, own_playbook::gather_facts(self.site.kubean.kubespray.value), "facts", "");
+            self.own(LineMoment::Before, own_playbook::gather_facts(self.site.kubean.installation.release.value), "facts", "");
         }
-    }
-
-    /// kubespray stops at an even number of members, which is right for a cluster that rests and wrong for one that grows.
-    fn despite_even_members(&self, playbook: &str, arguments: &str) -> String {
-        let is_even = self.operation.inventory.etcd.len().is_multiple_of(2);
-        let stops = is_even && wants_odd_members(playbook, self.site.kubean.counts_members);
-        words([Some(arguments.to_owned()), stops.then(|| "-e ignore_assert_errors=yes".to_owned())])
     }
 
     fn team(&mut self, around: Around, moment: PlaybookMoment, machine: &MachineName) {
@@ -250,10 +182,6 @@ fn team_arguments(site: Site<'_>, hook: &PlaybookHook, machine: &MachineName) ->
         (Some(HookScope::All), true) => Some(format!("--limit='all:!{machine}'")),
         (Some(HookScope::All), false) | (None, _) => Some(String::new()),
     }
-}
-
-fn words<const COUNT: usize>(parts: [Option<String>; COUNT]) -> String {
-    parts.into_iter().flatten().filter(|part| !part.is_empty()).collect::<Vec<_>>().join(" ")
 }
 
 #[cfg(test)]
@@ -319,7 +247,8 @@ mod tests {
             [
                 "Before facts.yml -e ignore_assert_errors=yes".to_owned(),
                 format!("Main cluster.yml {core}"),
-                format!("After upgrade-cluster.yml {CORE_UNDRAINED} -e ignore_assert_errors=yes"),
+                "After upgrade-cluster.yml --limit=etcd,kube_control_plane -e '{\"drain_nodes\": false}' -e ignore_assert_errors=yes"
+                    .to_owned(),
                 "After cluster-info.yml".to_owned(),
             ]
         );
@@ -387,7 +316,7 @@ mod tests {
             let mut kubean = section.clone();
             kubean.operator.value = Release::parse(operator).unwrap();
             kubean.image = crate::model::Image::parse(image).unwrap();
-            kubean.kubespray.value = Release::parse(kubespray).unwrap();
+            kubean.installation.release.value = Release::parse(kubespray).unwrap();
             brings_facts(&kubean)
         };
         assert!(with("v0.30.0", "r/spray-job:v0.28.3", "v2.28.0") && with("v0.30.0", "r/spray-job:v0.30.0-ansible10next", "v2.29.0"));

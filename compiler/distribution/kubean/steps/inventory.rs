@@ -6,6 +6,7 @@
 use serde_json::{Map, Value, json};
 
 use crate::distribution::kubean::model::Kubean;
+use crate::distribution::playbooks::steps::arguments::nodes;
 use crate::ir::Inventory;
 use crate::lower::artifact::{Artifact, ArtifactKind, Body, Destination};
 use crate::model::{Machine, MachineName, Migration};
@@ -46,17 +47,11 @@ fn hosts(migration: &Migration, kubean: &Kubean, inventory: &Inventory) -> Value
     }
     json!({ "all": { "hosts": hosts, "children": {
         "kube_control_plane": group(&inventory.control_plane),
-        "kube_node": group(nodes(kubean, inventory)),
+        "kube_node": group(nodes(&kubean.installation, inventory)),
         "etcd": group(&inventory.etcd),
         "k8s_cluster": { "children": { "kube_control_plane": null, "kube_node": null } },
         "calico_rr": { "hosts": {} },
     } } })
-}
-
-/// The members of `kube_node`: a control plane that is one of them takes pods.
-pub fn nodes<'i>(kubean: &Kubean, inventory: &'i Inventory) -> Vec<&'i MachineName> {
-    let control_planes = if kubean.control_plane_takes_pods { inventory.control_plane.as_slice() } else { &[] };
-    control_planes.iter().chain(&inventory.workers).collect()
 }
 
 /// With both addresses said: without them kubespray asks the machine, which fails for one that a limit leaves out.
@@ -78,14 +73,14 @@ fn group<'n>(names: impl IntoIterator<Item = &'n MachineName>) -> Value {
 
 fn variables(kubean: &Kubean) -> Value {
     let mut variables = Map::new();
-    variables.insert("kube_version".into(), json!(kubean.kube_version.to_string()));
-    variables.insert("etcd_deployment_type".into(), json!(kubean.etcd_deployment.name()));
-    variables.insert("kubelet_max_pods".into(), json!(kubean.kubelet_max_pods));
-    if let Some(balancer) = &kubean.load_balancer {
+    variables.insert("kube_version".into(), json!(kubean.installation.kube_version.to_string()));
+    variables.insert("etcd_deployment_type".into(), json!(kubean.installation.etcd_deployment.name()));
+    variables.insert("kubelet_max_pods".into(), json!(kubean.installation.kubelet_max_pods));
+    if let Some(balancer) = &kubean.installation.load_balancer {
         let value = json!({ "address": balancer.address.to_string(), "port": balancer.port });
         variables.insert("loadbalancer_apiserver".into(), value);
     }
-    variables.extend(kubean.variables.iter().map(|(name, value)| (name.clone(), value.clone())));
+    variables.extend(kubean.installation.variables.iter().map(|(name, value)| (name.clone(), value.clone())));
     Value::Object(variables)
 }
 

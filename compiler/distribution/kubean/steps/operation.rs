@@ -3,20 +3,18 @@
 //! Responsible for: turning it into objects, and into the lines that the operator's shell will run (kubean, `pkg/util/entrypoint`).
 //! Does not know why a call is there.
 
-use std::collections::BTreeSet;
-
 use serde_json::{Value, json};
 
 use super::api::{Call, ClusterOperation, OperationSpec};
-use super::arguments::{Arguments, limited, matching};
 use super::inventory::config_map;
-use super::playbook::{self, Effect, Hosts, REMOVE_NODE, UPGRADE_CLUSTER};
+use super::playbook;
 use crate::distribution::kubean::model::{HookScope, Kubean};
+use crate::distribution::playbooks::steps::calls::{Reach, reach};
+use crate::distribution::playbooks::steps::playbook::{REMOVE_NODE, own};
 use crate::ir::Inventory;
 use crate::lower::artifact::{Artifact, ArtifactKind, Body, Destination};
 use crate::lower::sheet;
 use crate::lower::sheet::{LineMoment, OperationLine};
-use crate::model::MachineName;
 use crate::source::Place;
 
 pub const OPERATION_FILE: &str = "operation.yaml";
@@ -70,12 +68,6 @@ impl Operation {
         ClusterOperation::new(&self.name, spec)
     }
 
-    /// The machines that the plan's own `upgrade-cluster.yml` cordons, one at a time, if they are nodes.
-    pub fn cordons(&self) -> BTreeSet<&MachineName> {
-        let upgrades = self.parts.iter().any(|part| matches!(part.origin, Origin::Plan) && part.call.action == UPGRADE_CLUSTER);
-        self.inventory.control_plane.iter().chain(&self.inventory.etcd).filter(|_| upgrades).collect()
-    }
-
     /// The operation's files: its playbooks first, which must be there when it starts.
     pub fn artifacts(&self, kubean: &Kubean) -> Vec<Artifact> {
         let own = self.own.iter().map(|own| {
@@ -94,34 +86,11 @@ impl Operation {
     /// What the operator's shell runs, and whom it touches.
     pub fn lines(&self, kubean: &Kubean) -> sheet::Operation {
         let lines = self.parts.iter().map(|part| {
-            let (changes, asks) = self.reach(kubean, &part.call);
-            let owned = |names: Vec<&MachineName>| names.into_iter().cloned().collect();
-            OperationLine { moment: part.moment, command: command(kubean, &part.call), changes: owned(changes), asks: owned(asks) }
+            let known = playbook::known(&part.call.action, kubean.operator.value).or_else(|| own(&part.call.action));
+            let Reach { changes, asks } = reach(&kubean.installation, &self.inventory, known, part.call.arguments());
+            OperationLine { moment: part.moment, command: command(kubean, &part.call), changes, asks }
         });
         sheet::Operation { name: self.name.clone(), lines: lines.collect() }
-    }
-
-    /// The machines that a call changes, and those that it only asks.
-    fn reach(&self, kubean: &Kubean, call: &Call) -> (Vec<&MachineName>, Vec<&MachineName>) {
-        let arguments = Arguments::read(call.arguments());
-        let known = playbook::known(&call.action, kubean.operator.value).or_else(|| playbook::own(&call.action));
-        let (hosts, effect) = known.map_or((Hosts::All, Effect::Changes), |known| (known.hosts, known.effect));
-        let within = limited(arguments.limit.as_deref(), kubean, &self.inventory);
-        let meant: Vec<&MachineName> = match hosts {
-            Hosts::All => within,
-            Hosts::FirstControlPlane => self.inventory.control_plane.first().into_iter().filter(|first| within.contains(first)).collect(),
-            Hosts::Named => {
-                let named = arguments.node().unwrap_or_default();
-                named.iter().filter_map(|name| matching(name, kubean, &self.inventory)).flatten().collect()
-            }
-        };
-        // It gathers the facts of every machine on its list, unless there is nothing to reset.
-        let gathers = call.action == REMOVE_NODE && arguments.variable("reset_nodes") != Some("false");
-        let others = self.inventory.machines().filter(|name| gathers && !meant.contains(name)).collect();
-        match effect {
-            Effect::Asks => (Vec::new(), meant),
-            Effect::Changes => (meant, others),
-        }
     }
 }
 

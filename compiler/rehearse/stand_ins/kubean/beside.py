@@ -19,31 +19,38 @@ def variables_of(machine):
     return own | ({"ansible_port": ssh["port"]} if ssh["port"] != 22 else {})
 
 
+def section(plan):
+    """Of kubean, or of a checkout of kubespray."""
+    return next(iter(plan["cluster"]["distribution"].values()))
+
+
 def hosts(plan):
-    source, kubean = plan["topology"]["source"], plan["cluster"]["distribution"]["kubean"]
-    control_planes = source["controlPlane"]
-    names = list(dict.fromkeys([*control_planes, *source["workers"], *source["etcd"]]))
-    nodes = [*(control_planes if kubean["controlPlaneTakesPods"] else []), *source["workers"]]
-    group = lambda members: {"hosts": dict.fromkeys(members)}
-    children = {"k8s_cluster": {"children": {"kube_control_plane": None, "kube_node": None}}, "kube_control_plane": group(control_planes),
-                "kube_node": group(nodes), "etcd": group(source["etcd"]), "calico_rr": {"hosts": {}}}
+    source = plan["topology"]["source"]
+    nodes = [*(source["controlPlane"] if section(plan)["controlPlaneTakesPods"] else []), *source["workers"]]
+    return inventory(plan, {"kube_control_plane": source["controlPlane"], "kube_node": nodes, "etcd": source["etcd"]})
+
+
+def inventory(plan, roles):
+    names = dict.fromkeys(name for members in roles.values() for name in members)
+    groups = {role: {"hosts": dict.fromkeys(members)} for role, members in roles.items()}
+    children = {"k8s_cluster": {"children": {"kube_control_plane": None, "kube_node": None}}, **groups, "calico_rr": {"hosts": {}}}
     return yaml.safe_dump({"all": {"hosts": {name: variables_of(plan["machines"][name]) for name in names}, "children": children}}, sort_keys=False)
 
 
 def variables(plan):
     """Without the version: nobody writes it down before it is needed."""
-    kubean = plan["cluster"]["distribution"]["kubean"]
-    found = {"etcd_deployment_type": kubean["etcdDeployment"], "kubelet_max_pods": kubean["kubeletMaxPods"]} | kubean["variables"]
+    kubean = section(plan)
+    found = {"etcd_deployment_type": kubean["etcdDeployment"], "kubelet_max_pods": kubean["kubeletMaxPods"]} | kubean.get("variables", {})
     if kubean.get("loadBalancer"):
         address, _, port = kubean["loadBalancer"].rpartition(":")
         found["loadbalancer_apiserver"] = {"address": address.strip("[]"), "port": int(port)}
     return yaml.safe_dump(found)
 
 
-def build(plan, place):
+def build(plan):
     kubean = plan["cluster"]["distribution"]["kubean"]
     namespace, resource = kubean["namespace"], kubean["resource"]
-    files = {f"{place}/conf/hosts.yml": hosts(plan), f"{place}/conf/group_vars.yml": variables(plan)} | imports(plan)
+    files = imports(plan)
     settings = {"operator": kubean["version"], "kubespray": kubean["kubespray"], "repository": kubean.get("repository"), "resource": resource, "namespace": namespace}
     files[f"{RUNTIME}/settings.json"] = json.dumps(settings)
     for path, text in files.items():

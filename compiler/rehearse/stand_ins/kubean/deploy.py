@@ -16,7 +16,7 @@ import yaml
 from cluster import kubeconfig, signing
 from cluster.api import Api
 from cluster.deployment import ORDER, on_each
-from cluster.machine import url
+from cluster.machine import url, write
 from kubean import beside, etcd, join, parts, playbooks
 from kubean.hosts import Host
 from kubean.run import Run, until
@@ -87,9 +87,10 @@ def mark(api, names):
         api.patch("Node", None, name, change)
 
 
-def main():
-    beside.build(plan, PLACE)
-    version = plan["cluster"]["distribution"]["kubean"]["kubeVersion"]
+def install():
+    write(f"{PLACE}/conf/hosts.yml", beside.hosts(plan))
+    write(f"{PLACE}/conf/group_vars.yml", beside.variables(plan))
+    version = beside.section(plan)["kubeVersion"]
     run = Run(["-i", "/conf/hosts.yml", "-e", "@/conf/group_vars.yml", "-e", f"kube_version={version}", "/kubespray/cluster.yml"])
     for host in run.inventory.hosts.values():
         give(host, plan["machines"][host.name].get("sourceOs"), run.settings.get("repository"))
@@ -109,4 +110,6 @@ def main():
     mark(api, run.inventory.group("k8s_cluster"))
 
 
-main()
+if __name__ == "__main__":
+    beside.build(plan)
+    install()

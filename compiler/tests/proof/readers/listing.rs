@@ -62,7 +62,8 @@ fn implausible(artifact: &document::Artifact) -> Option<String> {
     let destination = artifact.destination.as_deref().unwrap_or("/");
     // What is fed to several nodes names them instead.
     let is_of_the_cluster = ["kubeadm-config", "shell-script"].contains(&artifact.kind.as_str()) && !destination.starts_with('/');
-    let others = ["cluster-operation", "config-map", "kubernetes-object", "machine-list", "node-list", "setting-list"];
+    let others =
+        ["cluster-operation", "config-map", "inventory-diff", "kubernetes-object", "machine-list", "node-list", "playbook", "setting-list"];
     if is_of_the_cluster || others.contains(&artifact.kind.as_str()) {
         // An object: the resource and its name; or who reads it, and what.
         let plain = |part: &str| {

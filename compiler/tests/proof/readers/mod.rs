@@ -98,8 +98,8 @@ fn collect(directory: &Path, collected: &mut Collected, complaints: &mut Vec<Str
     }
 }
 
-/// Kinds of text without a program that only reads them.
-const PLAIN: &[&str] = &["hosts-block", "machine-list", "node-list", "setting-list"];
+/// Kinds of text without a program that only reads them. The tests in `kubespray` apply the diffs and run the playbooks.
+const PLAIN: &[&str] = &["hosts-block", "inventory-diff", "machine-list", "node-list", "playbook", "setting-list"];
 
 impl Collected {
     /// Which program reads an artifact, by its name on the machine and by its kind.

@@ -85,3 +85,13 @@ api_certificate() { openssl s_client -connect "$(machine_host "$THIS_HOST"):$1" 
 api_assert_certificate_covers() {
   certificate_covers "$1" <<< "$(api_certificate "$2")" || fail "a certificate for $1 at port $2" 'none, or one for other names'
 }
+
+# kube_list KINDS ARGUMENT...: an API server has an etcd client for each kind. After a member has lost power, one read of each may fail with
+# `keepalive ping failed`, so with a failed machine the request is repeated once for each kind.
+kube_list() {
+  local output _
+  for _ in ${PLAN_FAILED_MACHINES:+${1//,/ }}; do
+    if output=$(kube get "$@" 2> /dev/null); then printf '%s\n' "$output"; return; fi
+  done
+  kube get "$@"
+}

@@ -4,7 +4,7 @@
 
 # workloads_objects: prints kind, namespace, name, labels and selector of each object, and then the fields of its kind.
 workloads_objects() {
-  kube get nodes,pods,services,persistentvolumes,poddisruptionbudgets,validatingwebhookconfigurations,mutatingwebhookconfigurations -A -o go-template='
+  kube_list nodes,pods,services,persistentvolumes,poddisruptionbudgets,validatingwebhookconfigurations,mutatingwebhookconfigurations -A -o go-template='
     {{- define "map"}}{{range $key, $value := .}}{{$key}}={{$value}},{{end}}{{end}}
     {{- define "rules"}}{{range .}}{{.key}} {{.operator}}{{range .values}} {{.}}{{end}},{{end}}{{end}}
     {{- define "terms"}}{{range .}}{{template "rules" .matchExpressions}}{{template "rules" .matchFields}};{{end}}{{end}}

@@ -1,12 +1,12 @@
-# shellcheck shell=bash
+# shellcheck shell=bash disable=SC2034
 # Runs a ClusterOperation of kubean, and waits for it. The workstation calls these.
 # The attempts of an OPERATION are called OPERATION, OPERATION-02, OPERATION-03 and so on.
 
-# kubean_find_attempt OPERATION: sets KUBEAN_ATTEMPT to the number of the last attempt, or 0, and KUBEAN_STATUS to its status. Fails if another
+# kubean_find_attempt OPERATION: sets ATTEMPT_NUMBER to the number of the last attempt, or 0, and ATTEMPT_STATUS to its status. Fails if another
 # operation of this cluster has not finished; with an empty name, if any has not.
 kubean_find_attempt() {
   local operations name cluster status number others=''
-  KUBEAN_ATTEMPT=0 KUBEAN_STATUS=''
+  ATTEMPT_NUMBER=0 ATTEMPT_STATUS=''
   operations=$(kubean_kubectl get clusteroperations.kubean.io -o jsonpath='{range .items[*]}{.metadata.name} {.spec.cluster} {.status.status}{"\n"}{end}')
   while read -r name cluster status; do
     [ "$cluster" = "$PLAN_KUBEAN_CLUSTER" ] || continue
@@ -16,22 +16,16 @@ kubean_find_attempt() {
       "$1"-0[2-9]) number=${name: -1} ;;
       *) case $status in Succeeded | Failed) ;; *) others+=", $name" ;; esac ;;
     esac
-    if [ "$number" -gt "$KUBEAN_ATTEMPT" ]; then KUBEAN_ATTEMPT=$number KUBEAN_STATUS=$status; fi
+    if [ "$number" -gt "$ATTEMPT_NUMBER" ]; then ATTEMPT_NUMBER=$number ATTEMPT_STATUS=$status; fi
   done <<< "$operations"
   [ -z "$others" ] || fail "no unfinished operation of $PLAN_KUBEAN_CLUSTER" "${others#, }"
 }
-
-# kubean_needs_attempt: after kubean_find_attempt. Succeeds if there is no attempt, or the last one has failed. Otherwise nothing may be changed.
-kubean_needs_attempt() { [ "$KUBEAN_ATTEMPT" = 0 ] || [ "$KUBEAN_STATUS" = Failed ]; }
-
-# kubean_describe_attempt: after kubean_find_attempt.
-kubean_describe_attempt() { echo "attempt $KUBEAN_ATTEMPT of this step exists, with the status ${KUBEAN_STATUS:-not started}"; }
 
 # kubean_assert_idle OPERATION [own]: the precondition of every operation. For `own`, see kubean_assert_unchanged.
 kubean_assert_idle() {
   kubean_find_attempt "$1"
   kubean_assert_unchanged "${2:-}"
-  if [ "$KUBEAN_ATTEMPT" -gt 0 ]; then kubean_describe_attempt; fi
+  if [ "$ATTEMPT_NUMBER" -gt 0 ]; then operation_describe_attempt; fi
 }
 
 # kubean_assert_last_image IMAGE: no operation runs, and the last one used this image.
@@ -42,22 +36,6 @@ kubean_assert_last_image() {
     awk -v cluster="$PLAN_KUBEAN_CLUSTER" '$2 == cluster { image = $3 } END { print image }')
   if [ -z "$found" ]; then echo 'there is no operation to compare the image with'; return 0; fi
   [ "$found" = "$1" ] || fail "the image $1 in the last operation" "$found"
-}
-
-# kubean_undo_cordons OPERATION NAMES: before the first attempt, records which of the nodes are schedulable; after a failed one, uncordons those.
-# `upgrade-cluster.yml` leaves a node cordoned when it fails, and later takes that for deliberate (kubespray, `needs_cordoning` in roles/upgrade).
-kubean_undo_cordons() {
-  local file name names
-  file=$(kubean_record "$1.schedulable")
-  kubean_find_attempt "$1"
-  if ! kubean_needs_attempt; then kubean_describe_attempt; return 0; fi
-  if [ "$KUBEAN_ATTEMPT" = 0 ]; then
-    names=$(kube get nodes --no-headers | awk -v names=",$2," 'index(names, "," $1 ",") && $2 !~ /SchedulingDisabled/ { print $1 }')
-    save_output "$file" echo "$names"
-  elif [ -e "$file" ]; then
-    names=$(cat "$file")
-    for name in $names; do kube uncordon "$name"; done
-  fi
 }
 
 # kubean_renamed FILE OPERATION ATTEMPT: prints a file of this step with the name of the attempt.
@@ -73,11 +51,11 @@ kubean_renamed() {
 kubean_operate() {
   local file number attempt=$1
   kubean_find_attempt "$1"
-  number=$KUBEAN_ATTEMPT
-  if kubean_needs_attempt; then number=$((number + 1)); fi
+  number=$ATTEMPT_NUMBER
+  if operation_needs_attempt; then number=$((number + 1)); fi
   [ "$number" -le 9 ] || fail "at most nine attempts of $1" 'nine that have failed' 'find the cause, and delete those operations'
   if [ "$number" -gt 1 ]; then attempt=$1-0$number; fi
-  if kubean_needs_attempt; then
+  if operation_needs_attempt; then
     for file in "${@:3}"; do kubean_renamed "$file" "$1" "$attempt" | kubean_kubectl apply -f -; done
     kubean_renamed operation.yaml "$1" "$attempt" | kubean_kubectl create -f -
   fi
@@ -124,7 +102,7 @@ kubean_show_progress() {
   pods=$(kubean_job_pods "$1") || return 0
   case $pods in
     *Running* | *Succeeded* | *Failed*)
-      task=$(kubean_job_log "$1" 500 2> /dev/null | awk 'match($0, /(TASK|PLAY) \[.*\]/) { last = substr($0, RSTART, RLENGTH) } END { print last }')
+      task=$(kubean_job_log "$1" 500 2> /dev/null | operation_last_task)
       echo "minute $(($2 / 60)), last in its log: ${task:-no task yet}" ;;
     *)
       echo "minute $(($2 / 60)): the pod of $1 does not run: ${pods:-the Job has no pod}"
@@ -132,18 +110,13 @@ kubean_show_progress() {
   esac
 }
 
-# kubean_fail ATTEMPT: fails after the tasks that have failed. kubespray ends its log with a table of slow tasks and a line for each host, so the
-# end of the log does not show the cause. The result of `assert` has several lines.
+# kubean_fail ATTEMPT: fails after the tasks that have failed.
 kubean_fail() {
-  local pods log fatal
+  local pods log
   if pods=$(kubean_job_pods "$1") && [ -z "$pods" ]; then
     fail "$1 to succeed" 'the status Failed, and no pod' 'the operator rejected it (see its log), or the pod was deleted at an unknown task of the playbook'
   fi
   log=$(kubean_job_log "$1" 5000)
-  fatal=$(awk '/TASK \[/ { printf "%s", found; found = ""; task = $0 "\n" }
-    /(fatal|failed): \[/ || is_open { found = found task substr($0, 1, 4000) "\n"; task = "" }
-    /(fatal|failed): \[.*[{]$/ { is_open = 1 } /^[}]/ { is_open = 0 }
-    /\.\.\.ignoring/ { found = "" } END { printf "%s", found }' <<< "$log" | tail -n 40)
-  if [ -n "$fatal" ]; then echo "$fatal" >&2; else tail -n 60 <<< "$log" >&2; fi
+  operation_show_failure <<< "$log"
   fail "$1 to succeed" 'the status Failed' "its whole log: $(kubean_command logs "job/kubean-$1-job")"
 }

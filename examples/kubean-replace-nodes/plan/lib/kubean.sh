@@ -5,9 +5,6 @@
 # kubean_kubectl ARGUMENT...: kubectl for the namespace of the operator.
 kubean_kubectl() { kubectl --kubeconfig="$PLAN_KUBEAN_KUBECONFIG" --request-timeout=20s -n "$PLAN_KUBEAN_NAMESPACE" "$@"; }
 
-# kubean_record NAME: prints the path of a file on the workstation that several steps use.
-kubean_record() { echo "$(record_directory)/kubean/$1"; }
-
 # kubean_configmap KEY: prints the name of the ConfigMap.
 kubean_configmap() { if [ "$1" = hosts.yml ]; then echo "$PLAN_KUBEAN_HOSTS_CONF"; else echo "$PLAN_KUBEAN_VARS_CONF"; fi; }
 
@@ -41,7 +38,7 @@ kubean_apply() {
       kubean_kubectl apply --server-side --force-conflicts -f "$(kubean_manifest "$key")"
       kubean_assert_applied "$key"
     fi
-    save_output "$(kubean_record "$key")" printf '%s\n' "$wanted"
+    save_output "$(operation_record "$key")" printf '%s\n' "$wanted"
   done
 }
 
@@ -52,21 +49,27 @@ kubean_restore() {
   [ -e "$backup" ] || return 0
   kubean_kubectl create configmap "$(kubean_configmap "$1")" --from-file="$1=$backup" --dry-run=client -o yaml |
     kubean_kubectl apply --server-side --force-conflicts -f -
-  save_output "$(kubean_record "$1")" cat "$backup"
+  save_output "$(operation_record "$1")" cat "$backup"
   rm -f "$backup"
 }
+
+# kubean_apply_inventory
+kubean_apply_inventory() { kubean_apply hosts.yml; }
+
+# kubean_restore_inventory
+kubean_restore_inventory() { kubean_restore hosts.yml; }
 
 # kubean_restore_originals: restores both ConfigMaps as they were before the plan.
 kubean_restore_originals() {
   kubean_restore group_vars.yml
   kubean_restore hosts.yml
-  rm -f "$(kubean_record group_vars.yml)" "$(kubean_record hosts.yml)"
+  rm -f "$(operation_record group_vars.yml)" "$(operation_record hosts.yml)"
 }
 
 # kubean_assert_recorded KEY [TEXT]: the ConfigMap has what the plan wrote last, or the text. Lines that may contain a secret are not shown.
 kubean_assert_recorded() {
   local file found
-  file=$(kubean_record "$1")
+  file=$(operation_record "$1")
   [ -e "$file" ] || fail "the file $file" 'none' "continue on the workstation where the plan was started, or copy ${file%/*} from there"
   found=$(kubean_live "$1")
   if [ "$found" = "$(cat "$file")" ] || { [ -n "${2:-}" ] && [ "$found" = "$2" ]; }; then return 0; fi
@@ -153,20 +156,14 @@ kubean_print_objects() {
   done
 }
 
-# kubean_back_up_objects
-kubean_back_up_objects() { save_output "$(record_directory)/kubean.yaml" kubean_print_objects; }
+# kubean_back_up_settings
+kubean_back_up_settings() { save_output "$(record_directory)/kubean.yaml" kubean_print_objects; }
 
-# kubean_back_up_control_plane NAME PATH...
-kubean_back_up_control_plane() { save_output "$(record_directory)/$1.tar.gz" on_machine "$1" archive_paths "${@:2}"; }
-
-# kubean_assert_backups NAME: of that control plane, and of the objects.
-kubean_assert_backups() {
-  tar -tzf "$(record_directory)/$1.tar.gz" | grep -xE 'etc/kubernetes/(ssl|pki)/ca\.key' || fail "a readable backup of $1 with ca.key" 'none'
+# kubean_assert_settings_saved
+kubean_assert_settings_saved() {
+  assert_files "$(record_directory)/kubean.yaml"
   grep -q '^kind: ' "$(record_directory)/kubean.yaml" || fail "the objects of the operator in $(record_directory)/kubean.yaml" 'none'
 }
 
-# kubean_assert_recent_backup MEMBER: the advice names a current member, because the one that took the first snapshot may have left.
-kubean_assert_recent_backup() {
-  assert_files "$(record_directory)/kubean.yaml"
-  os_assert_recent_backup "take a new one on $1, and move it to $(record_directory)/etcd-latest.db"
-}
+# kubean_variables: prints those of the plan.
+kubean_variables() { kubean_planned group_vars.yml; }

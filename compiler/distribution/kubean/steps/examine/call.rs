@@ -4,9 +4,10 @@ use super::{Report, Subject};
 use crate::diag::{Code, Diagnostic};
 use crate::distribution::kubean::model::HookScope;
 use crate::distribution::kubean::steps::api::Call;
-use crate::distribution::kubean::steps::arguments::{Arguments, matching};
 use crate::distribution::kubean::steps::operation::{Operation, Origin, Part};
-use crate::distribution::kubean::steps::playbook::{self, Playbook, RESET, Scope};
+use crate::distribution::kubean::steps::playbook::{self, RESET};
+use crate::distribution::playbooks::steps::arguments::{Arguments, matching};
+use crate::distribution::playbooks::steps::playbook::{Playbook, Scope, own};
 
 pub fn look_at(subject: &Subject<'_>, part: &Part, report: &mut Report) {
     if part.call.action == RESET {
@@ -24,7 +25,7 @@ pub fn look_at(subject: &Subject<'_>, part: &Part, report: &mut Report) {
 fn known(subject: &Subject<'_>, part: &Part, report: &mut Report) -> Option<Playbook> {
     let (name, operator) = (part.call.action.as_str(), subject.kubean.operator.value);
     let known = match part.call.action_source {
-        Some(_) => playbook::own(name),
+        Some(_) => own(name),
         None => playbook::known(name, operator),
     };
     if known.is_none() {
@@ -67,7 +68,7 @@ fn inventory(subject: &Subject<'_>, part: &Part, report: &mut Report) {
     let patterns = arguments.limit.clone().unwrap_or_default().into_iter().chain(arguments.node().unwrap_or_default());
     for pattern in patterns {
         let name = pattern.trim_start_matches('!');
-        if matching(name, subject.kubean, &subject.operation.inventory).is_none() {
+        if matching(name, &subject.kubean.installation, &subject.operation.inventory).is_none() {
             let text = format!("expected a machine or a group of the inventory, found `{name}` in the arguments of `{}`", part.call.action);
             let why = "a run for a machine that is not in the inventory does nothing and reports success.";
             report.push(subject.finding(Code::L109, &part.origin, text).why(why));
@@ -78,7 +79,7 @@ fn inventory(subject: &Subject<'_>, part: &Part, report: &mut Report) {
 /// The machines that a removal means, one by one.
 pub fn meant(subject: &Subject<'_>, call: &Call) -> Vec<String> {
     let named = Arguments::read(call.arguments()).node().unwrap_or_default();
-    let of = |name: &String| match matching(name, subject.kubean, &subject.operation.inventory) {
+    let of = |name: &String| match matching(name, &subject.kubean.installation, &subject.operation.inventory) {
         Some(machines) => machines.into_iter().map(ToString::to_string).collect(),
         None => vec![name.clone()],
     };

@@ -11,9 +11,10 @@ use std::collections::BTreeMap;
 
 use super::compose::Site;
 use super::operation::{Operation, Origin};
-use super::playbook::REMOVE_NODE;
 use crate::diag::{Code, Diagnostic, Findings};
 use crate::distribution::kubean::model::Kubean;
+use crate::distribution::playbooks::steps::calls;
+use crate::distribution::playbooks::steps::playbook::REMOVE_NODE;
 use crate::ir::{Plan, Step};
 use crate::model::Migration;
 
@@ -80,20 +81,10 @@ fn removals(subject: &Subject<'_>, report: &mut Report) {
 
 /// Said once for the plan: a number that is even stays so for some steps.
 fn checks_are_on(composed: &[(&Step, Operation)], report: &mut Report) {
-    let without: Vec<_> = composed.iter().filter(|(_, operation)| call::ignores_checks(operation)).collect();
-    let Some((step, operation)) = without.first() else { return };
-    let members = operation.inventory.etcd.len();
-    let text = match without.len() {
-        1 => format!("expected an odd number of etcd members in the inventory, found {members}"),
-        count => format!("expected an odd number of etcd members in the inventory, found {members} here, the first of {count} operations"),
-    };
-    let finding = Diagnostic::at(Code::L103, &step.because, text).at_step(step.id.as_str()).why(CHECKS_THAT_ARE_OFF);
-    report.push(finding.help("compare the new machines with the existing ones by hand: release, memory, kernel"));
+    let without = composed.iter().filter(|(_, operation)| call::ignores_checks(operation));
+    let without: Vec<_> = without.map(|(step, operation)| (*step, operation.inventory.etcd.len())).collect();
+    calls::without_checks(&without).into_iter().for_each(|finding| report.push(finding));
 }
-
-const CHECKS_THAT_ARE_OFF: &str = "kubespray stops at an even number of members, which some steps of this plan have: `ignore_assert_errors` \
-    lets it continue. This also disables its other checks: of the operating system, the memory, the kernel, the network plugin, the pod \
-    address range, and whether a machine has the address from the inventory.";
 
 fn look_at_all(kubean: &Kubean, composed: &[(&Step, Operation)], report: &mut Report) {
     objects::names_are_apart(composed, report);

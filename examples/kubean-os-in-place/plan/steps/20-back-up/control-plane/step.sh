@@ -9,12 +9,12 @@ precondition on=centos-master1 within=120 note='The CA key is where kubespray st
   -- assert_files /etc/kubernetes/ssl/ca.key /etc/kubernetes/admin.conf
 
 run on=workstation within=300 note='Copy the control plane'\''s files to the workstation' \
-  -- kubean_back_up_control_plane centos-master1 /etc/kubernetes
+  -- kubespray_back_up_control_plane centos-master1 /etc/kubernetes
 run on=workstation within=120 note='Back up the operator'\''s objects' \
-  -- kubean_back_up_objects
+  -- kubean_back_up_settings
 
 verify on=workstation within=120 note='Both copies contain what a restore needs' \
-  -- kubean_assert_backups centos-master1
+  -- kubespray_assert_backups centos-master1
 
 rollback on=workstation within=120 note='The cluster was not changed; the backups are kept' \
   -- nothing_to_undo

@@ -9,12 +9,12 @@ precondition on=master-3 within=120 note='The CA key is where kubespray stores i
   -- assert_files /etc/kubernetes/ssl/ca.key /etc/kubernetes/admin.conf /etc/ssl/etcd/ssl/ca.pem
 
 run on=workstation within=300 note='Copy the control plane'\''s files to the workstation' \
-  -- kubean_back_up_control_plane master-3 /etc/kubernetes /etc/ssl/etcd /etc/etcd.env
+  -- kubespray_back_up_control_plane master-3 /etc/kubernetes /etc/ssl/etcd /etc/etcd.env
 run on=workstation within=120 note='Back up the operator'\''s objects' \
-  -- kubean_back_up_objects
+  -- kubean_back_up_settings
 
 verify on=workstation within=120 note='Both copies contain what a restore needs' \
-  -- kubean_assert_backups master-3
+  -- kubespray_assert_backups master-3
 
 rollback on=workstation within=120 note='The cluster was not changed; the backups are kept' \
   -- nothing_to_undo

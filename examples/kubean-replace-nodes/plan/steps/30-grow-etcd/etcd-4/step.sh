@@ -26,9 +26,9 @@ run on=workstation within=600 note='Remove the leftovers of a failed join: becau
 run on=workstation within=180 note='Remove the etcd member of a failed join, if it has never started or has lost its data' \
   -- kubespray_clear_failed_member new-racks-30-etcd-4 etcd-4 etcd-3 etcd-1,etcd-2,etcd-3
 run on=workstation within=120 note='Add the machine to the inventory' \
-  -- kubean_apply hosts.yml
+  -- kubean_apply_inventory
 run on=workstation within=120 every=5 note='Record which control planes are schedulable; after a failed attempt, uncordon them' \
-  -- kubean_undo_cordons new-racks-30-etcd-4 etcd-1,etcd-2,etcd-3,etcd-4,master-1,master-2,master-3
+  -- kubespray_undo_cordons new-racks-30-etcd-4 etcd-1,etcd-2,etcd-3,etcd-4,master-1,master-2,master-3
 run on=workstation within=7320 note='Run the operation that adds it, and wait until it finishes' \
   -- kubean_operate new-racks-30-etcd-4 7200
 

@@ -22,7 +22,7 @@ precondition on=master-4 within=60 note='The machine responds, has the address f
 run on=workstation within=600 note='Remove the leftovers of a failed join: because of them, kubespray would treat the machine as joined' \
   -- kubespray_clear_failed_join new-racks-40-master-4 master-4 https://10.8.0.14:6443
 run on=workstation within=120 note='Add the machine to the inventory' \
-  -- kubean_apply hosts.yml
+  -- kubean_apply_inventory
 run on=workstation within=7320 note='Run the operation that adds it, and wait until it finishes' \
   -- kubean_operate new-racks-40-master-4 7200
 run on=master-4 within=120 every=5 note='Point the kubeconfigs on master-4 at its own API server, if they name another machine' \

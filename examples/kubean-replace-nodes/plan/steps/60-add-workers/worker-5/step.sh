@@ -22,7 +22,7 @@ precondition on=worker-5 within=60 note='The machine responds, has the address f
 run on=workstation within=600 note='Remove the leftovers of a failed join: because of them, kubespray would treat the machine as joined' \
   -- kubespray_clear_failed_join new-racks-60-worker-5 worker-5
 run on=workstation within=120 note='Add the machine to the inventory' \
-  -- kubean_apply hosts.yml
+  -- kubean_apply_inventory
 run on=workstation within=5520 note='Run the operation that adds it, and wait until it finishes' \
   -- kubean_operate new-racks-60-worker-5 5400
 

@@ -14,7 +14,7 @@ precondition on=workstation within=60 every=5 note='The API is available without
 precondition on=etcd-3 within=60 every=5 note='All other etcd members are healthy voters' \
   -- etcd_assert_healthy etcd-3,etcd-4,etcd-5 etcd-1
 precondition on=workstation within=120 note='There is a backup from the last 24 hours' \
-  -- kubean_assert_recent_backup etcd-3
+  -- kubespray_assert_recent_backup etcd-3
 precondition on=workstation within=301 every=10 note='Every machine of the inventory responds: one that does not would stop every playbook' \
   -- workstation_assert_machines
 precondition on=etcd-1 within=60 note='The machine runs no containers outside Kubernetes and no nginx service: the reset would delete them' \
@@ -27,7 +27,7 @@ run on=etcd-3 within=240 note='If it is the etcd leader, move the leader to a re
 run on=workstation within=7320 note='Run the operation that removes it, and wait until it finishes' \
   -- kubean_operate new-racks-75-etcd-1 7200
 run on=workstation within=120 note='Remove etcd-2, etcd-1 from the inventory' \
-  -- kubean_apply hosts.yml
+  -- kubean_apply_inventory
 
 verify on=etcd-3 within=120 every=5 note='The machine is not an etcd member any more' \
   -- etcd_assert_not_member etcd-1 etcd-3,etcd-4,etcd-5

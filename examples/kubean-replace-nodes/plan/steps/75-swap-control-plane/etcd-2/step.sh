@@ -14,7 +14,7 @@ precondition on=workstation within=60 every=5 note='The API is available without
 precondition on=etcd-3 within=60 every=5 note='All other etcd members are healthy voters' \
   -- etcd_assert_healthy etcd-1,etcd-3,etcd-4,etcd-5 etcd-2
 precondition on=workstation within=120 note='There is a backup from the last 24 hours' \
-  -- kubean_assert_recent_backup etcd-3
+  -- kubespray_assert_recent_backup etcd-3
 precondition on=workstation within=301 every=10 note='Every machine of the inventory responds: one that does not would stop every playbook' \
   -- workstation_assert_machines
 precondition on=etcd-2 within=60 note='The machine runs no containers outside Kubernetes and no nginx service: the reset would delete them' \

@@ -14,7 +14,7 @@ precondition on=workstation within=60 every=5 note='The API is available without
 precondition on=etcd-3 within=60 every=5 note='All other etcd members are healthy voters' \
   -- etcd_assert_healthy etcd-1,etcd-2,etcd-3,etcd-4,etcd-5 master-1
 precondition on=workstation within=120 note='There is a backup from the last 24 hours' \
-  -- kubean_assert_recent_backup etcd-3
+  -- kubespray_assert_recent_backup etcd-3
 precondition on=workstation within=301 every=10 note='Every machine of the inventory responds: one that does not would stop every playbook' \
   -- workstation_assert_machines
 precondition on=workstation within=900 every=15 note='No more pods are Pending than before the first removal' \
@@ -47,7 +47,7 @@ run on=workstation within=700 note='Wait until the evicted workloads are as read
 run on=workstation within=7320 note='Run the operation that removes it, and wait until it finishes' \
   -- kubean_operate new-racks-75-master-1 7200
 run on=workstation within=120 note='Remove master-1 from the inventory' \
-  -- kubean_apply hosts.yml
+  -- kubean_apply_inventory
 
 verify on=workstation within=60 every=5 note='The Node object is gone and does not come back' \
   -- node_assert_stays_absent master-1

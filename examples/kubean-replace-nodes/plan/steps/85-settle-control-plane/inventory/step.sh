@@ -16,7 +16,7 @@ precondition on=etcd-3 within=60 every=5 note='All etcd members are healthy vote
   -- etcd_assert_healthy etcd-3,etcd-4,etcd-5
 
 run on=workstation within=120 every=5 note='Record which control planes are schedulable; after a failed attempt, uncordon them' \
-  -- kubean_undo_cordons new-racks-85-inventory etcd-3,etcd-4,etcd-5,master-3,master-4,master-5
+  -- kubespray_undo_cordons new-racks-85-inventory etcd-3,etcd-4,etcd-5,master-3,master-4,master-5
 run on=workstation within=7860 note='Run the operation, and wait until it finishes' \
   -- kubean_operate new-racks-85-inventory 7740
 

@@ -14,7 +14,7 @@ precondition on=workstation within=60 every=5 note='The API is available without
 precondition on=centos-master1 within=60 every=5 note='All other etcd members are healthy voters' \
   -- etcd_assert_healthy centos-master1,centos-master2,centos-master3 centos-worker1
 precondition on=workstation within=120 note='There is a backup from the last 24 hours' \
-  -- kubean_assert_recent_backup centos-master1
+  -- kubespray_assert_recent_backup centos-master1
 precondition on=centos-worker1 within=60 note='The machine still runs the operating system that is to be replaced' \
   -- kubespray_assert_system is-not ubuntu 22.04
 precondition on=workstation within=300 every=10 note='Every machine of the inventory responds: one that does not would stop every playbook' \

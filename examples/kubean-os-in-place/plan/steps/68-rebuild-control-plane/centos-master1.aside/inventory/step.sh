@@ -9,13 +9,13 @@ precondition on=workstation within=60 every=5 note='No other operation is runnin
   -- kubean_assert_idle '' own
 
 run on=workstation within=120 note='Back up the current inventory, then replace it with that of this step' \
-  -- kubean_apply hosts.yml
+  -- kubean_apply_inventory
 
-verify on=workstation within=60 every=5 note='The inventory of the operator has the new order' \
+verify on=workstation within=60 every=5 note='The inventory has the new order' \
   -- kubean_assert_order
 
 rollback on=workstation within=120 note='Restore the previous inventory' \
-  -- kubean_restore hosts.yml
+  -- kubean_restore_inventory
 }
 # shellcheck source=/dev/null
 source "$(dirname "$0")/../../../../lib/load.sh" || ! echo 'expected the plan around this file; elsewhere, use: bash step.sh standalone > FILE' >&2

@@ -13,7 +13,7 @@ precondition on=workstation within=60 every=5 note='The cluster has no Node obje
 precondition on=centos-master1 within=60 every=5 note='The machine is not an etcd member' \
   -- etcd_assert_not_member centos-master2 centos-master1,centos-master3
 precondition on=workstation within=120 note='There is a backup from the last 24 hours' \
-  -- kubean_assert_recent_backup centos-master1
+  -- kubespray_assert_recent_backup centos-master1
 
 run on=workstation within=14520 note='Reinstall the machine with ubuntu-22.04 now; this command only waits for the result, for up to four hours' \
   -- os_wait_for_reinstallation centos-master2 ubuntu 22.04 'your key and that of kubean'\''s operator'

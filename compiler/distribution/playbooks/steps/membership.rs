@@ -1,0 +1,128 @@
+//! The steps in which a machine joins or leaves with all its roles.
+
+use std::collections::BTreeSet;
+
+use serde_json::{Map, Value, json};
+
+use super::{Runner, context, listed, target_system, with_operation};
+use crate::distribution::playbooks::installation::EtcdDeployment;
+use crate::ir::{Action, InventoryAction, MachineRole, NodeAction, Step};
+use crate::lower::moment::Moment;
+use crate::lower::shared;
+use crate::lower::sheet::Sheet;
+use crate::model::{EtcdJoin, MachineName};
+
+pub fn join(moment: &Moment<'_>, runner: &dyn Runner, machine: &MachineName, roles: &[MachineRole], how: EtcdJoin) -> Sheet {
+    let mut context = context(moment);
+    roles_of(&mut context, roles);
+    let is_voter_at_once = roles.contains(&MachineRole::EtcdMember) && how == EtcdJoin::Voter;
+    context.insert("is_voter_at_once".into(), json!(is_voter_at_once));
+    context.insert("stops_etcd".into(), json!(is_voter_at_once && moment.step.standing.etcd.len() == 1));
+    let is_stacked = roles.contains(&MachineRole::EtcdMember) && runner.installation().etcd_deployment == EtcdDeployment::Kubeadm;
+    context.insert("is_stacked".into(), json!(is_stacked));
+    context.insert("is_service".into(), json!(roles.contains(&MachineRole::EtcdMember) && !is_stacked));
+    let after = joined(moment, machine, roles);
+    context.insert("after".into(), moment.members(after.iter()));
+    context.insert("own_url".into(), json!(moment.api_url(machine)));
+    context.insert("comes_back".into(), json!(moment.migration.is_rebuilt(machine) && is_node(roles)));
+    context.insert("repo_lines".into(), json!(runner.repository_lines(moment, machine)));
+    // Workers are many, and their words do not ask.
+    let before = if roles.contains(&MachineRole::ControlPlane) { moment.before } else { &[] };
+    let bootstrap = before.iter().rev().find(|step| matches!(step.action, Action::Inventory(InventoryAction::RepointBootstrap { .. })));
+    context.insert("bootstrap_step".into(), json!(bootstrap.map(|step| step.id.as_str())));
+    let joining = roles.contains(&MachineRole::ControlPlane).then_some(machine);
+    context.insert("self_reliant".into(), self_reliant(moment, joining.into_iter()));
+    with_operation(Sheet::new("playbooks/join", context), moment, runner)
+}
+
+/// Control planes whose kubeconfigs must not name another machine, each with the URLs that are replaced by its own.
+fn self_reliant<'a>(moment: &Moment<'_>, control_planes: impl Iterator<Item = &'a MachineName>) -> Value {
+    let migration = moment.migration;
+    let all: BTreeSet<_> = migration.source.control_plane.iter().chain(&migration.target.control_plane).map(|role| &role.value).collect();
+    let entry = |name: &MachineName| {
+        let other_urls: Vec<_> = all.iter().filter(|other| **other != name).map(|other| moment.api_url(other)).collect();
+        json!({ "machine": moment.machine(name), "url": moment.api_url(name), "other_urls": other_urls })
+    };
+    control_planes.map(entry).collect()
+}
+
+/// The members of etcd after a machine has joined.
+fn joined(moment: &Moment<'_>, machine: &MachineName, roles: &[MachineRole]) -> Vec<MachineName> {
+    let mut members = moment.step.standing.etcd.clone();
+    if roles.contains(&MachineRole::EtcdMember) {
+        members.push(machine.clone());
+    }
+    members
+}
+
+pub fn leave(
+    moment: &Moment<'_>,
+    runner: &dyn Runner,
+    machine: &MachineName,
+    leader_to: Option<&MachineName>,
+    unlisted: &[MachineName],
+) -> Sheet {
+    let mut context = context(moment);
+    let source = &moment.step.standing;
+    let mut roles = Vec::new();
+    if source.inventory.control_plane.contains(machine) {
+        roles.push(MachineRole::ControlPlane);
+    }
+    if source.inventory.workers.contains(machine) {
+        roles.push(MachineRole::Worker);
+    }
+    if source.inventory.etcd.contains(machine) {
+        roles.push(MachineRole::EtcdMember);
+    }
+    roles_of(&mut context, &roles);
+    let rest: Vec<MachineName> = source.etcd.iter().filter(|name| *name != machine).cloned().collect();
+    context.insert("after".into(), moment.members(rest.iter()));
+    context.insert("heir".into(), json!(leader_to));
+    context.insert("comes_back".into(), json!(moment.migration.is_rebuilt(machine)));
+    context.insert("keeps_labels".into(), json!(moment.migration.is_rebuilt(machine) && is_node(&roles)));
+    context.insert("unlisted".into(), json!(unlisted));
+    let is_member_joining =
+        |step: &Step| matches!(&step.action, Action::Node(NodeAction::Join { roles, .. }) if roles.contains(&MachineRole::EtcdMember));
+    let later = if roles.contains(&MachineRole::EtcdMember) { moment.later } else { &[] };
+    context.insert("grows_again".into(), json!(later.iter().any(is_member_joining)));
+    advice(&mut context, moment, runner, &roles);
+    let has_failed = moment.migration.is_failed(machine);
+    context.insert("has_failed".into(), json!(has_failed));
+    // Nobody can look at a machine that does not answer, and it may come back with the system that it had.
+    let is_looked_at = moment.migration.is_rebuilt(machine) && !has_failed;
+    context.insert("os".into(), if is_looked_at { target_system(moment, machine) } else { Value::Null });
+    // What is declared and lies on a machine that answers has moved before.
+    context.insert("recovered_later".into(), json!(shared::storage::recovered_later(moment, machine)));
+    let staying = source.api.iter().filter(|name| *name != machine && (has_failed || roles.contains(&MachineRole::ControlPlane)));
+    context.insert("self_reliant".into(), self_reliant(moment, staying));
+    let drains = is_node(&roles) && !has_failed;
+    context.insert("drains".into(), json!(drains));
+    // A playbook that the spec runs before a removal is part of the operation, and expects the pods still on the node.
+    let has_playbook_before = runner.has_playbook_before_removal();
+    context.insert("drains_before_operation".into(), json!(drains && !has_playbook_before));
+    context.insert("at_once".into(), json!(shared::workstation::ASKED_AT_ONCE));
+    let sheet = Sheet::new("playbooks/leave", context).with(shared::workstation::machines(listed(moment)));
+    with_operation(sheet, moment, runner)
+}
+
+/// What can go wrong on a machine that leaves, by what it is and by the faults of the release of kubespray. Nobody looks at one that has
+/// failed.
+fn advice(context: &mut Map<String, Value>, moment: &Moment<'_>, runner: &dyn Runner, roles: &[MachineRole]) {
+    let answers = moment.step.action.machine().is_some_and(|machine| !moment.migration.is_failed(machine));
+    let leaves_static_pods = runner.installation().leaves_static_pods() && roles.contains(&MachineRole::ControlPlane);
+    context.insert("leaves_static_pods".into(), json!(leaves_static_pods && answers));
+    context.insert("is_only_member".into(), json!(roles == [MachineRole::EtcdMember] && answers));
+    context.insert("looks_for_gone_member".into(), json!(runner.installation().looks_for_gone_member()));
+}
+
+fn roles_of(context: &mut Map<String, Value>, roles: &[MachineRole]) {
+    context.insert("is_control_plane".into(), json!(roles.contains(&MachineRole::ControlPlane)));
+    context.insert("is_worker".into(), json!(roles.contains(&MachineRole::Worker)));
+    context.insert("is_member".into(), json!(roles.contains(&MachineRole::EtcdMember)));
+    context.insert("is_node".into(), json!(is_node(roles)));
+}
+
+/// Whether the cluster lists the machine as a node, unlike one that is a member of etcd alone.
+fn is_node(roles: &[MachineRole]) -> bool {
+    roles.contains(&MachineRole::ControlPlane) || roles.contains(&MachineRole::Worker)
+}

@@ -1,0 +1,78 @@
+"""Plans for clusters that kubespray has installed from a checkout."""
+
+from __future__ import annotations
+
+from pathlib import Path
+
+from ..checks import Topology
+from ..clusters import kubean_image, kubespray
+from ..lab.machines import Lab, eventually, execute, require, require_equal
+from ..migration import REPLANK, Figures, Migration, Plan, Spec, load
+
+MASTERS = ["master-1", "master-2", "master-3"]
+ADDRESSES = {f"master-{number}": f"10.8.0.1{number}" for number in range(1, 5)} | {"worker-1": "10.8.0.31", "worker-2": "10.8.0.32"}
+
+
+def _installed(lab: Lab, workers: list[str], new: str) -> tuple[Migration, Path]:
+    """All machines have Debian 12. The client that writes uses the API server of master-3. Also returns the Python environment."""
+    station = kubespray.workstation(lab)
+    lab.add(kubean_image.system("bookworm"), {name: ADDRESSES[name] for name in [*MASTERS, *workers, new]})
+    return Migration(kubespray.install(lab, station, Topology(MASTERS, workers, MASTERS, [], None), lab["master-3"])), station.python
+
+
+def _imported(lab: Lab, python: Path, edits: str) -> Spec:
+    """The draft from the directory of the inventory, with its two questions answered."""
+    draft = lab.results / "draft.yaml"
+    execute(REPLANK, "import", (lab.results / kubespray.INVENTORY).parent, "-o", draft, "--force", *edits.split())
+    spec = load(draft)
+    section = spec["spec"]["cluster"]["distribution"]["kubespray"]
+    version = lab.workstation.run(f"git -C {kubespray.CHECKOUT} describe --tags --abbrev=0").strip()
+    section.update(checkout=kubespray.CHECKOUT, version=version, virtualEnv=str(python))
+    section["arguments"] += ["--vault-password-file", "~/vault-password"]
+    return spec
+
+
+def _lose_terminal(lab: Lab, plan: Plan, step: str) -> None:
+    """Starts the step in a session, and hangs that up while its playbooks run."""
+    station, log = lab.workstation, "/root/replank-backups/*/kubespray/*/1/log"
+    session = f"echo $$ > /root/session; bash run.sh until {step} --yes"
+    station.run(f"cd /plans/{plan.directory.name}; setsid bash -l -c '{session}' > /plans/lost.log 2>&1 < /dev/null &")
+    eventually(lambda: station.run(f"grep -q 'ansible-playbook .* scale.yml' {log}"), seconds=600)
+    station.run("pkill -HUP -s $(cat /root/session)")
+    eventually(lambda: station.run("! pgrep -s $(cat /root/session)"))
+    require(bool(station.run("pgrep -f '[a]nsible-playbook .* scale.yml' || true")), "the playbook has ended with the session")
+
+
+def worker_and_first_in_place(lab: Lab) -> Figures:
+    """A worker is replaced, and the terminal is lost while the new one joins. The first control plane is reinstalled with Debian 13."""
+    migration, python = _installed(lab, ["worker-1"], "worker-2")
+    inventory, machine = lab.results / kubespray.INVENTORY, lab["master-1"]
+    before = inventory.read_text()
+    spec = _imported(lab, python, f"--replace worker-1=worker-2:{ADDRESSES['worker-2']}")
+    spec["spec"]["machines"]["master-1"]["os"] = {"source": "debian-12", "target": "debian-13"}
+    spec["spec"]["accept"] = [{"risk": "etcd-no-tolerance", "at": "68-rebuild-control-plane/master-1", "reason": "There is no spare machine."}]
+    plan, joins = migration.compile(spec), "60-add-workers/worker-2"
+    plan.run_sh("check")
+    plan.run_until(plan.steps[plan.steps.index(joins) - 1])
+    _lose_terminal(lab, plan, joins)
+    require("attempt 1 of this step exists" in plan.run_sh(f"until {joins} --yes"), "the step has not found its playbooks again")
+    plan.run_until("68-rebuild-control-plane/master-1/remove")
+    machine.reinstall(kubean_image.system("trixie"))
+    lab.workstation.run(f"ssh-keygen -R {machine.address}")
+    plan.run_until(plan.steps[-1])
+    require("trixie" in lab.kubectl("get node master-1 -o jsonpath='{.status.nodeInfo.osImage}'"), "the node master-1 does not run Debian 13")
+    require_equal("the inventory", inventory.read_text(), before.replace("worker-1", "worker-2").replace(ADDRESSES["worker-1"], ADDRESSES["worker-2"]))
+    return migration.check_end(spec, removed=["worker-1"])
+
+
+def dead_first(lab: Lab) -> Figures:
+    """The first control plane has failed, and another machine takes its place."""
+    migration, python = _installed(lab, ["worker-1"], "master-4")
+    lab.workstation.run(f"sed -i s/{ADDRESSES['master-1']}/{ADDRESSES['master-2']}/ /root/.kube/config")
+    migration.lose_power("master-1")
+    spec = _imported(lab, python, f"--failed master-1 --replace master-1=master-4:{ADDRESSES['master-4']}")
+    spec["spec"]["accept"] = [{"risk": "etcd-restart", "at": "25-recover-failed/inventory", "reason": "Two members are left."}]
+    plan = migration.compile(spec)
+    plan.confirm_power_off("master-1")
+    plan.carry_out()
+    return migration.check_end(spec, removed=[])

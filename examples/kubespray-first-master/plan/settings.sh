@@ -1,0 +1,44 @@
+# Made by replank 0.2.0. Change the spec, not this file.
+# The values that the functions in lib/ read. `yes` and the empty string are true and false.
+# shellcheck shell=bash disable=SC2034,SC2088,SC2209
+
+LIBRARY='backup.sh bootstrap.sh core.sh etcd.sh findings.sh home.sh host.sh kubeconfig.sh kubectl.sh kubespray-checkout.sh kubespray-cluster.sh '\
+'kubespray-inventory.sh kubespray-machine.sh kubespray-operation.sh kubespray-rewritten.sh node.sh operation.sh os.sh references.sh service.sh ssh.sh '\
+'step.sh workload-health.sh workloads.sh workstation.sh'
+
+PLAN_MIGRATION=replace-master-1
+PLAN_CLUSTER=production
+PLAN_API_PORT=6443
+PLAN_CERTIFICATES=/etc/kubernetes/pki
+PLAN_ACCEPTED_FINDINGS=''
+PLAN_FAILED_MACHINES=''
+PLAN_SSH_OPTIONS=''
+PLAN_KUBECONFIG=''
+PLAN_KUBE_CONTEXT=''
+PLAN_KUBECTL_IS_OLD=''
+PLAN_ETCD_BIN=/usr/local/bin
+PLAN_ETCD_DATA_DIR=/var/lib/etcd
+PLAN_ETCD_SCHEME=https
+PLAN_ETCD_CLIENT_PORT=2379
+PLAN_ETCD_PEER_PORT=2380
+PLAN_ETCD_CA=/etc/ssl/etcd/ssl/ca.pem
+PLAN_ETCD_CLIENT_CERT='/etc/ssl/etcd/ssl/admin-{machine}.pem'
+PLAN_ETCD_CLIENT_KEY='/etc/ssl/etcd/ssl/admin-{machine}-key.pem'
+PLAN_ETCD_CLIENT=etcd
+PLAN_RUNNER=kubespray
+PLAN_KUBESPRAY_CHECKOUT='~/kubespray'
+PLAN_KUBESPRAY_RELEASE=v2.31.0
+PLAN_KUBESPRAY_VIRTUAL_ENV='~/kubespray/.venv'
+PLAN_INVENTORY=inventory/hosts.ini
+PLAN_INVENTORY_DIGEST=f64708aa988f26f49859f552c58005c8a4ad1c51f7b850aac095a5fe74833acb
+PLAN_INVENTORY_ARGUMENTS='--vault-password-file '\''~/.vault-password'\'''
+
+# Address, ssh login and ssh port of each machine.
+declare -A PLAN_MACHINES=(
+  [master-1]='10.40.0.11 ops@10.40.0.11 22'
+  [master-2]='10.40.0.12 ops@10.40.0.12 22'
+  [master-3]='10.40.0.13 ops@10.40.0.13 22'
+  [master-4]='10.40.0.14 ops@10.40.0.14 22'
+  [worker-1]='10.40.0.21 ops@10.40.0.21 22'
+  [worker-2]='10.40.0.22 ops@10.40.0.22 22'
+)

@@ -1,0 +1,23 @@
+#!/usr/bin/env bash
+# Made by replank 0.2.0 from /spec/source. Change the spec, not this file.
+# shellcheck disable=SC2016
+commands() {
+step 20-back-up/etcd
+title 'Back up etcd'
+
+precondition on=master-2 within=60 every=5 note='The members are those of the spec, and all are healthy voters' \
+  -- etcd_assert_healthy master-1,master-2,master-3
+
+run on=master-2 within=600 note='Take the snapshot and verify it' \
+  -- etcd_back_up
+run on=workstation within=600 note='Copy the backup to the workstation' \
+  -- etcd_fetch_snapshot master-2
+
+verify on=workstation within=300 note='The backup on the workstation has the same checksum as the original' \
+  -- etcd_assert_snapshot_fetched master-2
+
+rollback on=workstation within=120 note='The cluster was not changed; the backups are kept' \
+  -- nothing_to_undo
+}
+# shellcheck source=/dev/null
+source "$(dirname "$0")/../../../lib/load.sh" || ! echo 'expected the plan around this file; elsewhere, use: bash step.sh standalone > FILE' >&2

@@ -1,0 +1,12 @@
+#!/usr/bin/env bash
+# shellcheck disable=SC2016,SC2088
+# Made by replank 0.2.0 for step 40-add-control-plane/master-4.
+# Caused by /spec/target/controlPlane/2 of the spec. Change the spec, not this file.
+# The step runs this in the checkout of kubespray. INVENTORY is the inventory file, and FILES a directory with the files of the step.
+set -eux
+ansible-playbook -i "$INVENTORY" --become --vault-password-file '~/.vault-password' -e kube_version=1.34.3 \
+  playbooks/facts.yml -e ignore_assert_errors=yes
+ansible-playbook -i "$INVENTORY" --become --vault-password-file '~/.vault-password' -e kube_version=1.34.3 \
+  cluster.yml --limit=etcd,kube_control_plane -e ignore_assert_errors=yes
+ansible-playbook -i "$INVENTORY" --become --vault-password-file '~/.vault-password' -e kube_version=1.34.3 \
+  upgrade-cluster.yml --limit=etcd,kube_control_plane -e '{"drain_nodes": false}' -e ignore_assert_errors=yes

@@ -1,0 +1,71 @@
+#!/usr/bin/env bash
+# Made by replank 0.2.0 from /spec/source/controlPlane/0. Change the spec, not this file.
+# shellcheck disable=SC2016
+commands() {
+step 75-swap-control-plane/master-1
+title 'Remove master-1 from the cluster'
+asks 'This step cannot be rolled back. The identity and the data of a removed etcd member cannot be used again. To bring master-1 back, add it as a new '\
+'machine: compile a plan whose target lists it.'
+setting PLAN_API_SERVER https://10.40.0.12:6443
+
+precondition on=workstation within=60 every=5 note='No other operation is running, and the inventory is unchanged since the plan wrote it' \
+  -- kubespray_assert_idle 75-swap-control-plane.master-1.f64708aa own
+precondition on=workstation within=60 every=5 note='The API is available without master-1' \
+  -- api_assert_ready https://10.40.0.12:6443
+precondition on=master-2 within=60 every=5 note='All other etcd members are healthy voters' \
+  -- etcd_assert_healthy master-2,master-3,master-4 master-1
+precondition on=workstation within=120 note='There is a backup from the last 24 hours' \
+  -- kubespray_assert_recent_backup master-2
+precondition on=workstation within=300 every=10 note='Every machine of the inventory responds: one that does not would stop every playbook' \
+  -- workstation_assert_machines
+precondition on=workstation within=900 every=15 note='No more pods are Pending than before the first removal' \
+  -- kubespray_assert_no_more_pending_pods
+precondition on=workstation within=60 every=5 note='The other nodes have room for its pods' \
+  -- node_assert_capacity master-1 master-1
+precondition on=workstation within=60 every=5 note='The machine runs no bare pods (pods without a controller): kubespray would delete them permanently' \
+  -- kubespray_assert_no_bare_pods master-1
+precondition on=workstation within=60 every=5 note='No local PersistentVolume is bound to the node' \
+  -- node_assert_no_volumes master-1
+precondition on=master-1 within=60 note='The machine runs no containers outside Kubernetes and no nginx service: the reset would delete them' \
+  -- kubespray_assert_can_reset
+
+run on=master-2 within=120 every=5 note='Point the kubeconfigs on master-2 at its own API server, if they name another machine' \
+  -- kubespray_use_own_api_server https://10.40.0.12:6443 https://10.40.0.11:6443 https://10.40.0.13:6443 https://10.40.0.14:6443
+run on=master-3 within=120 every=5 note='Point the kubeconfigs on master-3 at its own API server, if they name another machine' \
+  -- kubespray_use_own_api_server https://10.40.0.13:6443 https://10.40.0.11:6443 https://10.40.0.12:6443 https://10.40.0.14:6443
+run on=master-4 within=120 every=5 note='Point the kubeconfigs on master-4 at its own API server, if they name another machine' \
+  -- kubespray_use_own_api_server https://10.40.0.14:6443 https://10.40.0.11:6443 https://10.40.0.12:6443 https://10.40.0.13:6443
+run on=workstation within=60 note='Record which pods are Pending before the first removal' \
+  -- kubespray_save_pending_pods
+run on=workstation within=1900 every=5 note='No workload and no replicated storage is worse than before the first removal' \
+  -- workloads_wait_no_worse
+run on=workstation within=120 every=5 note='Record how many Ready pods the workloads on the node have' \
+  -- node_save_workloads master-1
+run on=workstation within=960 note='Drain the node' \
+  -- node_drain master-1
+run on=workstation within=700 note='Wait until the evicted workloads are as ready as before' \
+  -- node_wait_for_workloads master-1
+run on=master-2 within=600 every=10 note='Take a snapshot of etcd before the change' \
+  -- etcd_snapshot
+run on=master-2 within=240 note='If it is the etcd leader, move the leader to a remaining member' \
+  -- etcd_move_leader master-1 master-2,master-3,master-4 master-4
+run on=workstation within=7320 note='Run the operation that removes it, and wait until it finishes' \
+  -- kubespray_operate 75-swap-control-plane.master-1.f64708aa 7200
+run on=workstation within=120 note='Remove master-1 from the inventory' \
+  -- kubespray_apply_inventory
+
+verify on=workstation within=60 every=5 note='The Node object is gone and does not come back' \
+  -- node_assert_stays_absent master-1
+verify on=master-2 within=120 every=5 note='The machine is not an etcd member any more' \
+  -- etcd_assert_not_member master-1 master-2,master-3,master-4
+verify on=master-2 within=120 every=5 note='The other etcd members are healthy voters and accept writes' \
+  -- etcd_assert_writable master-2,master-3,master-4
+verify on=master-1 within=60 every=5 note='No component of the cluster runs on it any more' \
+  -- kubespray_assert_stopped 6443 2379 2380 10250
+verify on=workstation within=180 every=5 note='The API is available' \
+  -- api_assert_ready https://10.40.0.12:6443
+verify on=workstation within=180 every=5 note='The endpoints of the `kubernetes` Service do not include this machine' \
+  -- api_assert_endpoint 10.40.0.11 absent
+}
+# shellcheck source=/dev/null
+source "$(dirname "$0")/../../../lib/load.sh" || ! echo 'expected the plan around this file; elsewhere, use: bash step.sh standalone > FILE' >&2

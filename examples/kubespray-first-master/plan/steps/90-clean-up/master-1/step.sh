@@ -1,0 +1,26 @@
+#!/usr/bin/env bash
+# Made by replank 0.2.0 from /spec/source/controlPlane/0. Change the spec, not this file.
+# shellcheck disable=SC2016
+commands() {
+step 90-clean-up/master-1
+title 'Clean up master-1'
+asks 'This step cannot be rolled back. master-1 can join again only as a new machine.'
+setting PLAN_API_SERVER https://10.40.0.12:6443
+
+precondition on=workstation within=60 every=5 note='The Node object is gone' \
+  -- node_assert_absent master-1
+
+run on=master-1 within=120 note='Stop the services and processes that were left running' \
+  -- kubespray_stop_leftovers
+run on=master-1 within=120 note='Delete the snapshots that kubespray has taken of this etcd member: they contain all Secrets' \
+  -- kubespray_delete_snapshots /var/backups
+run on=workstation within=60 note='Move kubeconfigs of this cluster from the home directories to the backups' \
+  -- node_move_kubeconfigs master-1
+run on=workstation within=900 note='Move the backups of all plans to the workstation, and delete the snapshots of etcd among them' \
+  -- backup_move_to_workstation master-1
+
+verify on=master-1 within=60 every=5 note='Nothing of the cluster is left on it' \
+  -- kubespray_assert_clean
+}
+# shellcheck source=/dev/null
+source "$(dirname "$0")/../../../lib/load.sh" || ! echo 'expected the plan around this file; elsewhere, use: bash step.sh standalone > FILE' >&2

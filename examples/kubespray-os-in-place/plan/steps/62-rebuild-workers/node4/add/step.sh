@@ -1,0 +1,41 @@
+#!/usr/bin/env bash
+# Made by replank 0.2.0 from /spec/source/workers/0. Change the spec, not this file.
+# shellcheck disable=SC2016
+commands() {
+step 62-rebuild-workers/node4/add
+title 'Add node4 to the cluster'
+asks 'This step cannot be rolled back. To undo this step, remove node4 again, in an operation of its own: compile a plan whose target does not list it. '\
+'Nothing else has to be undone first, and the cluster can be used as usual meanwhile.'
+setting PLAN_API_SERVER https://10.50.0.11:6443
+
+precondition on=workstation within=60 every=5 note='No other operation is running, and the inventory is unchanged since the plan wrote it' \
+  -- kubespray_assert_idle 62-rebuild-workers.node4.add.b6b4d205
+precondition on=workstation within=60 every=5 note='The machine is not yet registered in the cluster or in etcd' \
+  -- kubespray_assert_unregistered 62-rebuild-workers.node4.add.b6b4d205 node4 node1 node1,node2,node3
+precondition on=node1 within=60 every=5 note='All other etcd members are healthy voters' \
+  -- etcd_assert_healthy node1,node2,node3 node4
+precondition on=workstation within=60 every=5 note='The API is available' \
+  -- api_assert_ready https://10.50.0.11:6443
+precondition on=node4 within=60 note='The machine responds, has the address from the spec, and has Python' \
+  -- kubespray_assert_python
+
+run on=workstation within=600 note='Remove the leftovers of a failed join: because of them, kubespray would treat the machine as joined' \
+  -- kubespray_clear_failed_join 62-rebuild-workers.node4.add.b6b4d205 node4
+run on=workstation within=5520 note='Run the operation that adds it, and wait until it finishes' \
+  -- kubespray_operate 62-rebuild-workers.node4.add.b6b4d205 5400
+run on=workstation within=300 note='Restore its labels and taints (annotations are not restored: set those yourself)' \
+  -- kubespray_restore_labels node4
+
+verify on=workstation within=300 every=5 note='The node is Ready and schedulable, and runs the cluster'\''s Kubernetes release' \
+  -- kubespray_assert_node node4 v1.28.14
+verify on=workstation within=120 every=5 note='The machine has all the labels and taints that it had before' \
+  -- kubespray_assert_labels node4
+verify on=workstation within=900 every=15 note='The node'\''s pods of DaemonSets in kube-system are ready' \
+  -- kubespray_assert_daemonsets node4
+verify on=workstation within=300 every=2 note='The node has registered, and is Ready' \
+  -- node_wait_ready node4
+verify on=workstation within=240 every=60 note='A test pod starts on the node and gets a pod IP; it is deleted again' \
+  -- node_assert_pod_starts node4
+}
+# shellcheck source=/dev/null
+source "$(dirname "$0")/../../../../lib/load.sh" || ! echo 'expected the plan around this file; elsewhere, use: bash step.sh standalone > FILE' >&2

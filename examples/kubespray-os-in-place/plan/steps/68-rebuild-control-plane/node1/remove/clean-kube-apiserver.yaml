@@ -1,0 +1,9 @@
+# Made by replank 0.2.0 for step 68-rebuild-control-plane/node1/remove.
+# Caused by /spec/source/controlPlane/0 of the spec. Change the spec, not this file.
+- name: Clean up after a control plane that was removed
+  hosts: '{{ node }}'
+  gather_facts: false
+  tasks:
+  - name: End the API server that was left behind
+    shell: ps -eo pid=,comm= | awk '$2 == "kube-apiserver" { print $1 }' | xargs -r kill -9
+    changed_when: true
