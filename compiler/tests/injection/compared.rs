@@ -28,7 +28,12 @@ pub struct Edit<'a> {
 }
 
 /// docs/spec.md allows `~/` for the home directory at the beginning of these paths.
-const MAY_BEGIN_AT_HOME: [&str; 2] = ["/spec/ssh/identityFile", "/spec/kubeconfig/file"];
+const MAY_BEGIN_AT_HOME: [&str; 4] = [
+    "/spec/ssh/identityFile",
+    "/spec/kubeconfig/file",
+    "/spec/cluster/distribution/kubespray/checkout",
+    "/spec/cluster/distribution/kubespray/virtualEnv",
+];
 
 impl Edit<'_> {
     /// Nothing in it means anything to a shell, systemd, nginx or keepalived, wherever it stands.
@@ -148,8 +153,8 @@ fn command(old: &str, new: &str, edit: Edit<'_>, words: &mut Words) -> Result<()
         if before != edit.from && !is_said(&read, at) {
             return Err(wrong("what was written is a part of a word, which another program may read"));
         }
-        if let Some(Piece::End(start, end)) = read.get(at + 1) {
-            words.insert(new[*start..*end].to_owned(), after.clone());
+        if let Some(Piece::End(word)) = read.get(at + 1) {
+            words.insert(word.clone(), after.clone());
         }
     }
     Ok(())

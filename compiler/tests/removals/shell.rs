@@ -1,369 +1,202 @@
-//! A small reader of bash: text becomes statements, loops and conditions, with their here-documents.
-//!
-//! It knows what the commands of plans use, and no more. What a command means is not known here.
+//! Reads bash with `brush-parser`, and reduces its syntax tree to the statements of `syntax`. What a command means is not known here.
+
+use brush_parser::ast::{self, CommandPrefixOrSuffixItem as Item, CompoundCommand as Compound, IoFileRedirectKind as Kind, IoRedirect};
+use brush_parser::word::{self, WordPiece, WordPieceWithSource};
+use brush_parser::{Parser, ParserOptions, SourceSpan};
 
 pub use super::syntax::{Command, Joined, List, Redirect, Statement};
 
 /// # Panics
-/// At a construct that this reader does not know: a command that nobody reads must not pass for a harmless one.
+/// At a syntax error, and at a construct that `syntax` does not have: a command that is not read must not count as harmless.
 pub fn parse(text: &str) -> List {
-    let mut parser = Parser { text, ..Parser::default() };
-    let list = parser.list(&[]);
-    parser.blank(true);
-    assert!(parser.at >= text.len(), "the reader stops at `{}` in\n{text}", &text[parser.at..]);
-    list
+    let program =
+        Parser::new(text.as_bytes(), &ParserOptions::default()).parse_program().unwrap_or_else(|error| panic!("{error} in\n{text}"));
+    let source = Source { text, offsets: text.char_indices().map(|(at, _)| at).chain([text.len()]).collect() };
+    program.complete_commands.iter().flat_map(|list| source.list(list)).collect()
 }
 
 /// The elements of an array, as they are written between its parentheses.
 pub fn elements(text: &str) -> Vec<String> {
-    let words = |statement: Statement| if let Command::Simple(words) = statement.command { words } else { Vec::new() };
-    parse(text).into_iter().flat_map(words).collect()
+    tokens(text).into_iter().filter(|token| token != "\n").collect()
+}
+
+fn tokens(text: &str) -> Vec<String> {
+    let tokens = brush_parser::uncached_tokenize_str(text, &ParserOptions::default().tokenizer_options()).unwrap();
+    tokens.iter().map(|token| token.to_str().to_owned()).collect()
 }
 
 /// The commands in the brackets at the start of `text`, and their length with the brackets.
 pub fn substitution(text: &str) -> (List, usize) {
-    let mut parser = Parser { text, ..Parser::default() };
-    (parser.substitution(), parser.at)
-}
-
-/// The length of the `${…}` at the start of `text`.
-pub fn expansion_length(text: &str) -> usize {
-    let mut parser = Parser { text, ..Parser::default() };
-    parser.dollar();
-    parser.at
+    let length = expansion_length(&format!("${text}")) - 1;
+    (parse(&text[1..length - 1]), length)
 }
 
 /// The length of the `((…))` at the start of `text`.
 pub fn arithmetic_length(text: &str) -> usize {
-    let mut depth = 0;
-    let end = text.find(|character| {
-        depth += i32::from(character == '(') - i32::from(character == ')');
-        depth == 0
-    });
-    end.expect("the end of an arithmetic expansion") + 1
+    expansion_length(&format!("${text}")) - 1
 }
 
-#[derive(Default)]
-struct Parser<'a> {
+/// The length of the expansion at the start of `text`, which is the rest of a word: it may begin or end within double quotes.
+pub fn expansion_length(text: &str) -> usize {
+    fn first(pieces: &[WordPieceWithSource]) -> Option<usize> {
+        match &pieces.first()?.piece {
+            WordPiece::DoubleQuotedSequence(inner) => first(inner),
+            WordPiece::Text(_) => None,
+            _ => Some(pieces[0].end_index - pieces[0].start_index),
+        }
+    }
+    let candidates = [text.to_owned(), format!("\"{text}"), format!("\"{text}\"")];
+    let length = |word: &String| first(&word::parse(word, &ParserOptions::default()).ok()?);
+    candidates.iter().find_map(length).unwrap_or_else(|| panic!("no expansion at the start of {text}"))
+}
+
+/// The parser counts characters.
+struct Source<'a> {
     text: &'a str,
-    at: usize,
-    /// The end of the line that names here-documents, and the end of the last of them.
-    documents: Option<(usize, usize)>,
-    /// Whether the current statement redirects its standard output.
-    is_diverted: bool,
+    offsets: Vec<usize>,
 }
 
-const ENDS: &[char] = &[' ', '\t', '\n', ';', '&', '|', '<', '>', '(', ')'];
+/// A statement while its parts are read.
+#[derive(Default)]
+struct Parts {
+    words: Vec<String>,
+    redirects: Vec<Redirect>,
+    is_diverted: bool,
+    spans: Vec<SourceSpan>,
+}
 
-impl Parser<'_> {
-    fn rest(&self) -> &str {
-        &self.text[self.at..]
+impl Source<'_> {
+    fn between(&self, first: &SourceSpan, last: &SourceSpan) -> String {
+        self.text[self.offsets[first.start.index]..self.offsets[last.end.index]]
+            .trim_start_matches([' ', '\t'])
+            .trim_start_matches("\\\n")
+            .trim()
+            .to_owned()
     }
 
-    fn next(&self) -> Option<char> {
-        self.rest().chars().next()
-    }
-
-    fn eat(&mut self, token: &str) -> bool {
-        let found = self.rest().starts_with(token);
-        if found {
-            self.at += token.len();
-        }
-        found
-    }
-
-    /// Past spaces and comments, and past the ends of lines where they mean nothing.
-    fn blank(&mut self, lines: bool) {
-        loop {
-            if let Some((line_end, end)) = self.documents.filter(|(line_end, _)| lines && *line_end == self.at) {
-                debug_assert!(line_end < end);
-                (self.at, self.documents) = (end, None);
-            }
-            match self.next() {
-                Some(' ' | '\t') => self.at += 1,
-                Some('\\') if self.rest().starts_with("\\\n") => self.at += 2,
-                Some('\n') if lines => self.at += 1,
-                Some('#') => self.at += self.rest().find('\n').unwrap_or(self.rest().len()),
-                _ => return,
+    fn list(&self, list: &ast::CompoundList) -> List {
+        let mut statements = List::new();
+        for ast::CompoundListItem(chain, _) in &list.0 {
+            let others = chain.additional.iter().map(|next| match next {
+                ast::AndOr::And(pipeline) => (Joined::IfDone, pipeline),
+                ast::AndOr::Or(pipeline) => (Joined::IfFailed, pipeline),
+            });
+            for (joined, pipeline) in [(Joined::Then, &chain.first)].into_iter().chain(others) {
+                for (index, command) in pipeline.seq.iter().enumerate() {
+                    let (joined, negation) = if index == 0 { (joined, if pipeline.bang { "! " } else { "" }) } else { (Joined::Piped, "") };
+                    statements.push(self.statement(joined, negation, command));
+                }
             }
         }
+        statements
     }
 
-    fn at_keyword(&self, word: &str) -> bool {
-        self.rest().strip_prefix(word).is_some_and(|rest| rest.chars().next().is_none_or(|next| ENDS.contains(&next)))
-    }
-
-    fn keyword(&mut self, word: &str) -> bool {
-        let found = self.at_keyword(word);
-        if found {
-            self.at += word.len();
-        }
-        found
-    }
-
-    #[track_caller]
-    fn expect(&mut self, word: &str) {
-        self.blank(true);
-        assert!(self.eat(word), "`{word}` expected at `{}` in\n{}", self.rest(), self.text);
-    }
-
-    /// Statements up to one of `ends`, which is left where it is.
-    fn list(&mut self, ends: &[&str]) -> List {
-        let mut list = List::new();
-        let mut joined = Joined::Then;
-        loop {
-            self.blank(true);
-            while self.rest().starts_with(';') && !self.rest().starts_with(";;") {
-                self.at += 1;
-                self.blank(true);
+    fn statement(&self, joined: Joined, negation: &str, command: &ast::Command) -> Statement {
+        let mut parts = Parts::default();
+        let (command, redirects) = match command {
+            ast::Command::Simple(simple) => (self.simple(simple, &mut parts), &None),
+            ast::Command::Compound(compound, redirects) => (self.compound(compound, &mut parts), redirects),
+            ast::Command::Function(function) => {
+                parts.spans.extend(function.fname.loc.clone());
+                let Command::Group(body) = self.compound(&function.body.0, &mut parts) else { panic!("a function without a group") };
+                (Command::Function { name: function.fname.value.clone(), body }, &function.body.1)
             }
-            let start = self.at;
-            let is_end = |end: &&str| if matches!(*end, ")" | ";;") { self.rest().starts_with(end) } else { self.at_keyword(end) };
-            if self.rest().is_empty() || ends.iter().any(is_end) {
-                return list;
+            ast::Command::ExtendedTest(test, redirects) => {
+                parts.spans.push(test.loc.clone());
+                (Command::Simple(elements(&self.between(&test.loc, &test.loc))), redirects)
             }
-            let outer = std::mem::take(&mut self.is_diverted);
-            let (command, redirects) = self.command();
-            let prints = !std::mem::replace(&mut self.is_diverted, outer);
-            list.push(Statement { joined, command, redirects, prints, text: self.text[start..self.at].trim().to_owned() });
-            self.blank(false);
-            joined = if self.eat("&&") {
-                Joined::IfDone
-            } else if self.eat("||") {
-                Joined::IfFailed
-            } else if self.eat("|") {
-                Joined::Piped
-            } else {
-                self.eat("&");
-                Joined::Then
+        };
+        redirects.iter().flat_map(|list| &list.0).for_each(|redirect| self.redirect(redirect, &mut parts));
+        let text = parts.spans.first().zip(parts.spans.last()).map(|(first, last)| self.between(first, last)).unwrap_or_default();
+        Statement { joined, command, redirects: parts.redirects, prints: !parts.is_diverted, text: format!("{negation}{text}") }
+    }
+
+    fn simple(&self, simple: &ast::SimpleCommand, parts: &mut Parts) -> Command {
+        let name = simple.word_or_name.clone().map(Item::Word);
+        for item in simple.prefix.iter().flat_map(|prefix| &prefix.0).chain(&name).chain(simple.suffix.iter().flat_map(|suffix| &suffix.0))
+        {
+            let word = match item {
+                Item::IoRedirect(redirect) => {
+                    self.redirect(redirect, parts);
+                    continue;
+                }
+                Item::Word(word) => self.word(word, parts),
+                Item::AssignmentWord(assignment, _) => self.slice(&assignment.loc, parts),
+                Item::ProcessSubstitution(_, commands) => format!("<{}", self.slice(&commands.loc, parts)),
             };
+            parts.words.push(word);
         }
+        Command::Simple(std::mem::take(&mut parts.words))
     }
 
-    fn command(&mut self) -> (Command, Vec<Redirect>) {
-        while self.keyword("!") {
-            self.blank(false);
-        }
-        let command = if self.keyword("if") {
-            self.conditions()
-        } else if self.keyword("for") {
-            self.each()
-        } else if self.keyword("while") || self.keyword("until") {
-            let condition = self.list(&["do"]);
-            Command::While { condition, body: self.body() }
-        } else if self.keyword("case") {
-            self.case()
-        } else if self.keyword("{") {
-            let body = self.list(&["}"]);
-            self.expect("}");
-            Command::Group(body)
-        } else if self.rest().starts_with('(') {
-            Command::Group(self.substitution())
-        } else {
-            return self.simple();
+    fn slice(&self, span: &SourceSpan, parts: &mut Parts) -> String {
+        parts.spans.push(span.clone());
+        self.between(span, span)
+    }
+
+    fn word(&self, word: &ast::Word, parts: &mut Parts) -> String {
+        self.slice(word.loc.as_ref().expect("a word has a place"), parts)
+    }
+
+    fn compound(&self, compound: &Compound, parts: &mut Parts) -> Command {
+        let text = |word: &ast::Word| self.word(word, &mut Parts::default());
+        let (command, span) = match compound {
+            Compound::BraceGroup(ast::BraceGroupCommand { list, loc }) | Compound::Subshell(ast::SubshellCommand { list, loc }) => {
+                (Command::Group(self.list(list)), loc)
+            }
+            Compound::ForClause(each) => {
+                let words = each.values.iter().flatten().map(text).collect();
+                (Command::For { name: each.variable_name.clone(), words, body: self.list(&each.body.list) }, &each.loc)
+            }
+            Compound::WhileClause(ast::WhileOrUntilClauseCommand(condition, body, loc))
+            | Compound::UntilClause(ast::WhileOrUntilClauseCommand(condition, body, loc)) => {
+                (Command::While { condition: self.list(condition), body: self.list(&body.list) }, loc)
+            }
+            Compound::CaseClause(case) => {
+                let pattern = |arm: &ast::CaseItem| arm.patterns.iter().map(text).collect::<Vec<_>>().join(" | ");
+                let arms = case.cases.iter().map(|arm| (pattern(arm), arm.cmd.iter().flat_map(|list| self.list(list)).collect()));
+                (Command::Case { word: text(&case.value), arms: arms.collect() }, &case.loc)
+            }
+            Compound::IfClause(choice) => {
+                let (mut branches, mut otherwise) = (vec![(self.list(&choice.condition), self.list(&choice.then))], List::new());
+                for ast::ElseClause { condition, body } in choice.elses.iter().flatten() {
+                    match condition {
+                        Some(condition) => branches.push((self.list(condition), self.list(body))),
+                        None => otherwise = self.list(body),
+                    }
+                }
+                (Command::If { branches, otherwise }, &choice.loc)
+            }
+            Compound::Arithmetic(_) | Compound::ArithmeticForClause(_) | Compound::Coprocess(_) => panic!("no statement for `{compound}`"),
         };
-        let mut redirects = Vec::new();
-        while self.redirect(&mut redirects) {}
-        (command, redirects)
+        parts.spans.push(span.clone());
+        command
     }
 
-    fn conditions(&mut self) -> Command {
-        let (mut branches, mut otherwise) = (Vec::new(), List::new());
-        loop {
-            let condition = self.list(&["then"]);
-            self.expect("then");
-            branches.push((condition, self.list(&["elif", "else", "fi"])));
-            self.blank(true);
-            if !self.keyword("elif") {
-                break;
+    fn redirect(&self, redirect: &IoRedirect, parts: &mut Parts) {
+        let found = match redirect {
+            IoRedirect::HereString(_, word) => Some(Redirect::HereString(self.word(word, parts))),
+            IoRedirect::HereDocument(_, document) => {
+                self.word(&document.here_end, parts);
+                Some(Redirect::HereDocument { text: document.doc.value.clone(), expands: document.requires_expansion })
             }
-        }
-        if self.keyword("else") {
-            otherwise = self.list(&["fi"]);
-        }
-        self.expect("fi");
-        Command::If { branches, otherwise }
-    }
-
-    fn each(&mut self) -> Command {
-        self.blank(false);
-        let name = self.word();
-        self.expect("in");
-        let mut words = Vec::new();
-        loop {
-            self.blank(false);
-            if self.next().is_none_or(|next| ENDS.contains(&next)) {
-                return Command::For { name, words, body: self.body() };
-            }
-            words.push(self.word());
-        }
-    }
-
-    fn body(&mut self) -> List {
-        self.blank(true);
-        self.eat(";");
-        self.expect("do");
-        let body = self.list(&["done"]);
-        self.expect("done");
-        body
-    }
-
-    fn case(&mut self) -> Command {
-        self.blank(false);
-        let word = self.word();
-        self.expect("in");
-        let mut arms = Vec::new();
-        loop {
-            self.blank(true);
-            if self.keyword("esac") {
-                return Command::Case { word, arms };
-            }
-            self.eat("(");
-            let start = self.at;
-            while self.next() != Some(')') {
-                if self.word().is_empty() {
-                    self.at += 1;
+            IoRedirect::OutputAndError(..) => panic!("no statement for `{redirect}`"),
+            IoRedirect::File(descriptor, kind, target) => {
+                let word = match target {
+                    ast::IoFileRedirectTarget::Filename(word) | ast::IoFileRedirectTarget::Duplicate(word) => self.word(word, parts),
+                    ast::IoFileRedirectTarget::ProcessSubstitution(_, commands) => format!("<{}", self.slice(&commands.loc, parts)),
+                    ast::IoFileRedirectTarget::Fd(number) => number.to_string(),
+                };
+                let is_output = matches!(kind, Kind::Write | Kind::Append | Kind::Clobber | Kind::DuplicateOutput);
+                parts.is_diverted |= is_output && descriptor.is_none_or(|number| number == 1);
+                match kind {
+                    Kind::Read => Some(Redirect::Read(word)),
+                    Kind::Write | Kind::Clobber | Kind::ReadAndWrite => Some(Redirect::Write(word)),
+                    Kind::Append => Some(Redirect::Append),
+                    Kind::DuplicateInput | Kind::DuplicateOutput => None,
                 }
             }
-            let pattern = self.text[start..self.at].trim().to_owned();
-            self.expect(")");
-            arms.push((pattern, self.list(&[";;", "esac"])));
-            self.blank(true);
-            self.eat(";;");
-        }
-    }
-
-    fn simple(&mut self) -> (Command, Vec<Redirect>) {
-        let (mut words, mut redirects) = (Vec::new(), Vec::new());
-        loop {
-            self.blank(false);
-            // The operators in `[[ … ]]` are neither redirections nor the end of the command.
-            if words.first().is_some_and(|first| first == "[[") && words.last().is_some_and(|last| last != "]]") {
-                self.blank(true);
-                let operator = self.next().filter(|next| ENDS.contains(next));
-                self.at += usize::from(operator.is_some());
-                assert!(self.at < self.text.len(), "`]]` expected in\n{}", self.text);
-                words.push(operator.map_or_else(|| self.word(), String::from));
-                continue;
-            }
-            if self.redirect(&mut redirects) {
-                continue;
-            }
-            if words.len() == 1 && self.eat("()") {
-                self.blank(true);
-                let (command, _) = self.command();
-                let Command::Group(body) = command else { panic!("a function without a body in\n{}", self.text) };
-                return (Command::Function { name: words.remove(0), body }, redirects);
-            }
-            if self.next().is_none_or(|next| ENDS.contains(&next)) && !self.rest().starts_with("<(") {
-                assert!(!words.is_empty() || !redirects.is_empty(), "no command at `{}` in\n{}", self.rest(), self.text);
-                return (Command::Simple(words), redirects);
-            }
-            words.push(self.word());
-        }
-    }
-
-    fn redirect(&mut self, found: &mut Vec<Redirect>) -> bool {
-        self.blank(false);
-        let start = self.at;
-        while self.next().is_some_and(|next| next.is_ascii_digit()) {
-            self.at += 1;
-        }
-        let kinds = ["<<<", "<<", "<&", ">&", ">>", ">|", "<", ">"];
-        let Some(kind) = kinds.into_iter().find(|kind| self.rest().starts_with(kind) && !self.rest().starts_with("<(")) else {
-            self.at = start;
-            return false;
         };
-        self.is_diverted |= kind.starts_with('>') && matches!(&self.text[start..self.at], "" | "1");
-        self.at += kind.len();
-        self.blank(false);
-        let word = self.word();
-        match kind {
-            "<<<" => found.push(Redirect::HereString(word)),
-            "<<" => found.push(self.document(&word)),
-            "<" => found.push(Redirect::Read(word)),
-            ">" | ">|" => found.push(Redirect::Write(word)),
-            ">>" => found.push(Redirect::Append),
-            // Of one descriptor into another.
-            _ => {}
-        }
-        true
-    }
-
-    /// The lines after this one, up to the word.
-    fn document(&mut self, word: &str) -> Redirect {
-        let name = word.trim_matches(['\'', '"']);
-        let line_end = self.at + self.rest().find('\n').expect("a here-document begins on the next line");
-        let start = self.documents.map_or(line_end + 1, |(_, end)| end);
-        let mut end = start;
-        for line in self.text[start..].split_inclusive('\n') {
-            if line.trim_end_matches('\n') == name {
-                let text = self.text[start..end].to_owned();
-                self.documents = Some((line_end, end + name.len()));
-                return Redirect::HereDocument { text, expands: name == word };
-            }
-            end += line.len();
-        }
-        panic!("the here-document {name} has no end in\n{}", self.text)
-    }
-
-    /// One word with its quotes and what is substituted in it.
-    fn word(&mut self) -> String {
-        let start = self.at;
-        while let Some(next) = self.next() {
-            match next {
-                '\\' => self.at += 1 + self.rest()[1..].chars().next().map_or(0, char::len_utf8),
-                '\'' => self.at += 2 + self.rest()[1..].find('\'').expect("a quote ends"),
-                '"' => self.double_quoted(),
-                '$' => self.dollar(),
-                '<' if self.rest().starts_with("<(") => {
-                    self.at += 1;
-                    self.substitution();
-                }
-                // An array.
-                '(' if self.text[start..self.at].ends_with('=') => drop(self.substitution()),
-                next if ENDS.contains(&next) => break,
-                next => self.at += next.len_utf8(),
-            }
-        }
-        self.text[start..self.at].to_owned()
-    }
-
-    fn double_quoted(&mut self) {
-        self.at += 1;
-        while !self.eat("\"") {
-            match self.next().expect("a quote ends") {
-                '\\' => self.at += 1 + self.rest()[1..].chars().next().map_or(0, char::len_utf8),
-                '$' => self.dollar(),
-                next => self.at += next.len_utf8(),
-            }
-        }
-    }
-
-    fn dollar(&mut self) {
-        self.at += 1;
-        if self.rest().starts_with("((") {
-            self.at += arithmetic_length(self.rest());
-        } else if self.rest().starts_with('(') {
-            self.substitution();
-        } else if self.eat("{") {
-            while !self.eat("}") {
-                match self.next().expect("a variable ends") {
-                    '$' => self.dollar(),
-                    '\'' if self.rest()[1..].contains('\'') => self.at += 2 + self.rest()[1..].find('\'').unwrap_or(0),
-                    '\\' => self.at += 2,
-                    next => self.at += next.len_utf8(),
-                }
-            }
-        } else if self.rest().starts_with('\'') {
-            self.at += 2 + self.rest()[1..].find('\'').expect("a quote ends");
-        }
-    }
-
-    fn substitution(&mut self) -> List {
-        self.expect("(");
-        let list = self.list(&[")"]);
-        self.expect(")");
-        list
+        parts.redirects.extend(found);
     }
 }
