@@ -48,7 +48,8 @@ pub(super) fn conceal_value(key: &str, value: &Node, findings: &mut Findings) {
     }
 }
 
-/// Whether a text gives a literal value to a variable with the name of a secret, as `name=value` or `name: value`. A file or a template is none.
+/// Whether a text gives a literal value to a variable with the name of a secret, as `name=value` or `name: value`. A file, a template or a
+/// Boolean is none.
 pub fn assigns_a_secret(text: &str) -> bool {
     let is_assignment = |(at, _): (usize, &str)| {
         let (before, value) =
@@ -59,7 +60,9 @@ pub fn assigns_a_secret(text: &str) -> bool {
             .next()
             .unwrap_or_default();
         let is_secret = names_a_secret(name) || name.ends_with("_pass") || name.ends_with("_key");
-        is_secret && !name.ends_with("file") && !value.is_empty() && !value.starts_with("{{")
+        let word = value.split([' ', '"', '\'', ',', '}']).next().unwrap_or_default().to_lowercase();
+        let is_switch = ["true", "false", "yes", "no"].contains(&word.as_str());
+        is_secret && !name.ends_with("file") && !value.is_empty() && !is_switch && !value.starts_with("{{")
     };
     secret_form(text).is_some() || text.match_indices(['=', ':']).any(is_assignment)
 }

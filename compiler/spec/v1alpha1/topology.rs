@@ -9,7 +9,7 @@ use serde::{Deserialize, Serialize};
 use super::{FlagValue, word};
 
 /// A machine, whatever its roles are. Its name in the spec must be the name of its node in the cluster, as `kubectl get nodes` shows it.
-/// Names with dots, such as `master1.example.com`, are supported with `kubeadm`. A machine that runs etcd alone can have any name.
+/// Names with dots, such as `master1.example.com`, are supported with `kubeadm` and `kubespray`. A machine that runs etcd alone can have any name.
 #[derive(Debug, Clone, Serialize, Deserialize, JsonSchema)]
 #[serde(deny_unknown_fields, rename_all = "camelCase")]
 pub struct Machine {

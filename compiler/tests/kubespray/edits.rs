@@ -42,6 +42,14 @@ fn a_new_member_gets_an_unused_name_where_members_have_fixed_ones() {
 }
 
 #[test]
+fn a_name_may_have_dots_and_the_words_of_a_secret() {
+    let spec =
+        spec(MASTERS, "w1 w2 w3").replace("w3", "secrets-1.example.org").replace("[--become]", "[-e, kube_encrypt_secret_data=true]");
+    let found = String::from_utf8(Site::new(&spec, YAML.as_bytes()).edited()).unwrap();
+    assert!(found.contains("                w2:\n                secrets-1.example.org:\n"), "{found}");
+}
+
+#[test]
 fn only_the_range_that_loses_a_host_is_written_out() {
     assert_eq!(edited(MASTERS, "w2", RANGES), RANGES.replace("w[1:2]", "w2"));
 }

@@ -2,10 +2,11 @@
 
 use std::process::Command;
 
+use replank::pipeline::{self, Refusal};
 use serde_json::{Value, json};
 
 use super::site::Site;
-use super::{INVENTORY, outcome, spec};
+use super::{INVENTORY, outcome, source, spec};
 
 pub const YAML: &str = "\
 # Production
@@ -118,4 +119,35 @@ fn no_move_is_refused_for_a_usual_layout() {
             assert!(refusal.is_empty() || refusal.contains("error[V") && !refusal.contains("L113"), "{layout}{control_planes}: {refusal}");
         }
     }
+}
+
+/// Lines are dropped, repeated, exchanged and indented. A plan that results must be one whose edits the library can make.
+#[test]
+fn a_damaged_layout_is_refused_or_edited() {
+    let (spec, mut state, mut plans) = (spec("m2 m3 m4", "w2 w3"), 1_u64, 0);
+    let mut below = |limit: usize| {
+        state = state.wrapping_mul(6_364_136_223_846_793_005).wrapping_add(1_442_695_040_888_963_407);
+        (state >> 33) as usize % limit
+    };
+    for layout in layouts().iter().cycle().take(200) {
+        let mut lines: Vec<String> = layout.lines().map(str::to_owned).collect();
+        let (one, other) = (below(lines.len()), below(lines.len()));
+        match below(4) {
+            0 => drop(lines.remove(one)),
+            1 => lines.insert(one, lines[other].clone()),
+            2 => lines.swap(one, other),
+            _ => lines[one].insert_str(0, ["  ", "\t", "# ", "- ", "é"][below(5)]),
+        }
+        let inventory = lines.join("\n");
+        match pipeline::judge(&source(&spec, inventory.as_bytes())) {
+            Ok(_) => {
+                plans += 1;
+                if plans % 5 == 0 {
+                    Site::new(&spec, inventory.as_bytes()).edited();
+                }
+            }
+            Err(refusal) => assert!(!matches!(refusal, Refusal::Bug(_)), "{inventory}"),
+        }
+    }
+    assert!((20..180).contains(&plans), "{plans}");
 }

@@ -33,7 +33,7 @@ impl Version<'_> {
 
     /// Whether a new line would bring a secret of the original into the plan.
     pub(super) fn copies_secret(&self) -> bool {
-        self.rows.iter().any(|row| matches!(row, Row::New(text) if is_private(text.as_bytes())))
+        self.rows.iter().any(|row| matches!(row, Row::New(text) if is_secret_or_unprintable(text)))
     }
 }
 
@@ -49,10 +49,13 @@ fn group_at(file: &InventoryFile, index: usize) -> Option<&str> {
     of_entry.or_else(|| file.headings.iter().find(|(_, line)| **line == index).map(|(group, _)| group.as_str()))
 }
 
-/// A line that may have a secret, or that is not printable text.
+fn is_secret_or_unprintable(text: &str) -> bool {
+    assigns_a_secret(text) || text.chars().any(|character| character != '\t' && is_hidden(character))
+}
+
+/// A line of the original may also end with the name of a secret, or be in another encoding.
 fn is_private(line: &[u8]) -> bool {
-    let is_unprintable = |text: &str| text.chars().any(|character| character != '\t' && is_hidden(character));
-    std::str::from_utf8(line).map_or(true, |text| is_unprintable(text) || assigns_a_secret(text) || assigns_a_secret(&format!("{text} …")))
+    std::str::from_utf8(line).map_or(true, |text| is_secret_or_unprintable(&format!("{text} …")))
 }
 
 /// In YAML, the value of a secret may be on the following lines of its host.

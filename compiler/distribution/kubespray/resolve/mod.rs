@@ -28,7 +28,7 @@ impl Rules for Kubespray {
     type Written = spec::Kubespray;
 
     fn profile(context: &Context<'_>, written: &spec::Kubespray) -> Profile {
-        SECTION.profile(context, written.kubelet_max_pods, written.load_balancer.is_some())
+        Profile { allows_dots_in_names: true, ..SECTION.profile(context, written.kubelet_max_pods, written.load_balancer.is_some()) }
     }
 
     fn resolve(context: &mut Context<'_>, written: &spec::Kubespray, machines: &Machines) -> Option<Self> {

@@ -8,7 +8,7 @@ workloads_health() {
   groups=$(kube api-versions)
   if grep -q '^longhorn\.io/' <<< "$groups"; then kinds+=,volumes.longhorn.io; fi
   if grep -q '^ceph\.rook\.io/' <<< "$groups"; then kinds+=,cephclusters.ceph.rook.io; fi
-  kube get "$kinds" -A -o go-template='{{range .items}}{{.kind}}/{{.metadata.namespace}}/{{.metadata.name}}
+  kube_list "$kinds" -A -o go-template='{{range .items}}{{.kind}}/{{.metadata.namespace}}/{{.metadata.name}}
     {{- " "}}{{or .spec.replicas .status.desiredNumberScheduled 0}} {{or .status.readyReplicas .status.numberReady 0}}
     {{- " "}}{{or .status.robustness .status.ceph.health "-"}}{{"\n"}}{{end}}' |
     awk '{ level = $4 ~ /^(faulted|HEALTH_ERR)$/ ? 2 : $4 ~ /^(degraded|HEALTH_WARN)$/ || $2 > $3 }
