@@ -44,10 +44,18 @@ impl Reference {
         argument.starts_with(PREFIX)
     }
 
-    /// A file of the same revision, by its path from the directory of this file.
+    /// A file of the same revision, by its path from the directory of this file. git resolves `.` and `..` only in a path that begins with one.
     pub fn beside(&self, path: &str) -> Self {
-        let path = self.path.rsplit_once('/').map_or_else(|| path.to_owned(), |(directory, _)| format!("{directory}/{path}"));
-        Self { revision: self.revision.clone(), path }
+        let mut parts: Vec<&str> = self.path.split('/').collect();
+        parts.pop();
+        for part in path.split('/').filter(|part| *part != ".") {
+            if part == ".." && parts.last().is_some_and(|last| ![".", ".."].contains(last)) {
+                parts.pop();
+            } else {
+                parts.push(part);
+            }
+        }
+        Self { revision: self.revision.clone(), path: parts.join("/") }
     }
 
     /// Reads `git:REV:PATH`.
@@ -191,5 +199,16 @@ mod tests {
         assert_eq!(contents(answer), Some(vec![b"a\nb".to_vec(), Vec::new()]));
         assert_eq!(contents(b"aa missing\n"), None);
         assert_eq!(contents(b"aa blob 9\nshort\n"), None);
+    }
+
+    #[test]
+    fn a_path_beside_a_file_is_one_that_git_resolves() {
+        for (spec, path, expected) in [
+            ("m.yaml", "./inventory/hosts", "inventory/hosts"),
+            ("moves/one/m.yaml", "../../inventory/hosts", "inventory/hosts"),
+            ("./m.yaml", "../hosts", "./../hosts"),
+        ] {
+            assert_eq!(Reference::parse(&format!("git:main:{spec}")).unwrap().beside(path).object(), format!("main:{expected}"));
+        }
     }
 }
