@@ -126,3 +126,17 @@ fn arguments_arrive_as_they_are_written_and_each_attempt_has_a_fact_cache_of_its
         seen[2].starts_with("/tmp/replank.") && !std::path::Path::new(seen[2]).parent().unwrap().exists() && !site.path("ran").exists()
     );
 }
+
+/// On a real cluster, the API servers still listed the dead member after `cluster.yml`.
+#[test]
+fn api_servers_are_checked_for_a_removed_member_only_after_the_playbook_that_takes_it_out() {
+    let accepted = "  accept: [{risk: etcd-restart, at: 25-recover-failed, reason: two members are left}]\n";
+    let spec = spec("m2 m3 m4", "w1 w2")
+        .replace("etcdDeployment: kubeadm", "etcdDeployment: host")
+        .replace("10.0.1.1}", "10.0.1.1, state: failed}");
+    let plan = compiled(&(spec + accepted), INVENTORY.as_bytes()).tree.document().unwrap();
+    let checks = |step: &&replank::format::StepDocument| crate::calls::lines(&step.verify).contains("kubespray_assert_only_members_used");
+    let checking: Vec<_> = plan.steps.iter().filter(checks).collect();
+    assert_eq!(checking.iter().map(|step| step.id.as_str()).collect::<Vec<_>>(), ["85-settle-control-plane/inventory"]);
+    assert!(checking[0].operation.as_ref().unwrap().lines.iter().any(|line| line.command.contains("upgrade-cluster.yml")));
+}

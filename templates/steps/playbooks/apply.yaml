@@ -47,7 +47,7 @@ verify:
     call: api_assert_ready {{ item }}
     timeoutSeconds: 180
     retryEverySeconds: 5
-  - when: installation.etcd_is_host
+  - when: uses_only_members
     note: {en: "No API server uses an etcd endpoint that is not a member", zh: "没有 API server 仍在使用已不是成员的 etcd 地址"}
     on: workstation
     call: kubespray_assert_only_members_used {{ etcd.voters | names }}
@@ -62,7 +62,7 @@ noWayBack:
   en: "The machines are configured from the inventory as it is; there is nothing to undo. To apply a different inventory, run another operation."
   zh: "机器按当前的主机清单配置，没有可撤销的内容。若要应用另一份主机清单，需另外执行一次操作。"
 trouble:
-  - when: installation.etcd_is_host
+  - when: uses_only_members
     symptom: {en: "An API server still uses an etcd endpoint that is not a member (`expected only etcd members in --etcd-servers`)", zh: "某个 API server 仍在使用已不是成员的 etcd 地址（`expected only etcd members in --etcd-servers`）"}
     action: {en: "Some releases of kubespray do not update `--etcd-servers` on control planes that already run. Do as its docs/operations/nodes.md describes, on one control plane after the other: edit that line in /etc/kubernetes/manifests/kube-apiserver.yaml by hand so that it lists the members, and wait until its /readyz returns ok. Edit the ConfigMap kubeadm-config in kube-system in the same way. Then run the verification again.", zh: "kubespray 的部分版本不会更新已在运行的控制平面节点上的 `--etcd-servers`。请按其 docs/operations/nodes.md 所述逐台处理：手动编辑 /etc/kubernetes/manifests/kube-apiserver.yaml 中的该行，使其只列出现有成员，等该节点的 /readyz 返回 ok 后再处理下一台。kube-system 中的 ConfigMap kubeadm-config 也作同样修改。随后重新执行验证。"}
   - symptom: {en: "Names of other domains no longer resolve, or images cannot be pulled", zh: "其他域名无法解析，或无法拉取镜像"}

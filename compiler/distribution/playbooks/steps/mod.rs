@@ -11,7 +11,7 @@ mod rewritten;
 use serde_json::{Map, Value, json};
 
 use super::installation::{EtcdDeployment, Installation};
-use crate::ir::{Action, HostAction, Inventory, InventoryAction, NodeAction};
+use crate::ir::{Action, HostAction, Inventory, InventoryAction, NodeAction, Phase, Step};
 use crate::lower::moment::Moment;
 use crate::lower::shared;
 use crate::lower::sheet::Sheet;
@@ -180,7 +180,15 @@ fn reorder(moment: &Moment<'_>, runner: &dyn Runner, control_plane: &[MachineNam
 }
 
 fn apply(moment: &Moment<'_>, runner: &dyn Runner) -> Sheet {
-    with_operation(Sheet::new("playbooks/apply", context(moment)), moment, runner)
+    // Only `upgrade-cluster.yml` takes a removed member out of `--etcd-servers`. It runs when a new member joins, and with the last inventory.
+    let removes_member = |step: &Step| matches!(&step.action, Action::Node(NodeAction::Leave { machine, .. }) if step.standing.inventory.etcd.contains(machine));
+    let may_list_former_member = moment.step.phase != Phase::SettleControlPlane && moment.before.iter().any(removes_member);
+    let mut context = context(moment);
+    context.insert(
+        "uses_only_members".into(),
+        json!(runner.installation().etcd_deployment == EtcdDeployment::Host && !may_list_former_member),
+    );
+    with_operation(Sheet::new("playbooks/apply", context), moment, runner)
 }
 
 fn repoint_bootstrap(moment: &Moment<'_>, to: &MachineName) -> Sheet {
