@@ -7,7 +7,7 @@ use indexmap::IndexMap;
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use super::{ArchitectureDocument, K3sDocument, KubeadmDocument, KubeanDocument, KubesprayDocument, SystemdDocument};
+use super::{ArchitectureDocument, EndpointKind, K3sDocument, KubeadmDocument, KubeanDocument, KubesprayDocument, SystemdDocument};
 
 /// What both ends share.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
@@ -26,6 +26,24 @@ pub struct ClusterDocument {
     /// Absent: clients reach API servers at their own port. Since 1.3.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub load_balancer: Option<LoadBalancerDocument>,
+}
+
+impl ClusterDocument {
+    /// The field `architecture`. For a plan before format 1.15 it is derived from the distribution's settings.
+    pub fn architecture(&self) -> ArchitectureDocument {
+        let endpoint = match (self.distribution.unmanaged_endpoint(), &self.virtual_ip) {
+            (Some(_), _) => EndpointKind::Unmanaged,
+            (None, Some(_)) => EndpointKind::Keepalived,
+            (None, None) => EndpointKind::ControlPlane,
+        };
+        self.architecture.unwrap_or_else(|| match &self.distribution {
+            DistributionDocument::K3s(k3s) => k3s.architecture(endpoint),
+            DistributionDocument::Kubeadm(kubeadm) => kubeadm.architecture(endpoint),
+            DistributionDocument::Kubean(kubean) => kubean.architecture(),
+            DistributionDocument::Kubespray(kubespray) => kubespray.architecture(),
+            DistributionDocument::Systemd(systemd) => systemd.architecture(),
+        })
+    }
 }
 
 /// The Kubernetes distribution under its word in the spec: `{"k3s": {...}}`.
@@ -55,6 +73,16 @@ impl DistributionDocument {
     /// Host and port that clients use before the plan gives them another endpoint.
     pub fn former_endpoint(&self) -> Option<(&str, u16)> {
         host_and_port(self.kubeadm()?.former_endpoint.as_ref()?)
+    }
+
+    /// Whether all control planes have a taint against ordinary pods. Nothing where that can differ between them.
+    pub fn taints_control_planes(&self) -> Option<bool> {
+        match self {
+            Self::K3s(_) | Self::Systemd(_) => Some(false),
+            Self::Kubean(kubean) => Some(!kubean.control_plane_takes_pods),
+            Self::Kubespray(kubespray) => Some(!kubespray.control_plane_takes_pods),
+            Self::Kubeadm(_) => None,
+        }
     }
 
     pub fn k3s(&self) -> Option<&K3sDocument> {

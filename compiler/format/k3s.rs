@@ -4,7 +4,7 @@ use indexmap::IndexMap;
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use super::{OcbootDocument, SecretDocument};
+use super::{ArchitectureDocument, DatastoreKind, EndpointKind, InstallerKind, OcbootDocument, SecretDocument};
 
 /// k3s.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
@@ -57,4 +57,11 @@ pub enum RuntimeDocument {
     Containerd,
     /// A docker on the machine.
     Docker,
+}
+
+impl K3sDocument {
+    pub(super) fn architecture(&self, endpoint: EndpointKind) -> ArchitectureDocument {
+        let datastore = DatastoreKind::etcd(self.datastore == DatastoreDocument::Embedded);
+        ArchitectureDocument { api_port: self.https_listen_port, datastore, endpoint, installer: InstallerKind::Token }
+    }
 }

@@ -5,6 +5,8 @@ use std::collections::BTreeMap;
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
+use super::{ArchitectureDocument, DatastoreKind, EndpointKind, InstallerKind};
+
 /// Control planes and nodes as kubeadm sets them up. Since 1.3.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "camelCase")]
@@ -69,7 +71,7 @@ pub struct WorkersOnlyDocument {
     pub is_stacked: bool,
 }
 
-/// Which control planes take pods of everybody.
+/// Which control planes accept ordinary pods.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "camelCase")]
 pub enum TakesPodsDocument {
@@ -106,5 +108,16 @@ pub struct JoinDocument {
 impl JoinDocument {
     pub fn is_empty(&self) -> bool {
         *self == Self::default()
+    }
+}
+
+impl KubeadmDocument {
+    pub(super) fn architecture(&self, endpoint: EndpointKind) -> ArchitectureDocument {
+        ArchitectureDocument {
+            api_port: self.api_server_port,
+            datastore: if self.workers_only.is_some() { DatastoreKind::NotDescribed } else { DatastoreKind::etcd(self.is_stacked) },
+            endpoint: if self.kube_vip.is_some() { EndpointKind::KubeVip } else { endpoint },
+            installer: InstallerKind::Discovery,
+        }
     }
 }

@@ -4,6 +4,8 @@ use indexmap::IndexMap;
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
+use super::{ArchitectureDocument, DatastoreKind, EndpointKind, InstallerKind};
+
 /// A cluster that kubean's operator manages with kubespray, from another cluster. Since 1.2.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "camelCase")]
@@ -53,4 +55,25 @@ pub enum EtcdDeploymentDocument {
     Host,
     /// A static pod on each control plane.
     Kubeadm,
+}
+
+impl KubeanDocument {
+    pub(super) fn architecture(&self) -> ArchitectureDocument {
+        let has_kube_vip = self.variables.get("kube_vip_enabled").is_some_and(|is_on| is_on == true);
+        of_playbooks(self.etcd_deployment, self.load_balancer.is_some(), has_kube_vip)
+    }
+}
+
+pub(super) fn of_playbooks(deployment: EtcdDeploymentDocument, has_balancer: bool, has_kube_vip: bool) -> ArchitectureDocument {
+    ArchitectureDocument {
+        // A spec with another `kube_apiserver_port` is refused.
+        api_port: 6443,
+        datastore: DatastoreKind::etcd(deployment == EtcdDeploymentDocument::Kubeadm),
+        endpoint: match (has_balancer, has_kube_vip) {
+            (false, _) => EndpointKind::LocalProxy,
+            (true, true) => EndpointKind::KubeVip,
+            (true, false) => EndpointKind::Unmanaged,
+        },
+        installer: InstallerKind::Inventory,
+    }
 }

@@ -3,7 +3,8 @@
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use super::EtcdDeploymentDocument;
+use super::kubean::of_playbooks;
+use super::{ArchitectureDocument, EtcdDeploymentDocument};
 
 /// A cluster that is managed from a checkout of kubespray on the workstation. Since 1.16.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
@@ -32,4 +33,10 @@ pub struct KubesprayDocument {
     /// `host:port` of an address in front of the API that the plan does not manage.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub load_balancer: Option<String>,
+}
+
+impl KubesprayDocument {
+    pub(super) fn architecture(&self) -> ArchitectureDocument {
+        of_playbooks(self.etcd_deployment, self.load_balancer.is_some(), false)
+    }
 }

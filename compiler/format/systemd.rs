@@ -6,6 +6,8 @@ use indexmap::IndexMap;
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
+use super::{ArchitectureDocument, DatastoreKind, EndpointKind, InstallerKind};
+
 /// Binaries under systemd, the API server at a port without TLS.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "camelCase")]
@@ -94,4 +96,15 @@ pub struct DnsDocument {
     pub replicas: u16,
     /// Addresses.
     pub nameservers: Vec<String>,
+}
+
+impl SystemdDocument {
+    pub(super) fn architecture(&self) -> ArchitectureDocument {
+        ArchitectureDocument {
+            api_port: self.api_server_port,
+            datastore: DatastoreKind::ExternalEtcd,
+            endpoint: EndpointKind::ControlPlane,
+            installer: InstallerKind::Units,
+        }
+    }
 }

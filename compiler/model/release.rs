@@ -24,7 +24,7 @@ impl Release {
             let release = Self { major: numbers.next()??, minor: numbers.next()??, patch: numbers.next()?? };
             numbers.next().is_none().then_some(release)
         };
-        read().ok_or_else(|| NameError("expected a release such as v0.12.2".into()))
+        read().ok_or_else(|| NameError("expected a release of three numbers, such as v1.32.8".into()))
     }
 }
 

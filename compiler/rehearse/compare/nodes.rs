@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use crate::format::{DistributionDocument, FrameDocument};
+use crate::format::FrameDocument;
 use crate::rehearse::finding::Result;
 use crate::rehearse::stage::Stage;
 use crate::rehearse::world::WORKSTATION;
@@ -10,29 +10,20 @@ use crate::rehearse::world::WORKSTATION;
 use super::listed;
 
 pub fn differences(stage: &Stage<'_>, row: &FrameDocument) -> Result<Vec<String>> {
-    match &stage.cluster().distribution {
-        DistributionDocument::K3s(_) | DistributionDocument::Systemd(_) => in_the_table(stage, row, Tainted::Nobody),
-        DistributionDocument::Kubean(kubean) if kubean.control_plane_takes_pods => in_the_table(stage, row, Tainted::Nobody),
-        DistributionDocument::Kubespray(kubespray) if kubespray.control_plane_takes_pods => in_the_table(stage, row, Tainted::Nobody),
-        DistributionDocument::Kubean(_) | DistributionDocument::Kubespray(_) => in_the_table(stage, row, Tainted::ControlPlanes),
-        DistributionDocument::Kubeadm(_) => in_full(stage, row),
+    match stage.cluster().distribution.taints_control_planes() {
+        Some(taints) => in_the_table(stage, row, taints),
+        None => in_full(stage, row),
     }
 }
 
-/// Who is tainted against pods: the table does not show it.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-enum Tainted {
-    Nobody,
-    ControlPlanes,
-}
-
-fn in_the_table(stage: &Stage<'_>, row: &FrameDocument, tainted: Tainted) -> Result<Vec<String>> {
+/// The table of `kubectl get nodes` does not show taints.
+fn in_the_table(stage: &Stage<'_>, row: &FrameDocument, taints_control_planes: bool) -> Result<Vec<String>> {
     let question = format!("{} get nodes --no-headers", stage.kubectl(row)?);
     let outcome = stage.world.run(WORKSTATION, &question, Duration::from_secs(20))?;
     if !outcome.succeeded() {
         return Ok(vec![no_answer(&outcome.stderr)]);
     }
-    let is_tainted = |line: &str| tainted == Tainted::ControlPlanes && line.split_whitespace().nth(2).is_some_and(names_a_control_plane);
+    let is_tainted = |line: &str| taints_control_planes && line.split_whitespace().nth(2).is_some_and(names_a_control_plane);
     let takes_pods = |line: &&str| line.split_whitespace().nth(1) == Some("Ready") && !is_tainted(line);
     let seen: Vec<_> = outcome.stdout.lines().filter(takes_pods).filter_map(|line| line.split_whitespace().next()).collect();
     Ok(wrong_number(row.schedulable_nodes, &seen).into_iter().collect())

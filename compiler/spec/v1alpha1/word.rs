@@ -85,7 +85,7 @@ words! {
     /// A release of k3s.
     K3sVersion 40 "^v(0|[1-9][0-9]{0,3})\\.(0|[1-9][0-9]{0,3})\\.(0|[1-9][0-9]{0,3})\\+k3s(0|[1-9][0-9]{0,3})$" "expected a k3s release such as v1.24.17+k3s1";
     /// A release, with or without `v`.
-    Release 40 "^v?(0|[1-9][0-9]{0,3})\\.(0|[1-9][0-9]{0,3})\\.(0|[1-9][0-9]{0,3})$" "expected a release such as v0.12.2";
+    Release 40 "^v?(0|[1-9][0-9]{0,3})\\.(0|[1-9][0-9]{0,3})\\.(0|[1-9][0-9]{0,3})$" "expected a release of three numbers, such as v1.32.8";
     /// A container image.
     ImageReference 512 "^[a-z0-9]([a-z0-9.:/_-]*[a-z0-9])?(:[A-Za-z0-9]([A-Za-z0-9_.-]*[A-Za-z0-9])?)?(@sha256:[0-9a-f]{64})?$" "expected a container image, such as ghcr.io/kubean-io/spray-job:v0.12.2";
     /// An HTTP or HTTPS address without a path.

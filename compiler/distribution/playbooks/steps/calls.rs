@@ -13,8 +13,8 @@ use crate::model::{MachineName, Migration, Topology};
 /// Control planes and members of etcd; machines join both with one run.
 const CORE: &str = "--limit=etcd,kube_control_plane";
 
-/// The same, with its pods where they are. `upgrade-cluster.yml` would drain each of them with `--force`, which deletes pods that nobody makes
-/// again, and stops at a budget that is used up; the version stays, and `cluster.yml` has just done the same without draining anybody.
+/// The same without a drain. `upgrade-cluster.yml` drains with `--force`, which deletes pods without a controller, and stops at an exhausted
+/// disruption budget. The Kubernetes release stays, and `cluster.yml` has just made the same changes without a drain.
 /// As JSON, because kubespray takes any text for true (`roles/upgrade/pre-upgrade`, v2.16.0 to v2.31.0).
 const CORE_UNDRAINED: &str = "--limit=etcd,kube_control_plane -e '{\"drain_nodes\": false}'";
 

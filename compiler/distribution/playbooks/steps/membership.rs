@@ -88,10 +88,10 @@ pub fn leave(
     advice(&mut context, moment, runner, &roles);
     let has_failed = moment.migration.is_failed(machine);
     context.insert("has_failed".into(), json!(has_failed));
-    // Nobody can look at a machine that does not answer, and it may come back with the system that it had.
-    let is_looked_at = moment.migration.is_rebuilt(machine) && !has_failed;
-    context.insert("os".into(), if is_looked_at { target_system(moment, machine) } else { Value::Null });
-    // What is declared and lies on a machine that answers has moved before.
+    // The operating system of a failed machine cannot be read, and the machine may return with the same one.
+    let checks_system = moment.migration.is_rebuilt(machine) && !has_failed;
+    context.insert("os".into(), if checks_system { target_system(moment, machine) } else { Value::Null });
+    // The declared volumes of a running machine have been moved in an earlier step.
     context.insert("recovered_later".into(), json!(shared::storage::recovered_later(moment, machine)));
     let staying = source.api.iter().filter(|name| *name != machine && (has_failed || roles.contains(&MachineRole::ControlPlane)));
     context.insert("self_reliant".into(), self_reliant(moment, staying));
@@ -105,8 +105,7 @@ pub fn leave(
     with_operation(sheet, moment, runner)
 }
 
-/// What can go wrong on a machine that leaves, by what it is and by the faults of the release of kubespray. Nobody looks at one that has
-/// failed.
+/// The failures to explain for a machine that leaves, by its roles and the known faults of the kubespray release. None for a failed machine.
 fn advice(context: &mut Map<String, Value>, moment: &Moment<'_>, runner: &dyn Runner, roles: &[MachineRole]) {
     let answers = moment.step.action.machine().is_some_and(|machine| !moment.migration.is_failed(machine));
     let leaves_static_pods = runner.installation().leaves_static_pods() && roles.contains(&MachineRole::ControlPlane);

@@ -1,4 +1,4 @@
-//! What kubespray's `cluster.yml` writes anew although nobody asked for it: the cluster's DNS, and containerd's configuration.
+//! What kubespray's `cluster.yml` overwrites in every run: the cluster's DNS, and containerd's configuration.
 //!
 //! Responsible for: whether a plan comes to that, and where. Does not know what stands there today: the first phase asks.
 
