@@ -29,11 +29,18 @@ pub(super) struct Directory<'a> {
 struct Origin {
     generator: Generator,
     spec_digest: String,
+    #[serde(default)]
+    cluster: serde_json::Value,
 }
 
 impl Origin {
     fn of(plan: &[u8]) -> Option<Self> {
         serde_json::from_slice(plan).ok()
+    }
+
+    /// The digest of the inventory, if the spec names one.
+    fn inventory(&self) -> Option<&serde_json::Value> {
+        self.cluster.get("distribution")?.as_object()?.values().find_map(|settings| settings.get("inventoryDigest"))
     }
 }
 
@@ -94,6 +101,7 @@ impl Directory<'_> {
         let (Some(found), Some(expected)) = (found, expected) else {
             return "Its `plan.json` cannot be read, so the spec of this plan is not known.".to_owned();
         };
+        let is_same_inventory = found.inventory() == expected.inventory();
         let (version, here) = (found.generator.version, expected.generator.version);
         let is_same_spec = found.spec_digest == expected.spec_digest;
         match (version == here, is_same_spec) {
@@ -102,6 +110,7 @@ impl Directory<'_> {
                 format!("The plan was written by replank {version}, and this is replank {here}. The spec has changed since, too.")
             }
             (true, false) => "The spec has changed since the plan was written.".to_owned(),
+            (true, true) if !is_same_inventory => "The inventory that the spec names has changed since the plan was written.".to_owned(),
             (true, true) => format!(
                 "The spec has not changed since the plan was compiled. Another build of replank {here} wrote the plan, or it was edited \
                  and `SHA256SUMS` was recreated."

@@ -17,6 +17,17 @@ fn a_plan_as_it_was_written_passes_also_for_sha256sum() {
 }
 
 #[test]
+fn an_edited_inventory_is_given_as_the_reason() {
+    let (directory, example) = (tempfile::tempdir().unwrap(), crate::house::root().join("examples/kubespray-first-master"));
+    let inventory = fs::read_to_string(example.join("inventory/hosts.ini")).unwrap();
+    fs::create_dir(directory.path().join("inventory")).unwrap();
+    fs::write(directory.path().join("inventory/hosts.ini"), inventory + "# A comment.\n").unwrap();
+    fs::copy(example.join("migration.yaml"), directory.path().join("migration.yaml")).unwrap();
+    let ran = replank_in(directory.path(), &["verify", example.join("plan").to_str().unwrap(), "--spec", "migration.yaml"]);
+    assert!(ran.err.contains("The inventory that the spec names has changed"), "{}", ran.err);
+}
+
+#[test]
 fn notes_of_others_are_named_and_are_no_failure() {
     let scene = Scene::with_plan();
     scene.put("NOTES.md", "notes");
