@@ -110,6 +110,11 @@ def check_removed(cluster: Cluster, machine: Machine) -> None:
     require_equal(f"processes on {machine.name}", machine.run(f"pgrep -lx '{PROCESSES}' || true"), "")
     leftovers = "ls /etc/cni/net.d/* 2> /dev/null; ip -o link show cni0 2> /dev/null; iptables-save | grep -m 1 -e '-A KUBE-S'"
     require_equal(f"pod network on {machine.name}", machine.run(f"{{ {leftovers}; }} || true"), "")
+    check_has_no_keys(cluster, machine)
+
+
+def check_has_no_keys(cluster: Cluster, machine: Machine) -> None:
+    """No file has the data of etcd, or a private key of the control plane."""
     patterns = " ".join(f"-e {shlex.quote(line)}" for line in [CANARY, *cluster.key_lines])
     files = "find /etc /home /mnt /root /tmp /var -path /var/lib/containerd -prune -o -type f"
     search = f"{files} -print0 | xargs -0 grep -lF {patterns}; {files} -name '*.gz*' -print0 | xargs -0 -r zgrep -lF {patterns}"

@@ -33,6 +33,8 @@ pub fn roles(document: &Document, original: &Migration, reached: &Reached<'_>) -
     let in_use: BTreeSet<_> = roles.control_plane.iter().chain(&roles.workers).chain(&roles.etcd).collect();
     let leftovers = in_use.into_iter().map(|machine| format!("/spec/machines/{machine}/leftovers"));
     changes.extend(leftovers.filter(|pointer| document.has(pointer)).map(Change::remove));
+    let reinstalled = reached.reinstalled().map(|machine| format!("/spec/machines/{machine}/reinstall"));
+    changes.extend(reinstalled.filter(|pointer| document.has(pointer)).map(Change::remove));
     changes.extend(helpers(document, original, reached));
     changes.extend(priorities(document, reached, &roles.virtual_ip));
     changes.extend(volumes(document, reached));

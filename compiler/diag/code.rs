@@ -91,6 +91,8 @@ codes! {
     M119 Error "volume-on-no-node" "a volume is on a machine that is not a node today",
     M120 Error "pod-with-two-claims" "two PVCs of one pod are declared",
     M121 Error "no-api-server-left" "no API server responds where clients reach it",
+    M122 Warning "same-os-twice" "the same operating system is written for source and target",
+    M123 Error "cannot-be-reinstalled" "`reinstall` needs a machine that stays, and its operating system",
     // Distribution, k3s and ports.
     M203 Error "k3s-too-old" "this k3s release is too old for the plan",
     M204 Warning "k3s-agent-deadlock" "agents of this k3s may hang when a server is removed",

@@ -67,6 +67,9 @@ pub(super) fn step(moment: &Moment<'_>, distribution: &dyn Lowering) -> Option<S
         Action::Etcd(action) => Some(etcd(moment, action)),
         Action::Endpoint(action) => Some(endpoint(moment, distribution, action)),
         Action::Host(action) => distribution.host(moment, action),
+        Action::Node(action @ NodeAction::Leave { machine, .. }) => {
+            Some(distribution.node(moment, action)?.join(shared::machine::mark_installation(moment, machine)))
+        }
         Action::Node(action) => distribution.node(moment, action),
         Action::Config(action) => distribution.config(moment, action),
         Action::Cutover(action) => distribution.cutover(moment, action),

@@ -19,6 +19,8 @@ pub struct Machine {
     pub pods: Option<Pods>,
     pub state: MachineState,
     pub os: OperatingSystems,
+    /// Whether the spec asks for a reinstallation with the same operating system.
+    pub reinstall: bool,
     pub node: NodeMetadata,
     pub place: Place,
 }
@@ -39,7 +41,7 @@ impl Machine {
 
     /// Whether somebody installs it anew in the course of the migration, if it has a role at both ends.
     pub fn is_installed_anew(&self) -> bool {
-        self.os.differ() || (self.state == MachineState::Failed && self.os.target.is_some())
+        self.os.differ() || ((self.reinstall || self.state == MachineState::Failed) && self.os.target.is_some())
     }
 }
 
@@ -64,6 +66,12 @@ impl OperatingSystems {
     /// Whether both are known and differ.
     pub fn differ(&self) -> bool {
         self.source.is_some() && self.target.is_some() && self.source != self.target
+    }
+
+    /// Whether /etc/os-release may be the same for both: CentOS 7.6 and 7.9 both report the version 7.
+    pub fn look_alike(&self) -> bool {
+        let both = self.source.as_ref().zip(self.target.as_ref());
+        both.is_some_and(|(source, target)| source.family == target.family && source.major() == target.major())
     }
 }
 

@@ -127,6 +127,18 @@ impl Migration {
         is_new && self.source.has_role(machine) && self.target.has_role(machine)
     }
 
+    /// Whether the machine leaves as a worker and joins as a control plane, or the reverse. With other memberships, roles change in other ways.
+    pub fn rejoins_in_another_role(&self, machine: &MachineName) -> bool {
+        let (source, target) = (&self.source, &self.target);
+        let stays = self.architecture().membership() == Membership::Stacked && source.is_node(machine) && target.is_node(machine);
+        stays && source.is_control_plane(machine) != target.is_control_plane(machine)
+    }
+
+    /// Whether the machine leaves the cluster and joins it again.
+    pub fn rejoins(&self, machine: &MachineName) -> bool {
+        self.is_rebuilt(machine) || self.rejoins_in_another_role(machine)
+    }
+
     /// Whether the machine does not answer from the start.
     pub fn is_failed(&self, machine: &MachineName) -> bool {
         self.machines.get(machine).is_some_and(|machine| machine.state == MachineState::Failed)

@@ -85,6 +85,10 @@ impl<'m> Change<'m> {
                 role.retain_gone(|name| !migration.is_rebuilt(name));
             }
         }
+        // A failed machine gets its new role in the phase that removes it.
+        for role in [&mut control_plane, &mut etcd] {
+            role.joining.retain(|role| !(migration.rejoins_in_another_role(&role.value) && migration.is_failed(&role.value)));
+        }
         let balancers = between([migration.balancers(source), migration.balancers(target), &[]]);
         Self { migration, control_plane, workers, etcd, virtual_ip, balancers }
     }

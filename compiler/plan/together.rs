@@ -23,9 +23,12 @@ fn roles(change: &Change<'_>, machine: &MachineName) -> Vec<MachineRole> {
     becomes.into_iter().filter(|(_, becomes)| *becomes).map(|(role, _)| role).collect()
 }
 
-/// A machine that was not there joins.
+/// A machine joins. A worker that becomes a control plane leaves first.
 pub fn join(change: &Change<'_>, draft: &mut Draft, phase: Phase, role: &Located<MachineName>) {
     let machine = &role.value;
+    if change.migration.rejoins_in_another_role(machine) {
+        return rejoin(change, draft, phase, role);
+    }
     let roles = roles(change, machine);
     if roles.contains(&MachineRole::ControlPlane) {
         let asked = first_by_name(draft, machine);
@@ -41,8 +44,11 @@ fn add(change: &Change<'_>, draft: &mut Draft, phase: Phase, step: &str, role: &
     front::after_it_has_joined(change, draft, phase, role);
 }
 
-/// A machine leaves for good.
+/// A machine leaves. A running control plane that becomes a worker joins again at once.
 pub fn leave(change: &Change<'_>, draft: &mut Draft, phase: Phase, role: &Located<MachineName>, next: Next) {
+    if change.migration.rejoins_in_another_role(&role.value) && !change.migration.is_failed(&role.value) {
+        return rejoin(change, draft, phase, role);
+    }
     clear(change, draft, phase, &role.value, &format!("{}.volumes", role.value));
     step_aside(change, draft, phase, role);
     remove(change, draft, phase, role.value.as_str(), role, next);
@@ -59,8 +65,8 @@ pub enum Next {
     SomethingElse,
 }
 
-/// A machine leaves, is reinstalled, and joins again, with the same name and address.
-pub fn rebuild(change: &Change<'_>, draft: &mut Draft, phase: Phase, role: &Located<MachineName>) {
+/// A machine leaves, and joins again with the same name and address.
+pub fn rejoin(change: &Change<'_>, draft: &mut Draft, phase: Phase, role: &Located<MachineName>) {
     let machine = &role.value;
     clear(change, draft, phase, machine, &format!("{machine}/volumes"));
     step_aside(change, draft, phase, role);
@@ -69,11 +75,20 @@ pub fn rebuild(change: &Change<'_>, draft: &mut Draft, phase: Phase, role: &Loca
     come_back(change, draft, phase, role);
 }
 
-/// A machine that has left already is reinstalled and joins again.
+/// A machine that has left joins again. Unless it is reinstalled, a former control plane is cleaned up: a worker must not have its keys.
 pub fn come_back(change: &Change<'_>, draft: &mut Draft, phase: Phase, role: &Located<MachineName>) {
-    let machine = &role.value;
-    let Some(os) = change.migration.machines.get(machine).and_then(|machine| machine.os.target.clone()) else { return };
-    draft.then(phase, &format!("{machine}/reinstall"), Action::Host(HostAction::Reinstall { machine: machine.clone(), os }), &role.place);
+    let (migration, machine) = (change.migration, &role.value);
+    let system = migration.machines.get(machine).and_then(|machine| machine.os.target.clone());
+    if let Some(os) = system.filter(|_| migration.is_rebuilt(machine)) {
+        draft.then(
+            phase,
+            &format!("{machine}/reinstall"),
+            Action::Host(HostAction::Reinstall { machine: machine.clone(), os }),
+            &role.place,
+        );
+    } else if migration.source.is_control_plane(machine) {
+        draft.then(phase, &format!("{machine}/clean-up"), Action::Host(HostAction::CleanUp { machine: machine.clone() }), &role.place);
+    }
     // An installer looks at a machine by itself when it joins.
     if !change.migration.architecture().has_inventory() {
         draft.then(
@@ -118,7 +133,7 @@ fn remove(change: &Change<'_>, draft: &mut Draft, phase: Phase, step: &str, role
 /// other.
 fn those_that_leave_too(change: &Change<'_>, draft: &Draft, role: &Located<MachineName>) -> Vec<MachineName> {
     let migration = change.migration;
-    let is_drained = |name: &MachineName| !migration.is_failed(name) && migration.source.is_node(name) && !migration.is_rebuilt(name);
+    let is_drained = |name: &MachineName| !migration.is_failed(name) && migration.source.is_node(name) && !migration.rejoins(name);
     if migration.architecture().has_inventory() || migration.is_failed(&role.value) {
         return Vec::new();
     }

@@ -163,9 +163,10 @@ impl<'a> Stage<'a> {
         removes && !belongs && matches!(self.cluster().distribution, DistributionDocument::K3s(_))
     }
 
-    /// Whether a machine gets another operating system.
+    /// Whether a step reinstalls the machine.
     pub fn is_rebuilt(&self, machine: &str) -> bool {
-        self.plan.machines.get(machine).is_some_and(|machine| machine.target_os.is_some() && machine.source_os != machine.target_os)
+        let action = format!("machine.reinstall({machine})");
+        self.plan.steps.iter().any(|step| step.action == action)
     }
 
     /// The virtual IP without its prefix.

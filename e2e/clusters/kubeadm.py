@@ -32,13 +32,14 @@ def single(lab: Lab, release: Release, workers: Sequence[str], configuration: di
     return _install(release, [server], nodes, {"etcd": {"local": {"imageTag": release.etcd_tag}}, **configuration}, STACKED_ETCDCTL)
 
 
-def stacked(lab: Lab, release: Release) -> Cluster:
-    """Three control planes with stacked etcd behind HAProxy and keepalived, and one worker."""
-    *servers, worker = boot(lab, release, "control-1", "control-2", "control-3", "worker-1")
+def stacked(lab: Lab, release: Release, workers: Sequence[str] = ("worker-1",)) -> Cluster:
+    """Three control planes with stacked etcd behind HAProxy and keepalived."""
+    machines = boot(lab, release, "control-1", "control-2", "control-3", *workers)
+    servers, nodes = machines[:3], machines[3:]
     endpoint.haproxy(servers, 8443)
     endpoint.keepalived(servers, VIRTUAL_IP, 8443)
     configuration = {"controlPlaneEndpoint": f"{API_NAME}:8443", "etcd": {"local": {"imageTag": release.etcd_tag}}}
-    return _install(release, servers, [worker], configuration, STACKED_ETCDCTL)
+    return _install(release, servers, nodes, configuration, STACKED_ETCDCTL)
 
 
 def hardened(lab: Lab, release: Release) -> Cluster:

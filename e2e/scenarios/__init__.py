@@ -17,6 +17,7 @@ SCENARIOS: dict[str, Scenario] = {
     "kubeadm-one-to-three": kubeadm.one_to_three,
     "kubeadm-external-etcd": kubeadm.external_etcd,
     "kubeadm-rollback-and-continue": kubeadm.rollback_and_continue,
+    "kubeadm-roles-and-reinstall": kubeadm.roles_and_reinstall,
     "kubeadm-old-release": kubeadm.old_release,
     "kubeadm-hardened": hardened.kubeadm_with_faults,
     "k3s-embedded-replace": k3s.embedded_replace,

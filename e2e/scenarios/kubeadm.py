@@ -5,8 +5,8 @@ from __future__ import annotations
 from .. import checks
 from ..clusters import endpoint, kubeadm
 from ..clusters.kubeadm_image import Release, release
-from ..lab.machines import Lab, require, require_equal
-from ..migration import Figures, Migration, example_spec
+from ..lab.machines import Lab, eventually, require, require_equal
+from ..migration import Figures, Migration, Plan, example_spec
 
 NEWEST, RECENT, OLDEST = "1.34.3", "1.31.4", "1.21.2"
 REPLACE_CONTROL_1 = "--replace control-1=control-4:10.40.0.14"
@@ -151,3 +151,41 @@ def rollback_and_continue(lab: Lab) -> Figures:
     rest.confirm_power_off("control-1")
     rest.carry_out()
     return migration.check_end(spec, removed=[])
+
+
+def roles_and_reinstall(lab: Lab) -> Figures:
+    """worker-1 and control-1 exchange their roles. A second plan reinstalls worker-2 with the system that it has."""
+    version = release(NEWEST)
+    migration = Migration(kubeadm.stacked(lab, version, ["worker-1", "worker-2"]))
+    endpoint.install_packages(lab["worker-1"], "haproxy", "keepalived")
+    lab.kubectl("label node worker-1 disk=fast rack=r1")
+    spec = migration.imported("")
+    target = spec["spec"]["target"]
+    target.update(controlPlane=["control-2", "control-3", "worker-1"], workers=["worker-2", "control-1"])
+    target["virtualIp"] = list(target["controlPlane"])
+    spec["spec"]["machines"]["worker-1"]["node"] = {"labels": {"rack": "r1"}}
+    plan = migration.compile(spec)
+    notes = [word for word in plan.run_sh("check").split() if word.startswith("node-")]
+    require_equal("the notes about nodes that join again", notes, ["node-label/worker-1/disk:"])
+    plan.run_until(plan.steps[-1])
+    spec = plan.continued(after=plan.steps[-1])
+    spec["metadata"]["name"] = "reinstall"
+    spec["spec"]["machines"]["worker-2"].update(os="debian-13", reinstall=True)
+    plan = migration.compile(spec)
+    plan.run_sh("check")
+    plan.run_until("62-rebuild-workers/worker-2/remove")
+    _reinstall_while_the_plan_waits(lab, plan, version, "worker-2")
+    plan.run_until(plan.steps[-1])
+    require_equal("the label rack", lab.kubectl("get nodes -l rack=r1 -o name").split(), ["node/worker-1"])
+    checks.check_has_no_keys(migration.cluster, lab["control-1"])
+    return migration.check_end(spec, removed=[])
+
+
+def _reinstall_while_the_plan_waits(lab: Lab, plan: Plan, version: Release, name: str) -> None:
+    """The step must not take the old installation for the new one."""
+    step = f"cd /plans/{plan.directory.name}; bash run.sh next --yes > /plans/reinstall.log 2>&1"
+    lab.workstation.run(f"systemd-run -q --collect --unit reinstall -p User=root bash -l -c '{step}'")
+    eventually(lambda: lab.workstation.run("grep -q 'found the old installation' /plans/reinstall.log"))
+    lab[name].reinstall(version.image)
+    lab.workstation.run(f"ssh-keygen -R {lab[name].address}")
+    eventually(lambda: lab.workstation.run("! systemctl is-active -q reinstall"))

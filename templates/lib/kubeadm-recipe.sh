@@ -1,19 +1,22 @@
 # shellcheck shell=bash
 # What kubeadm was given on today's nodes and kubeadm-config does not contain: flags of the kubelet, and patches. Also its preflight checks.
 
-# kubelet_flags: prints the flags in the environment files of the kubelet as `name=value`, and `swap` or `serving` where its configuration allows
-# swap or requests a serving certificate.
-kubelet_flags() {
-  { cat /var/lib/kubelet/kubeadm-flags.env /etc/default/kubelet /etc/sysconfig/kubelet 2> /dev/null || true; } | sed -n 's/^ *KUBELET_[A-Z_]*=//p' |
+# kubelet_flags_with FILE: prints the flags in that file and in the other environment files of the kubelet as `name=value`, and `swap` or `serving`
+# where its configuration allows swap or requests a serving certificate.
+kubelet_flags_with() {
+  { cat "$1" /etc/default/kubelet /etc/sysconfig/kubelet 2> /dev/null || true; } | sed -n 's/^ *KUBELET_[A-Z_]*=//p' |
     tr -d "\"'" | awk '{ for (i = 1; i <= NF; i++) if (sub(/^--/, "", $i)) print $i ($i ~ /=/ ? "" : "=" (i < NF && $(i + 1) !~ /^-/ ? $(i + 1) : "true")) }'
   sed -n 's/^failSwapOn: false.*/swap/p; s/^serverTLSBootstrap: true.*/serving/p' /var/lib/kubelet/config.yaml 2> /dev/null || true
 }
+
+# kubelet_flags: with the file that `kubeadm join` writes.
+kubelet_flags() { kubelet_flags_with /var/lib/kubelet/kubeadm-flags.env; }
 
 # kubelet_compare_flags NODE KEY [FLAG VALUE]...: on the new machine. Standard input has the flags of the node, and the arguments are those of the
 # spec. The first pattern has those that kubeadm sets itself (cmd/kubeadm/app/phases/kubelet/flags.go).
 kubelet_compare_flags() {
   local theirs ours flag
-  theirs=$(cat) ours=$(kubelet_flags; printf '%s=%s\n' "${@:3}")
+  theirs=$(cat) ours=$(kubelet_flags_with /dev/null; printf '%s=%s\n' "${@:3}")
   for flag in $theirs; do
     case ${flag%%=*} in
       cgroup-driver | container-runtime* | hostname-override | network-plugin | pod-infra-container-image | register-with-taints | resolv-conf) ;;

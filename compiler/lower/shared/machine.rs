@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use serde_json::{Value, json};
+use serde_json::{Map, Value, json};
 
 use super::etcd::object;
 use super::recipe::KUBELET_PORT;
@@ -18,9 +18,10 @@ pub fn prepare(moment: &Moment<'_>, machine: &MachineName) -> Sheet {
     let (source, target) = (&moment.migration.source, &moment.migration.target);
     let mut context = moment.context();
     let leftovers = moment.migration.machines.get(machine).map_or(Leftovers::Refuse, |machine| machine.leftovers);
-    let is_anew = is_installed_anew(moment, machine);
+    let is_anew = has_left(moment, machine);
     context.insert("remove_leftovers".into(), json!(matches!(leftovers, Leftovers::Remove) && !is_anew));
     context.insert("is_anew".into(), json!(is_anew));
+    context.insert("is_reinstalled".into(), json!(moment.migration.is_rebuilt(machine)));
     context.insert("was_member".into(), json!(source.is_etcd_member(machine)));
     context.insert("is_new".into(), json!(is_anew || !source.has_role(machine)));
     // Everywhere else a node's own configuration says what it is called: k3s' `node-name`, kubeadm's `nodeRegistration.name` (which it hands to the
@@ -42,9 +43,9 @@ pub fn prepare(moment: &Moment<'_>, machine: &MachineName) -> Sheet {
     sheet
 }
 
-/// Whether the machine that is made ready here has left before, and was installed anew. In the first phase nobody has left.
-pub fn is_installed_anew(moment: &Moment<'_>, machine: &MachineName) -> bool {
-    moment.migration.is_rebuilt(machine) && moment.step.phase != Phase::Prepare
+/// Whether the machine of this preparation has left the cluster in an earlier step. None has in the first phase.
+pub fn has_left(moment: &Moment<'_>, machine: &MachineName) -> bool {
+    moment.migration.rejoins(machine) && moment.step.phase != Phase::Prepare
 }
 
 /// A person installs a machine anew that has no role at this moment, and puts the files `brought` on it.
@@ -55,6 +56,14 @@ pub fn reinstall(moment: &Moment<'_>, machine: &MachineName, os: &OperatingSyste
     context.insert("member".into(), moment.member(machine));
     context.insert("was_member".into(), json!(moment.migration.source.is_etcd_member(machine)));
     Sheet::new("machine/reinstall", context)
+}
+
+/// Ends the step that removes a running machine, if /etc/os-release would not show that it was reinstalled afterwards.
+pub fn mark_installation(moment: &Moment<'_>, machine: &MachineName) -> Sheet {
+    let migration = moment.migration;
+    let look_alike = migration.machines.get(machine).is_some_and(|machine| machine.os.look_alike());
+    let is_needed = look_alike && migration.is_rebuilt(machine) && !migration.is_failed(machine);
+    if is_needed { Sheet::new("machine/mark-installation", Map::new()) } else { Sheet::default() }
 }
 
 /// An operating system as `/etc/os-release` calls it.

@@ -10,7 +10,7 @@ use crate::ir::{Action, NodeAction};
 use crate::lower::artifact::ArtifactKind;
 use crate::lower::moment::{Moment, row};
 use crate::lower::sheet::Sheet;
-use crate::model::{Machine, MachineName, NodeMetadata};
+use crate::model::{Machine, MachineName, Migration, NodeMetadata, PodsOnControlPlanes};
 
 /// Objects that Kubernetes, k3s or the plan keep current, by namespace and name.
 const UPDATED: [&str; 6] = [
@@ -38,7 +38,17 @@ pub fn check(moment: &Moment<'_>, given: impl Fn(&MachineName) -> NodeMetadata, 
         let name = &machine.name;
         !migration.source.is_node(name) && (migration.becomes_worker(name) || migration.becomes_control_plane(name))
     };
-    lines.extend(migration.machines.values().filter(joins).map(|machine| joining(machine, &given(&machine.name))));
+    let joining = |machine: &Machine| format!("joins|{}|{}|{}", machine.name, row(machine), metadata(machine, &given(&machine.name)));
+    lines.extend(migration.machines.values().filter(joins).map(joining));
+    // With an inventory, the steps save the metadata of the node and restore it.
+    let rejoins = |machine: &&Machine| migration.rejoins(&machine.name) && !migration.architecture().has_inventory();
+    lines.extend(
+        migration
+            .machines
+            .values()
+            .filter(rejoins)
+            .map(|machine| format!("rejoins|{}|{}", machine.name, metadata(machine, &given(&machine.name)))),
+    );
     let claims = migration.storage.iter().flat_map(|application| application.volumes.iter().map(move |volume| (application, volume)));
     lines.extend(claims.map(|(application, volume)| format!("recreated|{}/{}", application.namespace, volume.claim)));
     lines.extend(UPDATED.into_iter().chain(updated.iter().map(String::as_str)).map(|name| format!("updated|{name}")));
@@ -54,6 +64,7 @@ fn drains(moment: &Moment<'_>) -> Vec<String> {
         match &step.action {
             Action::Node(NodeAction::Remove { machine, .. } | NodeAction::Leave { machine, .. }) if runs(machine) => {
                 lines.insert(format!("drained|{machine}"));
+                lines.extend(role_change(migration, machine));
             }
             Action::Node(NodeAction::AddControlPlane { machine, .. }) if runs(machine) => {
                 lines.extend([format!("drained|{machine}"), format!("closes|{machine}")])
@@ -65,11 +76,18 @@ fn drains(moment: &Moment<'_>) -> Vec<String> {
     lines.into_iter().collect()
 }
 
-fn joining(machine: &Machine, given: &NodeMetadata) -> String {
+fn role_change(migration: &Migration, machine: &MachineName) -> Option<String> {
+    let is_tainted = migration.architecture().pods_on_control_planes != PodsOnControlPlanes::Always;
+    let change = if migration.target.is_control_plane(machine) { "closes" } else { "opens" };
+    (is_tainted && migration.rejoins_in_another_role(machine)).then(|| format!("{change}|{machine}"))
+}
+
+/// The labels, taints and annotations of the node after its join.
+fn metadata(machine: &Machine, given: &NodeMetadata) -> String {
     let is_plain = |entry: &&String| !entry.contains(['|', ',', '\n']);
     let list =
         |own: &[String], given: &[String]| own.iter().chain(given).filter(is_plain).map(|entry| format!("{entry},")).collect::<String>();
     let keys: Vec<String> = machine.node.annotations.keys().cloned().collect();
     let (labels, taints) = (list(&machine.node.labels, &given.labels), list(&machine.node.taints, &given.taints));
-    format!("joins|{}|{}|{labels}|{taints}|{}", machine.name, row(machine), list(&keys, &[]))
+    format!("{labels}|{taints}|{}", list(&keys, &[]))
 }

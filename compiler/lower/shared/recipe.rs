@@ -132,7 +132,7 @@ fn paths(entries: &BTreeSet<Entry>) -> BTreeSet<&str> {
 fn model(moment: &Moment<'_>, machine: &MachineName) -> Value {
     let migration = moment.migration;
     let workers = migration.source.workers.iter().map(|role| &role.value).filter(|_| !migration.becomes_control_plane(machine));
-    let stays = |name: &MachineName| migration.target.is_node(name) && !migration.is_rebuilt(name);
+    let stays = |name: &MachineName| migration.target.is_node(name) && !migration.rejoins(name);
     let runs = |name: &&MachineName| *name != machine && !migration.is_failed(name) && (moment.step.phase == Phase::Prepare || stays(name));
     let server = || moment.api().get("machine").cloned().unwrap_or_default();
     workers.take(SEARCHED).find(runs).map_or_else(server, |name| moment.machine(name))

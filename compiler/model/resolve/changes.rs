@@ -93,6 +93,10 @@ pub fn check_supported(context: &mut Context<'_>, distribution: &impl Rules, res
         {
             let place = operating_systems::place(context, &machine.name, End::Target);
             found.push((place, format!("expected `{}` to keep {was}, found {becomes}", machine.name)));
+        } else if machine.reinstall && machine.state == MachineState::Running && machine.os.source.is_some() && machine.is_installed_anew()
+        {
+            let place = context.place(&format!("/spec/machines/{}/reinstall", machine.name));
+            found.push((place, format!("expected `{}` to keep its installation, found that it is reinstalled", machine.name)));
         }
     }
     let mut reported: BTreeSet<Span> = BTreeSet::new();

@@ -61,6 +61,7 @@ fn machine(context: &mut Context<'_>, name: &str, written: &spec::Machine) -> Op
             spec::State::Failed => MachineState::Failed,
         },
         os: OperatingSystems::default(),
+        reinstall: written.reinstall,
         node: super::node_metadata::resolve(context, &format!("{pointer}/node"), &written.node),
         place: context.key(&pointer),
     })

@@ -78,6 +78,7 @@ fn resolve_parts<D: Rules>(context: &mut Context<'_>, section: &D::Written) -> O
     let cluster = cluster::resolve::<D>(context, section, &machines);
     topology::compare(context, &source, &target, &temporary, &machines);
     operating_systems::check(context, &machines, [&source, &target]);
+    machines.values().for_each(|machine| operating_systems::check_reinstallation(context, machine, [&source, &target]));
     changes::check(context, &machines, [&source, &target], &temporary);
     if let Some((cluster, distribution)) = &cluster {
         cluster::compare(

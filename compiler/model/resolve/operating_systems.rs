@@ -7,7 +7,7 @@ use std::collections::BTreeSet;
 use super::context::{Context, Machines};
 use super::topology::{End, Roles};
 use crate::diag::{Code, Diagnostic};
-use crate::model::{MachineName, OperatingSystem, Temporary};
+use crate::model::{Machine, MachineName, OperatingSystem, Temporary};
 use crate::source::{Place, Span};
 use crate::spec::v1alpha1 as spec;
 
@@ -78,6 +78,31 @@ pub fn check(context: &mut Context<'_>, machines: &Machines, ends: [&Roles; 2]) 
                 .help_copy(format!("set it under `{missing}`; use the same value if the machine is not reinstalled"), format!("os: {os}")),
         );
     }
+}
+
+/// `reinstall` needs a machine that stays, and its operating system. Two equal systems in `os` do not replace that key.
+pub fn check_reinstallation(context: &mut Context<'_>, machine: &Machine, ends: [&Roles; 2]) {
+    let (name, pointer) = (&machine.name, format!("/spec/machines/{}", machine.name));
+    let stays = ends.iter().all(|roles| roles.has(name));
+    let [own, source, target] = [format!("{pointer}/os"), "/spec/source/os".into(), "/spec/target/os".into()];
+    let has_system = [own, source, target].iter().any(|pointer| context.document.has(pointer));
+    let refusal = |label: String| Diagnostic::at(Code::M123, &context.place(&format!("{pointer}/reinstall")), label);
+    let finding = if machine.reinstall && !stays {
+        let label = format!("expected `{name}` in `source` and in `target`, found it in one of them at most");
+        refusal(label).help("remove the line: only a machine that stays is reinstalled")
+    } else if machine.reinstall && !has_system {
+        let label = format!("expected the operating system of `{name}`, found none");
+        refusal(label).help_copy("write the one that is installed, such as", "os: debian-12")
+    } else if stays && machine.os.target.is_some() && !machine.is_installed_anew() && context.document.has(&format!("{pointer}/os/target"))
+    {
+        let label = format!("`source` and `target` are the same, so `{name}` is not reinstalled");
+        Diagnostic::at(Code::M122, &context.key(&format!("{pointer}/os")), label)
+            .help_copy("to reinstall it with the same operating system, add", "reinstall: true")
+            .help("otherwise write the operating system once")
+    } else {
+        return;
+    };
+    context.find(finding);
 }
 
 /// Where the operating system of a machine at one end is written, or would be.

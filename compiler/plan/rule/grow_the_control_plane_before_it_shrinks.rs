@@ -15,12 +15,17 @@ pub fn apply(change: &Change<'_>, draft: &mut Draft) {
     let (joining, leaving) = (joining(change), leaving(change));
     for (index, role) in joining.into_iter().enumerate() {
         let waits = index >= helpers && !all_at_first(change) && !is_needed_by_workers(change, draft, role);
-        if waits && old_goes_first(change, draft, Some(role), leaving.first().copied()) {
+        if waits_for_new_workers(change, role) || waits && old_goes_first(change, draft, Some(role), leaving.first().copied()) {
             break;
         }
         let phase = if change.migration.becomes_control_plane(&role.value) { Phase::AddControlPlane } else { Phase::GrowEtcd };
         join(change, draft, phase, role);
     }
+}
+
+/// A worker that becomes a control plane is drained, and its pods need the workers that join.
+fn waits_for_new_workers(change: &Change<'_>, role: &Located<MachineName>) -> bool {
+    change.migration.rejoins_in_another_role(&role.value) && !change.workers.joining.is_empty()
 }
 
 /// More voters slow every write (etcd's FAQ: "probably no more than seven").
@@ -58,7 +63,7 @@ pub fn joining<'m>(change: &Change<'m>) -> Vec<&'m Located<MachineName>> {
     let members = change.etcd.joining.iter().filter(|role| !serves(role));
     let mut all: Vec<_> = members.chain(&change.control_plane.joining).copied().collect();
     // A stable sort: of equals the order of the spec is kept.
-    all.sort_by_key(|role| (!is_temporary(change, role), !is_asked(change, role)));
+    all.sort_by_key(|role| (!is_temporary(change, role), waits_for_new_workers(change, role), !is_asked(change, role)));
     all
 }
 

@@ -17,7 +17,7 @@ pub fn apply(change: &Change<'_>, draft: &mut Draft) {
     if architecture.etcd_clients.pod_network && members_first(change) != change.etcd.joining.len() {
         draft.then(PHASE, "network", Action::Config(ConfigAction::RepointNetwork { datastore: datastore.clone() }), &target.place);
     }
-    let changes = !change.control_plane.is_nothing() || !change.etcd.is_nothing() || change.migration.unsettled;
+    let changes = change.others_serve() || change.migration.unsettled;
     if architecture.publishes_control_plane() && changes {
         draft.then(PHASE, "cluster", Action::Config(ConfigAction::PublishControlPlane { servers, datastore }), &target.place);
     }

@@ -5,7 +5,7 @@ use crate::ir::Phase;
 use crate::model::MachineName;
 use crate::plan::change::Change;
 use crate::plan::draft::Draft;
-use crate::plan::together::rebuild;
+use crate::plan::together::rejoin;
 use crate::source::Located;
 
 pub fn apply(change: &Change<'_>, draft: &mut Draft) {
@@ -36,10 +36,10 @@ pub fn control_planes(change: &Change<'_>, draft: &mut Draft) {
     }
 }
 
-/// One that failed has been rebuilt before.
+/// A failed machine was reinstalled earlier. One that rejoins in another role is reinstalled when the control planes change.
 fn one(change: &Change<'_>, draft: &mut Draft, phase: Phase, role: &Located<MachineName>) {
-    if !change.migration.is_failed(&role.value) {
-        rebuild(change, draft, phase, role);
+    if !change.migration.is_failed(&role.value) && !change.migration.rejoins_in_another_role(&role.value) {
+        rejoin(change, draft, phase, role);
     }
 }
 

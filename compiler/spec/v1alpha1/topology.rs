@@ -31,6 +31,10 @@ pub struct Machine {
     pub state: State,
     /// The operating system, where it differs from `os` of `source` and `target`: one name, or a mapping with `source` and `target`.
     pub os: Option<MachineOs>,
+    /// Whether the machine is reinstalled although its operating system stays the same, such as for a new disk. It is drained, leaves, and
+    /// joins again. It needs `os`.
+    #[serde(default)]
+    pub reinstall: bool,
     /// What its Node object gets when the machine joins. A node that stays is not changed.
     #[serde(default)]
     pub node: Node,

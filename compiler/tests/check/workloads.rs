@@ -117,6 +117,15 @@ fn metadata_that_only_leaving_nodes_have_is_found() {
 }
 
 #[test]
+fn metadata_that_a_node_loses_when_it_joins_again_is_found() {
+    let labels = "kubernetes.io/os=linux,node-role.kubernetes.io/control-plane=,node-role.kubernetes.io/ingress=,disk=fast,rack=1,";
+    let records =
+        ["rejoins|back|rack=2,|gpu=yes:NoSchedule,|".to_owned(), format!("Node||back|{labels}|||4|8Gi|gpu:NoSchedule,|team/owner,")];
+    let lost = ["annotation/back/team/owner", "label/back/disk", "label/back/node-role.kubernetes.io/ingress"];
+    assert_eq!(found("node_metadata", &records), lost.map(|name| format!("note node-{name}")));
+}
+
+#[test]
 fn whole_names_and_addresses_in_objects_are_found_without_their_content() {
     let shell = Shell::new("");
     fs::create_dir_all(shell.path("steps/phase/step")).unwrap();

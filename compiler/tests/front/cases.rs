@@ -128,6 +128,8 @@ fn distribution() -> Vec<Case> {
                 ("      memberNames: {old-1: etcd-1, old-2: etcd-2}\n", ""),
             ],
         ),
+        edit("M122", &[("10.20.0.31,", "10.20.0.31, os: {source: debian-12, target: debian-12},")]),
+        edit("M123", &[("10.20.0.11}", "10.20.0.11, reinstall: true}")]),
         edit("M203", &[("v1.31.4+k3s1", "v1.18.20+k3s1")]),
         edit("M204", &[("v1.31.4+k3s1", "v1.30.2+k3s1")]),
         edit("M205", &[(config, "serverConfig: {tls-sans: [api.example.org]}")]),

@@ -38,7 +38,7 @@ spec:
     master-2: {address: 10.6.0.12}
     master-3: {address: 10.6.0.13}
     worker-1: {address: 10.6.0.21, pods: {movable: 30, capacity: 110}, os: {source: centos-7.9, target: ubuntu-22.04}}
-    worker-2: {address: 10.6.0.22, os: ubuntu-22.04}
+    worker-2: {address: 10.6.0.22, os: ubuntu-22.04, reinstall: false}
     helper-1: {address: 10.6.0.31, os: ubuntu-22.04}
     helper-2: {address: 10.6.0.32, os: ubuntu-22.04}
     helper-3: {address: 10.6.0.33, os: ubuntu-22.04}

@@ -228,6 +228,7 @@ fn declared(book: &mut Book, name: &MachineName) -> Machine {
         pods: None,
         state: MachineState::Running,
         os: OperatingSystems::default(),
+        reinstall: false,
         place,
     }
 }

@@ -26,6 +26,8 @@ pub struct Cluster {
     front: Front,
     /// Control planes of source and target.
     servers: [String; 2],
+    /// Workers of source and target.
+    workers: [String; 2],
     version: &'static str,
     /// What is said of m-a besides its address.
     first: Value,
@@ -44,6 +46,7 @@ pub fn cluster(front: Front, source: &str, target: &str) -> Cluster {
     Cluster {
         front,
         servers,
+        workers: ["w".into(), "w".into()],
         version: "v1.34.4",
         first: json!({}),
         members: None,
@@ -65,6 +68,21 @@ impl Cluster {
 
     pub fn first_reinstalled(self) -> Self {
         Self { first: json!({"os": {"source": "debian-11", "target": "debian-12"}}), ..self }
+    }
+
+    pub fn first_reinstalled_with_the_same_system(self) -> Self {
+        Self { first: json!({"os": "debian-12", "reinstall": true}), ..self }
+    }
+
+    pub fn workers(self, source: &str, target: &str) -> Self {
+        Self { workers: [source, target].map(str::to_owned), ..self }
+    }
+
+    /// Each machine that is a control plane at one end only is a worker at the other.
+    fn with_role_changes(self) -> Self {
+        let workers =
+            |end: usize| self.servers[1 - end].chars().filter(|letter| !self.servers[end].contains(*letter)).chain(['w']).collect();
+        Self { workers: [0, 1].map(workers), ..self }
     }
 
     pub fn external(self, source: &'static str, target: &'static str) -> Self {
@@ -102,7 +120,12 @@ impl Cluster {
                 Front::Keepalived | Front::Nginx | Front::Haproxy => &self.servers[index],
             };
             let members = self.members.map_or("", |members| members[index]);
-            let lists = [("controlPlane", self.servers[index].as_str()), ("workers", "w"), ("etcd", members), ("virtualIp", candidates)];
+            let lists = [
+                ("controlPlane", self.servers[index].as_str()),
+                ("workers", &self.workers[index]),
+                ("etcd", members),
+                ("virtualIp", candidates),
+            ];
             for (role, letters) in lists.into_iter().filter(|(_, letters)| !letters.is_empty()) {
                 spec[end][role] = letters.bytes().map(|letter| self.name(letter)).collect();
                 for letter in letters.bytes() {
@@ -174,9 +197,10 @@ pub fn random() -> impl Strategy<Value = Cluster> {
     let target = subsequence(vec!['a', 'b', 'c', 'd', 'e', 'f'], 1..=5).prop_shuffle().prop_map(String::from_iter);
     let source = select(&["a", "ab", "abc", "cab", "abc", "abcde"][..]);
     let version = select(&["v1.21.14", "v1.27.16", "v1.30.14", "v1.34.4", "v1.34.4"][..]);
-    (select(&FRONTS[..]), source, target, version, 0..6, any::<[bool; 2]>()).prop_map(
-        |(front, source, target, version, kind, [is_ipv6, has_domain])| {
+    (select(&FRONTS[..]), source, target, version, 0..6, any::<[bool; 3]>()).prop_map(
+        |(front, source, target, version, kind, [is_ipv6, has_domain, changes_roles])| {
             let cluster = Cluster { is_ipv6, has_domain, ..cluster(front, source, &target).at(version) };
+            let cluster = if changes_roles { cluster.with_role_changes() } else { cluster };
             match kind {
                 0 if source.len() > 2 => cluster.first_failed(),
                 1 if source.len() > 2 && target.len() > 2 && target.contains('a') => cluster.first_reinstalled(),

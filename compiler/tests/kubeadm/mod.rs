@@ -10,6 +10,7 @@ mod join;
 pub mod machine;
 mod mistakes;
 mod ready;
+mod rejoining;
 pub mod replication_controller;
 mod reset;
 mod run_scoped;

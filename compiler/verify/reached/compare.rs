@@ -28,6 +28,7 @@ impl Reached<'_> {
     pub fn obstacles(&self) -> Vec<Obstacle> {
         let obstacles = [
             self.between_leaving_and_joining(),
+            self.before_the_clean_up(),
             self.not_started(),
             self.between_endpoints(),
             self.balancer_without_the_address(),
@@ -65,6 +66,15 @@ impl Reached<'_> {
             |name: &&MachineName| self.migration.architecture().has_inventory() || !self.state.records.reinstalled.contains_key(*name);
         let name = self.migration.machines.keys().filter(comes_back).find(is_away)?;
         Some(format!("{name} has left the cluster to be reinstalled, and has not joined again"))
+    }
+
+    /// As a new worker it would keep the files of a control plane.
+    fn before_the_clean_up(&self) -> Option<String> {
+        let migration = self.migration;
+        let demoted = migration.source.control_plane.iter().map(|role| &role.value).filter(|name| migration.rejoins_in_another_role(name));
+        let is_away = |name: &&MachineName| self.state.role_of(name).is_none() && !migration.is_rebuilt(name);
+        let name = demoted.filter(is_away).find(|name| !self.state.records.cleaned.contains(*name))?;
+        Some(format!("{name} has left the cluster to become a worker, and is not cleaned up yet"))
     }
 
     fn between_endpoints(&self) -> Option<String> {

@@ -120,6 +120,11 @@ impl Reached<'_> {
         self.state.records.reinstalled.get(machine).or(if was_there { of.source.as_ref() } else { of.target.as_ref() })
     }
 
+    /// The machines that the steps have reinstalled.
+    pub fn reinstalled(&self) -> impl Iterator<Item = &MachineName> {
+        self.state.records.reinstalled.keys()
+    }
+
     /// Whether the machine has joined with its roles, also when it has left again.
     pub fn has_joined(&self, machine: &MachineName) -> bool {
         self.joined.contains(machine)

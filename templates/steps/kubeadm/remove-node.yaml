@@ -68,8 +68,8 @@ verify:
     timeoutSeconds: 180
     retryEverySeconds: 5
 noWayBack:
-  en: "kubeadm keeps no copy of what it resets. To bring {{ here.name }} back, add it as a new machine: compile a plan whose target lists it."
-  zh: "kubeadm 重置时不保留任何备份。若要恢复 {{ here.name }}，需作为新机器加入：请用包含它的 target 重新生成计划。"
+  en: "kubeadm keeps no copy of what it resets. {% if comes_back %}The next steps add {{ here.name }} as a new machine.{% else %}To bring {{ here.name }} back, add it as a new machine: compile a plan whose target lists it.{% endif %}"
+  zh: "kubeadm 重置时不保留任何备份。{% if comes_back %}后续步骤会将 {{ here.name }} 作为新机器重新加入。{% else %}若要恢复 {{ here.name }}，需作为新机器加入：请用包含它的 target 重新生成计划。{% endif %}"
 trouble:
   - symptom: {en: "`expected no local PersistentVolume`: volumes are bound to the node", zh: "`expected no local PersistentVolume`：有卷绑定在该节点上"}
     action: {en: "A drain does not move their data. Move the data with the application's own tools, as a hook before this phase, and compile again.", zh: "排空节点不会迁移这些卷的数据。请用应用自身的工具迁移数据，作为该阶段之前的 hook 加入 spec，并重新生成计划。"}

@@ -68,7 +68,7 @@ fn a_server_leaves(written: &spec::Spec) -> bool {
     let helps = written.temporary.as_ref().is_some_and(|temporary| !temporary.control_plane.is_empty());
     let is_another_system = written.source.os.is_some() && written.source.os != written.target.os;
     let is_installed_anew = |name: &spec::word::MachineName| match written.machines.get(name) {
-        Some(machine) if machine.state == spec::State::Failed => true,
+        Some(machine) if machine.reinstall || machine.state == spec::State::Failed => true,
         Some(machine) => match &machine.os {
             Some(spec::MachineOs::Rebuilt(os)) => os.source != os.target,
             Some(spec::MachineOs::Same(_)) => false,

@@ -56,7 +56,7 @@ fn back_up_etcd(moment: &Moment<'_>, k3s: &K3s, member: &MachineName) -> Sheet {
 fn prepare_machine(moment: &Moment<'_>, k3s: &K3s, machine: &MachineName) -> Sheet {
     let sheet = shared::machine::prepare(moment, machine).join(super::prepare_machine(moment, k3s, machine));
     let migration = moment.migration;
-    let is_there = migration.source.is_control_plane(machine) && !shared::machine::is_installed_anew(moment, machine);
+    let is_there = migration.source.is_control_plane(machine) && !shared::machine::has_left(moment, machine);
     let becomes_server = migration.becomes_control_plane(machine) && !is_there;
     let is_asked_about = becomes_server || sheet.removes_leftovers() && !is_there;
     let sheet = if is_asked_about { sheet.join(Sheet::new("k3s/embedded/not-a-member", Map::new())) } else { sheet };

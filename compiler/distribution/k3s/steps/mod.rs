@@ -126,7 +126,7 @@ fn config_of(moment: &Moment<'_>, k3s: &K3s, machine: &MachineName) -> ConfigKey
 fn prepare_machine(moment: &Moment<'_>, k3s: &K3s, machine: &MachineName) -> Sheet {
     let migration = moment.migration;
     let becomes_node = migration.becomes_control_plane(machine) || migration.becomes_worker(machine);
-    if becomes_node && (shared::machine::is_installed_anew(moment, machine) || !migration.source.is_node(machine)) {
+    if becomes_node && (shared::machine::has_left(moment, machine) || !migration.source.is_node(machine)) {
         let mut context = context(moment, Role::Server);
         let registries = node::registries(k3s, migration.becomes_control_plane(machine));
         context.insert("registries".into(), json!(registries));

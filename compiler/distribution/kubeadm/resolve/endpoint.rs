@@ -12,7 +12,7 @@ use crate::distribution::kubeadm::model::Kubeadm;
 use crate::model::resolve::context::{Context, Machines};
 use crate::model::resolve::rules::WrittenEndpoint;
 use crate::model::resolve::topology::Roles;
-use crate::model::{Endpoint, EndpointChange, HostName, MachineName, MachineState, NameError, Port};
+use crate::model::{Endpoint, EndpointChange, HostName, Machine, MachineName, MachineState, NameError, Port};
 use crate::source::{Located, Place};
 
 const TARGET: &str = "/spec/cluster/distribution/kubeadm/target";
@@ -100,7 +100,10 @@ fn names<'t>(context: &mut Context<'_>, list: &str, texts: impl Iterator<Item = 
 
 /// The endpoint must be there before the first step and after the last.
 pub(super) fn check(context: &mut Context<'_>, kubeadm: &Kubeadm, machines: &Machines, [source, target]: [&Roles; 2]) {
-    let goes = machines.values().filter(|machine| source.has(&machine.name) != target.has(&machine.name) || machine.is_installed_anew());
+    let serves = |end: &Roles, machine: &Machine| end.control_plane.iter().any(|role| role.value == machine.name);
+    let changes_role = |machine: &Machine| kubeadm.is_stacked && serves(source, machine) != serves(target, machine);
+    let joins_or_leaves = |machine: &Machine| source.has(&machine.name) != target.has(&machine.name);
+    let goes = machines.values().filter(|machine| joins_or_leaves(machine) || machine.is_installed_anew() || changes_role(machine));
     let machine = kubeadm.endpoint.as_ref().and_then(|endpoint| goes.into_iter().find(|machine| endpoint.is_at(machine)));
     if let (Some(machine), Some((_, place))) = (machine, written(context)) {
         let label = format!("expected an address that stays, found that of `{}`, which joins or leaves", machine.name);

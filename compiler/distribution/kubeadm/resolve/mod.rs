@@ -171,7 +171,8 @@ fn check(
     if let Some(external) = kubeadm.configuration.pointer("/etcd/external") {
         check_etcd(context, external, &cluster.etcd, machines, source);
     } else {
-        let joins = |name: &MachineName| !source.has(name) || machines.get(name).is_some_and(Machine::is_installed_anew);
+        let serves = |name: &MachineName| source.control_plane.iter().any(|role| role.value == *name);
+        let joins = |name: &MachineName| !serves(name) || machines.get(name).is_some_and(Machine::is_installed_anew);
         stacked::check(context, kubeadm, target.control_plane.iter().any(|role| joins(&role.value)));
     }
     arguments::check(context, kubeadm, [source, target]);

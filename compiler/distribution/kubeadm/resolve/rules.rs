@@ -22,7 +22,7 @@ impl Rules for Kubeadm {
             load_balancer: BalancerPlacement::Anywhere,
             endpoint: endpoint::profile(context),
             nodes_use_virtual_ip: true,
-            allows_role_changes: !is_stacked,
+            allows_role_changes: true,
             allows_dots_in_names: true,
             reserved_names: &["cluster", "network", "service-proxies"],
             api_port_key: Some("/spec/cluster/distribution/kubeadm/apiServerPort"),

@@ -48,7 +48,7 @@ fn more_than_workers(context: &Context<'_>) -> Option<(&'static str, &'static st
     changes.into_iter().chain(keys).find_map(|(holds, key, what)| holds.then_some((key, what)))
 }
 
-/// Whether a node of both ends gets another operating system, or a new one after it has failed.
+/// Whether a node of both ends is reinstalled.
 fn reinstalls(context: &Context<'_>) -> bool {
     let spec::Spec { machines, source, target, .. } = &context.document.migration.spec;
     let [before, after] = [source, target].map(|end| end.control_plane.iter().chain(&end.workers).collect::<BTreeSet<_>>());
@@ -58,7 +58,7 @@ fn reinstalls(context: &Context<'_>) -> bool {
             Some(spec::MachineOs::Rebuilt(both)) => (Some(&both.source), Some(&both.target)),
             None => (source.os.as_ref(), target.os.as_ref()),
         };
-        becomes.is_some() && (was != becomes || machine.state == spec::State::Failed)
+        becomes.is_some() && (was != becomes || machine.reinstall || machine.state == spec::State::Failed)
     })
 }
 

@@ -222,6 +222,7 @@ fn publish(moment: &Moment<'_>, kubeadm: &Kubeadm, servers: &[MachineName], data
 fn remove_node(moment: &Moment<'_>, kubeadm: &Kubeadm, machine: &MachineName, cordoned: &[MachineName]) -> Sheet {
     let mut context = context(moment);
     context.insert("is_server".into(), json!(moment.migration.source.is_control_plane(machine)));
+    context.insert("comes_back".into(), json!(moment.migration.rejoins(machine)));
     context.insert("is_member".into(), json!(moment.step.standing.etcd.contains(machine)));
     context.insert("serving".into(), serving_without(moment, machine));
     context.insert("leaving".into(), json!(cordoned));
@@ -241,6 +242,7 @@ fn clean_up(moment: &Moment<'_>, kubeadm: &Kubeadm, machine: &MachineName) -> Sh
         && matches!(&migration.cluster.etcd.process, EtcdProcess::StaticPod(pod) if pod.is_standalone);
     let title = if was_node || has_own_kubelet {
         let mut context = context(moment);
+        context.insert("comes_back".into(), json!(migration.rejoins(machine)));
         context.insert("has_own_kubelet".into(), json!(has_own_kubelet));
         context.insert("files".into(), json!(files::relative(kubeadm, &files::of_nobody(kubeadm, &migration.cluster.etcd, machine))));
         Sheet::new("kubeadm/clean-up", context)

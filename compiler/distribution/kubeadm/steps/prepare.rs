@@ -81,7 +81,7 @@ fn daemon_sets(moment: &Moment<'_>, kubeadm: &Kubeadm) -> Value {
 
 pub fn machine(moment: &Moment<'_>, kubeadm: &Kubeadm, machine: &MachineName) -> Sheet {
     let (migration, source) = (moment.migration, &moment.migration.source);
-    let (is_anew, serves) = (shared::machine::is_installed_anew(moment, machine), migration.becomes_control_plane(machine));
+    let (is_anew, serves) = (shared::machine::has_left(moment, machine), migration.becomes_control_plane(machine));
     // One that is reinstalled later is looked at then.
     let becomes_node = (is_anew || !source.is_node(machine)) && (serves || migration.becomes_worker(machine));
     let becomes_server = (is_anew || !source.is_control_plane(machine)) && serves;
@@ -92,6 +92,7 @@ pub fn machine(moment: &Moment<'_>, kubeadm: &Kubeadm, machine: &MachineName) ->
         ("kubeadm/reach-endpoint", becomes_node && is_behind_others),
         ("kubeadm/prepare-control-plane", becomes_server),
         ("kubeadm/stacked/prepare", becomes_server && kubeadm.is_stacked),
+        ("kubeadm/stacked/prepare-promotion", becomes_server && !becomes_node && kubeadm.is_stacked && !migration.is_rebuilt(machine)),
         ("kubeadm/copy-patches", (becomes_node || becomes_server) && kubeadm.join.patches.is_some()),
         ("kube-vip/prepare", becomes_server && matches!(kubeadm.front, Front::KubeVip(_))),
     ];

@@ -52,7 +52,8 @@ pub fn leave(moment: &Moment<'_>, kubeadm: &Kubeadm, machine: &MachineName, heir
     let mut context = of_a_member(moment, machine, heir);
     context.insert("leaving".into(), json!(cordoned));
     context.insert("serving".into(), serving_without(moment, machine));
-    context.insert("comes_back".into(), json!(migration.is_rebuilt(machine)));
+    context.insert("comes_back".into(), json!(migration.rejoins(machine)));
+    context.insert("serves_again".into(), json!(migration.target.is_control_plane(machine)));
     let has_balancer = [&migration.source, &migration.target].into_iter().any(|end| migration.is_balancer(end, machine));
     context.insert("has_balancer".into(), json!(has_balancer));
     let sheet = Sheet::new("kubeadm/stacked/remove-control-plane", context);

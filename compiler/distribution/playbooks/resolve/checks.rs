@@ -146,8 +146,8 @@ fn check_roles_stay(context: &mut Context<'_>, subject: &Subject<'_>) {
             )
             .help("list it in the same groups in `source` and `target`, or give the role to another machine")
             .help_copy(
-                format!("or reinstall `{name}` with another release of its operating system: it leaves, and comes back with its new roles"),
-                format!("os: {{source: {}, target: ...}}", running(machine)),
+                format!("or reinstall `{name}`: it leaves, and comes back with its new roles"),
+                format!("os: {}\nreinstall: true", running(machine)),
             );
         context.find(diagnostic);
     }

@@ -22,12 +22,18 @@ kubelet_assert_own_identity() {
   done <<< "$flags"
 }
 
+# kubelet_assert_version
+kubelet_assert_version() {
+  local found
+  found=$(kubelet --version 2> /dev/null || echo none)
+  [ "$found" = "Kubernetes $PLAN_KUBEADM_VERSION" ] || fail "kubelet $PLAN_KUBEADM_VERSION" "$found" 'install that release'
+}
+
 # kubeadm_assert_can_be_node [crictl]
 kubeadm_assert_can_be_node() {
   local found
   soft kubeadm_assert_version
-  found=$(kubelet --version 2> /dev/null || echo none)
-  [ "$found" = "Kubernetes $PLAN_KUBEADM_VERSION" ] || soft fail "kubelet $PLAN_KUBEADM_VERSION" "$found" 'install that release'
+  soft kubelet_assert_version
   soft cri_assert_running "$@"
   soft kubeadm_assert_no_cluster /var/lib/kubelet/config.yaml
   found=$(pod_network_interfaces; existing_paths /etc/cni/net.d/{10-flannel,10-calico,10-canal,05-cilium}.conflist)

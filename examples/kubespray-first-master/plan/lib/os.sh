@@ -10,12 +10,16 @@ os_matches() {
   return 1
 }
 
-# os_assert ID VERSION: this machine runs that system, under its own host name.
+# os_mark_installation: before a reinstallation that /etc/os-release would not show.
+os_mark_installation() { echo "To be reinstalled: migration $PLAN_MIGRATION waits until this file is gone." > /etc/replank-old-installation; }
+
+# os_assert ID VERSION: this machine runs a new installation of that system, under its own host name.
 os_assert() {
   local name
   # shellcheck source=/dev/null
   . /etc/os-release
   os_matches "$1" "$2" "${ID:-}" "${VERSION_ID:-}" || fail "the operating system $1 $2" "${PRETTY_NAME:-another one}"
+  [ ! -e /etc/replank-old-installation ] || fail 'a new installation' 'the file /etc/replank-old-installation of the old one' 'reinstall the machine'
   name=$(hostname)
   [ "${name%%.*}" = "${THIS_HOST%%.*}" ] || assert_hostname
 }
@@ -44,8 +48,11 @@ os_wait_for_reinstallation() {
   os_print_instructions "$1" "$2-$3" "${@:4}"
   while [ "$SECONDS" -lt "$deadline" ]; do
     if system=$(ssh_to "$1" ". /etc/os-release; echo \"\$ID \$VERSION_ID\"" < /dev/null 2> /dev/null | tail -n 1); then
-      if os_matches "$2" "$3" "${system% *}" "${system##* }"; then return; fi
       state="the system $system"
+      if os_matches "$2" "$3" "${system% *}" "${system##* }"; then
+        if ssh_to "$1" 'test ! -e /etc/replank-old-installation' < /dev/null 2> /dev/null; then return; fi
+        state='the old installation, with the file /etc/replank-old-installation'
+      fi
     else
       case $(ssh_to "$1" true < /dev/null 2>&1 || true) in
         *'REMOTE HOST IDENTIFICATION HAS CHANGED'* | *'Host key verification failed'*) state='another host key: follow the instructions above' ;;

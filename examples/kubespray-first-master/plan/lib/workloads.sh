@@ -173,15 +173,24 @@ workloads_check_single_nodes() {
     }'
 }
 
-# workloads_check_node_metadata: labels, taints and annotations that no remaining node has. Kubernetes and the pod network set some themselves.
+# workloads_check_node_metadata: labels, taints and annotations that no remaining node has, or that a node loses when it joins again. Kubernetes and
+# the pod network set some themselves.
 workloads_check_node_metadata() {
   workloads_query '
+    function has_key(record, kind, key,   field, text) {
+      split(record, field, "|"); text = "," field[kind == "label" ? 3 : kind == "taint" ? 4 : 5]
+      return index(text, "," key "=") || index(text, "," key ":") || index(text, "," key ",")
+    }
     function collect(kind, text, automatic,   list, i, key) {
       for (i = split(text, list, ","); i > 0; i--) if (list[i] != "" && list[i] !~ automatic) {
-        key = list[i]; sub(/[=:].*/, "", key); key = kind "/" key
+        key = list[i]; sub(/[=:].*/, "", key)
+        if ($3 in given && key !~ /^node-role[.]kubernetes[.]io\/(control-plane|master|etcd)$/ && !has_key(given[$3], kind, key))
+          print "note", "node-" kind "/" $3 "/" key, $3 " loses " list[i] " when it joins again; to keep it, write it under node of that machine in the spec"
+        key = kind "/" key
         if ($3 in leaves) { lost[key] = list[i]; holder[key] = $3 } else stays[key] = 1
       }
     }
+    $1 == "rejoins" { given[$2] = $0 }
     $1 == "Node" {
       collect("label", $4, "kubernetes[.]io/(os|arch|instance-type|hostname|exclude-from-external-load-balancers)=|k3s[.]io/")
       collect("taint", $9, "^node(-role)?[.]kubernetes[.]io/")

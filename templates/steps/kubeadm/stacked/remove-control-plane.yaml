@@ -26,7 +26,7 @@ preconditions:
     retryEverySeconds: 5
   - note: {en: "No remaining node reaches the API through {{ here.name }}", zh: "其余节点均不经由 {{ here.name }} 访问 API"}
     on: workstation
-    call: kubeadm_assert_unused {{ here.name }} {{ "''" if comes_back else here.name }} {{ leaving | names }}
+    call: kubeadm_assert_unused {{ here.name }} {{ "''" if serves_again else here.name }} {{ leaving | names }}
     timeoutSeconds: 1800
 run:
   - note: {en: "Cordon the nodes that will be removed", zh: "将即将下线的节点设为禁止调度"}
