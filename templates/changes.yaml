@@ -5,6 +5,8 @@ comma: {en: ", ", zh: "、"}
 semicolon: {en: "; ", zh: "；"}
 temporary: {en: "temporary {}", zh: "临时：{}"}
 reinstalled: {en: "reinstalled with {}", zh: "重装为 {}"}
+address: {en: "address {} → {}", zh: "地址 {} → {}"}
+predecessor: {en: "takes over the address of {}", zh: "接管 {} 的地址"}
 restarted: {en: "restarted: {}", zh: "重启：{}"}
 endpoint: {en: "API endpoint {} → {}", zh: "API 地址 {} → {}"}
 addon: {en: "{} pods (restarted)", zh: "{} 的 Pod（重启）"}

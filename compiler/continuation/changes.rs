@@ -6,7 +6,7 @@ use std::collections::BTreeSet;
 
 use serde_json::{Value, json};
 
-use crate::model::{JoinAddress, MachineName, Migration};
+use crate::model::{JoinAddress, Machine, MachineName, Migration};
 use crate::spec::{Change, Document};
 use crate::verify::Reached;
 
@@ -35,6 +35,7 @@ pub fn roles(document: &Document, original: &Migration, reached: &Reached<'_>) -
     changes.extend(leftovers.filter(|pointer| document.has(pointer)).map(Change::remove));
     let reinstalled = reached.reinstalled().map(|machine| format!("/spec/machines/{machine}/reinstall"));
     changes.extend(reinstalled.filter(|pointer| document.has(pointer)).map(Change::remove));
+    changes.extend(addresses(original, reached));
     changes.extend(helpers(document, original, reached));
     changes.extend(priorities(document, reached, &roles.virtual_ip));
     changes.extend(volumes(document, reached));
@@ -77,6 +78,16 @@ fn address(address: &JoinAddress) -> Option<&str> {
         JoinAddress::Machine(machine) => Some(machine.as_str()),
         JoinAddress::OwnProxy | JoinAddress::FormerEndpoint => None,
     }
+}
+
+/// A machine has one address again, and a predecessor has none.
+fn addresses(original: &Migration, reached: &Reached<'_>) -> Vec<Change> {
+    let machines = reached.readdressed().filter_map(|name| original.machines.get(name));
+    let change = |machine: &Machine| match &machine.predecessor {
+        Some(predecessor) => Change::remove(format!("/spec/machines/{predecessor}")),
+        None => Change::set(format!("/spec/machines/{}/address", machine.name), machine.target_address().to_string()),
+    };
+    machines.map(change).collect()
 }
 
 /// A machine that helps out and has joined is part of the cluster, and leaves it like any other; one that has left does not join again.

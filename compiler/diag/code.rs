@@ -93,6 +93,8 @@ codes! {
     M121 Error "no-api-server-left" "no API server responds where clients reach it",
     M122 Warning "same-os-twice" "the same operating system is written for source and target",
     M123 Error "cannot-be-reinstalled" "`reinstall` needs a machine that stays, and its operating system",
+    M124 Error "address-of-one-end" "a machine with two addresses does not stay",
+    M125 Warning "setting-has-old-address" "a setting contains an address that a machine gives up",
     // Distribution, k3s and ports.
     M203 Error "k3s-too-old" "this k3s release is too old for the plan",
     M204 Warning "k3s-agent-deadlock" "agents of this k3s may hang when a server is removed",

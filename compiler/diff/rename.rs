@@ -178,7 +178,8 @@ impl Renaming {
         let occupied: BTreeMap<&str, &str> =
             before.machines.iter().map(|(name, machine)| (machine.address.as_str(), name.as_str())).collect();
         after.machines.iter().filter_map(move |(name, machine)| {
-            let other = *occupied.get(machine.address.as_str())?;
+            let was_there = before.machines.get(name).is_some_and(|earlier| earlier.address == machine.address);
+            let other = *occupied.get(machine.address.as_str()).filter(|_| !was_there && machine.predecessor.is_none())?;
             (self.names.get(other).map_or(other, String::as_str) != name).then_some((name.as_str(), other, machine.address.as_str()))
         })
     }

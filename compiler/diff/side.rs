@@ -122,7 +122,9 @@ fn is_sound(plan: &PlanDocument) -> Result<(), String> {
     }
     let mut addresses = BTreeSet::new();
     for (name, machine) in &plan.machines {
-        if !addresses.insert((&machine.address, &machine.ssh.user, machine.ssh.port))
+        if !addresses.insert((&machine.address, &machine.ssh.user, machine.ssh.port, machine.predecessor.is_some()))
+            || machine.new_address.as_ref().is_some_and(|address| address.parse::<IpAddr>().is_err())
+            || machine.predecessor.as_ref().is_some_and(|name| !plan.machines.contains_key(name))
             || !is_plain(name)
             || machine.address.parse::<IpAddr>().is_err()
         {

@@ -42,6 +42,12 @@ pub struct MachineChange {
     /// The operating system with which the machine is reinstalled.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub reinstalled_with: Option<String>,
+    /// Present if the machine gets another address. Since 1.17.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub address: Option<AddressChange>,
+    /// The machine whose address this one takes over. Since 1.17.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub predecessor: Option<String>,
     /// Components that are restarted on a machine that stays in the cluster. The machine is not rebooted.
     #[serde(default, skip_serializing_if = "BTreeSet::is_empty")]
     pub restarts: BTreeSet<Component>,
@@ -117,6 +123,12 @@ pub enum Component {
 /// Both are `host:port`.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 pub struct EndpointChange {
+    pub from: String,
+    pub to: String,
+}
+
+#[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize, JsonSchema)]
+pub struct AddressChange {
     pub from: String,
     pub to: String,
 }

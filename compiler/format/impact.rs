@@ -46,9 +46,10 @@ impl Impact {
 }
 
 impl StepDocument {
-    /// Whether the step waits until a person has switched a machine off, reinstalled it, or changed an unmanaged load balancer.
+    /// Whether the step waits until a person has switched a machine off, reinstalled it, changed its address, or changed an unmanaged load
+    /// balancer.
     pub fn waits_for_a_person(&self) -> bool {
-        matches!(self.verb(), "machine.fence" | "machine.reinstall" | "load-balancer.await")
+        matches!(self.verb(), "machine.fence" | "machine.reinstall" | "machine.change-address" | "machine.take-over-address" | "load-balancer.await")
     }
 }
 

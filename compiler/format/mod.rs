@@ -23,7 +23,7 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 pub use architecture::{ArchitectureDocument, DatastoreKind, EndpointKind, InstallerKind};
-pub use changes::{ChangeKind, Changes, Component, Effect, EndpointChange, MachineChange, MachineGroup, Role};
+pub use changes::{AddressChange, ChangeKind, Changes, Component, Effect, EndpointChange, MachineChange, MachineGroup, Role};
 pub use cluster::{
     ClusterDocument, DistributionDocument, EtcdApiDocument, EtcdDocument, LoadBalancerDocument, SecretDocument, StaticPodDocument,
     TlsDocument, VirtualIpDocument,
@@ -48,8 +48,9 @@ pub use systemd::{ComponentDocument, DnsDocument, FlannelDocument, SettingDocume
 /// volumes are `healed`; 1.9 `schedule`, `phases`, `nodes`, kubeadm's `workersOnly`, and the `impact` of each step; 1.10 stacked etcd,
 /// and who answers at the endpoint; 1.11 the `manifest` of keepalived and of the load balancer; 1.12 `changes`, `specVersion`,
 /// the `settings` of the plan and of a step, and the `call` of a command; 1.13 `requirements`, `acceptedFindings`, the `checks` of a
-/// step, and `inAdvance` of a command; 1.14 `acceptedEntries`; 1.15 the cluster's `architecture`; 1.16 the distribution `kubespray`.
-pub const FORMAT_VERSION: &str = "1.16";
+/// step, and `inAdvance` of a command; 1.14 `acceptedEntries`; 1.15 the cluster's `architecture`; 1.16 the distribution `kubespray`; 1.17 a
+/// machine's `newAddress` and `predecessor`.
+pub const FORMAT_VERSION: &str = "1.17";
 
 /// A compiled migration plan.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
@@ -205,6 +206,12 @@ pub struct TopologyDocument {
 #[serde(rename_all = "camelCase")]
 pub struct MachineDocument {
     pub address: String,
+    /// The address with which the machine joins again. Each step that uses it has the machine's row in its `settings`. Since 1.17.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub new_address: Option<String>,
+    /// The machine that has `address` until this one takes it over. Since 1.17.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub predecessor: Option<String>,
     pub ssh: SshDocument,
     /// Since 1.1.
     pub leftovers: LeftoversDocument,

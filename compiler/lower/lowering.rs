@@ -66,9 +66,15 @@ pub(super) fn step(moment: &Moment<'_>, distribution: &dyn Lowering) -> Option<S
     match &moment.step.action {
         Action::Etcd(action) => Some(etcd(moment, action)),
         Action::Endpoint(action) => Some(endpoint(moment, distribution, action)),
+        Action::Host(HostAction::ChangeAddress { machine }) => Some(shared::address::change(moment, machine)),
+        Action::Host(HostAction::TakeOverAddress { machine }) => Some(shared::address::take_over(moment, machine)),
         Action::Host(action) => distribution.host(moment, action),
+        Action::Node(action @ NodeAction::Join { machine, .. }) => {
+            Some(distribution.node(moment, action)?.join(shared::address::after_the_join(moment, machine)))
+        }
         Action::Node(action @ NodeAction::Leave { machine, .. }) => {
-            Some(distribution.node(moment, action)?.join(shared::machine::mark_installation(moment, machine)))
+            let marks = shared::machine::mark_installation(moment, machine).join(shared::address::before_the_change(moment, machine));
+            Some(distribution.node(moment, action)?.join(marks))
         }
         Action::Node(action) => distribution.node(moment, action),
         Action::Config(action) => distribution.config(moment, action),

@@ -7,6 +7,7 @@
 pub mod artifact;
 mod lowering;
 pub mod moment;
+pub mod moves;
 pub mod removal;
 pub mod settings;
 pub mod shared;
@@ -23,6 +24,7 @@ use crate::model::Migration;
 
 pub use lowering::Lowering;
 use moment::Moment;
+use moves::{Moved, Moves};
 use sheet::Sheet;
 
 /// The plan, ready to be written down step by step. A sheet is made when it is asked for: all of them at once are far larger than the
@@ -36,10 +38,11 @@ pub struct Lowered<'a> {
 
 pub fn lower<'a>(migration: &'a Migration, distribution: &'a dyn Lowering, plan: &'a Plan, ledger: &'a Ledger) -> Lowered<'a> {
     let rows = ledger.rows.iter().zip(ledger.rows.iter().skip(1));
+    let moves = Arc::new(Moves::of(migration, plan));
     let moments = plan.steps.iter().zip(rows).enumerate().map(|(index, (step, (row_before, row)))| {
         let before = plan.steps.get(..index).unwrap_or_default();
         let later = plan.steps.get(index + 1..).unwrap_or_default();
-        Moment { migration, step, row_before, row, before, later }
+        Moment { migration, step, row_before, row, before, later, moved: Moved { all: Arc::clone(&moves), step: index } }
     });
     let moments: Vec<Moment<'a>> = moments.collect();
     let mut of_each = Vec::with_capacity(moments.len());
@@ -69,7 +72,7 @@ impl Lowered<'_> {
     /// The sheet of the step at `index` of the plan; `None` where the distribution has no way to do what the step does.
     pub fn sheet(&self, index: usize) -> Option<Sheet> {
         let (moment, surroundings) = (self.moments.get(index)?, self.surroundings.get(index)?);
-        Some(Sheet { surroundings: Arc::clone(surroundings), ..lowering::step(moment, self.distribution)? })
+        Some(Sheet { surroundings: Arc::clone(surroundings), moved: moment.moved.clone(), ..lowering::step(moment, self.distribution)? })
     }
 }
 

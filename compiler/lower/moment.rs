@@ -6,6 +6,7 @@ use std::net::{IpAddr, Ipv4Addr};
 
 use serde_json::{Map, Value, json};
 
+use super::moves::Moved;
 use super::shared;
 use crate::ir::{Row, Step};
 use crate::model::{EtcdApi, Host, JoinAddress, Machine, MachineName, Migration, Port};
@@ -20,6 +21,7 @@ pub struct Moment<'a> {
     pub before: &'a [Step],
     /// The steps after this one.
     pub later: &'a [Step],
+    pub moved: Moved,
 }
 
 impl Moment<'_> {
@@ -51,12 +53,14 @@ impl Moment<'_> {
         own.api == others.api && own.etcd == others.etcd && !acts_upon_one(self) && !acts_upon_one(other)
     }
 
+    /// The machine with the address that it has in this step.
+    pub fn located(&self, name: &MachineName) -> Option<&Machine> {
+        self.moved.get(name.as_str()).or_else(|| self.migration.machines.get(name))
+    }
+
     /// A machine's names and addresses, and how the workstation reaches it.
     pub fn machine(&self, name: &MachineName) -> Value {
-        match self.migration.machines.get(name) {
-            Some(machine) => machine_value(machine),
-            None => Value::Null,
-        }
+        self.located(name).map_or(Value::Null, machine_value)
     }
 
     /// The files with which a machine serves etcd and reaches it; null for plain HTTP.
@@ -75,7 +79,7 @@ impl Moment<'_> {
     }
 
     pub fn address(&self, name: &MachineName) -> Option<IpAddr> {
-        self.migration.machines.get(name).map(|machine| machine.address)
+        self.located(name).map(|machine| machine.address)
     }
 
     /// `https://host:port` of a control plane's own API server.

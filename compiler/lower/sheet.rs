@@ -7,6 +7,7 @@ use std::sync::Arc;
 use serde_json::{Map, Value};
 
 use super::artifact::Artifact;
+use super::moves::Moved;
 use crate::model::MachineName;
 
 #[derive(Debug, Clone, Default)]
@@ -18,6 +19,8 @@ pub struct Sheet {
     pub context: Map<String, Value>,
     /// Further values, which many steps share.
     pub surroundings: Arc<Map<String, Value>>,
+    /// The machines that the commands reach at their new address.
+    pub moved: Moved,
     pub artifacts: Vec<Artifact>,
     /// What an installer runs.
     pub operation: Option<Operation>,

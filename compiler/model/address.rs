@@ -112,6 +112,14 @@ impl<'a> Host<'a> {
         text.parse().map_or(Self::Name(text), Self::Address)
     }
 
+    /// Whether this is the name or an address of the machine.
+    pub fn is_of(self, machine: &super::Machine) -> bool {
+        match self {
+            Self::Address(address) => machine.has_address(address),
+            Self::Name(name) => name == machine.name.as_str(),
+        }
+    }
+
     pub fn is_loopback(self) -> bool {
         match self {
             Self::Address(address) => address.is_loopback(),

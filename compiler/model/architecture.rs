@@ -207,8 +207,7 @@ impl Architecture {
 
     /// Whether the unmanaged endpoint is the address or the name of this machine.
     pub fn is_endpoint(&self, machine: &Machine) -> bool {
-        self.unmanaged_endpoint()
-            .is_some_and(|(host, _)| host == Host::Address(machine.address) || host == Host::Name(machine.name.as_str()))
+        self.unmanaged_endpoint().is_some_and(|(host, _)| host.is_of(machine))
     }
 
     /// Whether steps wait until the operator has changed the upstreams of the endpoint.

@@ -43,7 +43,7 @@ impl Endpoint {
 
     /// Whether the host is the address or the name of this machine.
     pub fn is_at(&self, machine: &Machine) -> bool {
-        Host::of(&self.host) == Host::Address(machine.address) || self.host == machine.name.as_str()
+        Host::of(&self.host).is_of(machine)
     }
 }
 

@@ -7,12 +7,19 @@ use std::fmt;
 use std::net::IpAddr;
 
 use super::{HostName, MachineName, NameError, OperatingSystem, Port, UserName};
-use crate::source::Place;
+use crate::source::{Located, Place};
 
 #[derive(Debug, Clone)]
 pub struct Machine {
     pub name: MachineName,
+    /// Before the first step.
     pub address: IpAddr,
+    /// The address with which it joins again, if that is another one.
+    pub new_address: Option<Located<IpAddr>>,
+    /// A machine that leaves, and whose address this one gets afterwards.
+    pub predecessor: Option<MachineName>,
+    /// The reverse.
+    pub successor: Option<MachineName>,
     pub ssh: Ssh,
     pub leftovers: Leftovers,
     /// `None`: not declared; a precondition of the drain proves the room instead.
@@ -37,6 +44,28 @@ impl Machine {
     /// Where ssh reaches it, if that is not its address.
     pub fn login_elsewhere(&self) -> Option<String> {
         (self.ssh.address != SshAddress::Address(self.address)).then(|| self.ssh.address.to_string())
+    }
+
+    /// Its address after the last step.
+    pub fn target_address(&self) -> IpAddr {
+        self.new_address.as_ref().map_or(self.address, |address| address.value)
+    }
+
+    /// Whether it has the address at any time.
+    pub fn has_address(&self, address: IpAddr) -> bool {
+        self.address == address || self.target_address() == address
+    }
+
+    /// The machine when it has its new address. ssh follows, unless it has an address of its own.
+    pub fn at_new_address(&self) -> Option<Self> {
+        let address = self.new_address.as_ref()?.value;
+        let reached = if self.login_elsewhere().is_some() { self.ssh.address.clone() } else { SshAddress::Address(address) };
+        Some(Self { address, new_address: None, ssh: Ssh { address: reached, ..self.ssh.clone() }, ..self.clone() })
+    }
+
+    /// Whether it must leave and join again for a new installation or a new address, if it has a role at both ends.
+    pub fn is_rebuilt(&self) -> bool {
+        self.is_installed_anew() || self.new_address.is_some()
     }
 
     /// Whether somebody installs it anew in the course of the migration, if it has a role at both ends.

@@ -82,9 +82,8 @@ impl Migration {
             JoinAddress::Machine(_) => true,
         };
         let is_new = source.virtual_ip.is_empty() && target.join_address.value == JoinAddress::VirtualIp;
-        let leaves = || source.control_plane.iter().any(|role| !target.is_control_plane(&role.value));
         let was_interrupted = self.unsettled && source.join_address.value != target.join_address.value;
-        self.names_another_join_address() || uses_a_machine && (is_new || leaves() || was_interrupted)
+        self.names_another_join_address() || uses_a_machine && (is_new || self.loses_an_api_address() || was_interrupted)
     }
 
     /// The machines that run a load balancer at one end.
@@ -111,7 +110,8 @@ impl Migration {
     /// Whether load balancers and the virtual IP are changed with each control plane that joins or leaves, instead of once for all.
     pub fn endpoint_follows_each_server(&self) -> bool {
         let architecture = self.architecture();
-        let rebuilds_a_candidate = self.source.virtual_ip.iter().any(|role| self.is_rebuilt(&role.value) && !self.is_failed(&role.value));
+        let is_away = |name: &MachineName| self.is_rebuilt(name) || self.successor(name).is_some();
+        let rebuilds_a_candidate = self.source.virtual_ip.iter().any(|role| is_away(&role.value) && !self.is_failed(&role.value));
         let must = architecture.control_planes_use_endpoint() || self.cluster.balancer.is_some() || rebuilds_a_candidate;
         must && architecture.membership() == Membership::Stacked && !architecture.virtual_ip_comes_with_servers()
     }
@@ -121,10 +121,38 @@ impl Migration {
         self.source.is_control_plane(machine) && !self.architecture().tainted.contains(machine)
     }
 
-    /// Whether the machine has a role at both ends, under another operating system, or after it has failed.
+    /// Whether the machine has a role at both ends, and is reinstalled or gets another address in between.
     pub fn is_rebuilt(&self, machine: &MachineName) -> bool {
-        let is_new = self.machines.get(machine).is_some_and(Machine::is_installed_anew);
-        is_new && self.source.has_role(machine) && self.target.has_role(machine)
+        self.machines.get(machine).is_some_and(Machine::is_rebuilt) && self.source.has_role(machine) && self.target.has_role(machine)
+    }
+
+    /// Whether the machine has a role at both ends, and is reinstalled in between.
+    pub fn is_reinstalled(&self, machine: &MachineName) -> bool {
+        self.machines.get(machine).is_some_and(Machine::is_installed_anew) && self.is_rebuilt(machine)
+    }
+
+    pub fn changes_address(&self, machine: &MachineName) -> bool {
+        self.machines.get(machine).is_some_and(|machine| machine.new_address.is_some())
+    }
+
+    /// The machine whose address this one takes over.
+    pub fn predecessor(&self, machine: &MachineName) -> Option<&MachineName> {
+        self.machines.get(machine)?.predecessor.as_ref()
+    }
+
+    /// The machine that takes over the address of this one.
+    pub fn successor(&self, machine: &MachineName) -> Option<&MachineName> {
+        self.machines.get(machine)?.successor.as_ref()
+    }
+
+    /// Whether the API server of this machine of the source is not at its address afterwards.
+    pub fn gives_up_api_address(&self, machine: &MachineName) -> bool {
+        !self.target.is_control_plane(machine) || self.changes_address(machine)
+    }
+
+    /// Whether that is true of any control plane of the source.
+    pub fn loses_an_api_address(&self) -> bool {
+        self.source.control_plane.iter().any(|role| self.gives_up_api_address(&role.value))
     }
 
     /// Whether the machine leaves as a worker and joins as a control plane, or the reverse. With other memberships, roles change in other ways.

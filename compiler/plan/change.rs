@@ -10,16 +10,17 @@ type Role = Located<MachineName>;
 /// One role at both ends.
 #[derive(Debug, Default)]
 pub struct RoleChange<'m> {
-    /// Those that help out meanwhile, then those of the target only, in the target's order.
+    /// Those that help out meanwhile, then those of the target only, in the target's order. A successor joins when its predecessor has
+    /// left, and is not listed.
     pub joining: Vec<&'m Role>,
     /// At both ends, in the target's order.
     pub staying: Vec<&'m Role>,
     /// In the source only, in the source's order, then those that helped out. One that has failed is not among them: nobody can ask it to
-    /// leave.
+    /// leave. Nor is a predecessor.
     pub leaving: Vec<&'m Role>,
-    /// The same with those that have failed.
+    /// The same with those that have failed, and with predecessors.
     pub gone: Vec<&'m Role>,
-    /// At both ends, under another operating system, in the source's order.
+    /// Those that are reinstalled, get another address, or hand theirs to a successor, in the source's order.
     pub rebuilt: Vec<&'m Role>,
 }
 
@@ -29,12 +30,13 @@ impl<'m> RoleChange<'m> {
         let (before, after) = (names(source), names(target));
         let (staying, newcomers): (Vec<_>, Vec<_>) = target.iter().partition(|role| before.contains(&role.value));
         let gone: Vec<_> = source.iter().filter(|role| !after.contains(&role.value)).chain(temporary).collect();
+        let hands_over = |role: &Role| migration.successor(&role.value).is_some();
         Self {
-            joining: temporary.iter().chain(newcomers).collect(),
+            joining: temporary.iter().chain(newcomers).filter(|role| migration.predecessor(&role.value).is_none()).collect(),
             staying,
-            leaving: gone.iter().copied().filter(|role| !migration.is_failed(&role.value)).collect(),
+            leaving: gone.iter().copied().filter(|role| !migration.is_failed(&role.value) && !hands_over(role)).collect(),
             gone,
-            rebuilt: source.iter().filter(|role| migration.is_rebuilt(&role.value)).collect(),
+            rebuilt: source.iter().filter(|role| migration.is_rebuilt(&role.value) || hands_over(role)).collect(),
         }
     }
 
@@ -97,17 +99,28 @@ impl<'m> Change<'m> {
     pub fn others_serve(&self) -> bool {
         let Migration { source, target, .. } = self.migration;
         let comes_back_otherwise = |role: &&Role| {
-            let name = &role.value;
-            source.is_control_plane(name) != target.is_control_plane(name) || source.is_etcd_member(name) != target.is_etcd_member(name)
+            let (name, next) = (&role.value, self.returning(&role.value));
+            source.is_control_plane(name) != target.is_control_plane(next) || source.is_etcd_member(name) != target.is_etcd_member(next)
         };
         let rebuilt = self.control_plane.rebuilt.iter().chain(&self.etcd.rebuilt).chain(&self.workers.rebuilt);
-        !self.etcd.is_nothing() || !self.control_plane.is_nothing() || rebuilt.copied().any(|role| comes_back_otherwise(&role))
+        let changes = !self.etcd.is_nothing() || !self.control_plane.is_nothing() || self.migration.loses_an_api_address();
+        changes || rebuilt.copied().any(|role| comes_back_otherwise(&role))
+    }
+
+    /// The machine that joins after this one has left to be rebuilt: its successor, or itself.
+    pub fn returning<'n>(&'n self, machine: &'n MachineName) -> &'n MachineName {
+        self.migration.successor(machine).unwrap_or(machine)
+    }
+
+    /// Whether an API server that ran at any time is not at its address in the end.
+    pub fn an_api_address_ends(&self) -> bool {
+        !self.control_plane.gone.is_empty() || self.migration.loses_an_api_address()
     }
 
     /// Machines that only run workloads, of those that join, leave or are rebuilt: who is a member of etcd besides travels with those.
     pub fn only_workers(&self, roles: &[&'m Role]) -> Vec<&'m Role> {
         let migration = self.migration;
-        let is_member = |role: &Role| migration.source.is_etcd_member(&role.value) || migration.becomes_etcd_member(&role.value);
+        let is_member = |role: &Role| migration.source.is_etcd_member(&role.value) || migration.becomes_etcd_member(self.returning(&role.value));
         roles.iter().copied().filter(|role| !is_member(role)).collect()
     }
 

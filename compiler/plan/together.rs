@@ -65,7 +65,7 @@ pub enum Next {
     SomethingElse,
 }
 
-/// A machine leaves, and joins again with the same name and address.
+/// A machine leaves, and it or its successor joins.
 pub fn rejoin(change: &Change<'_>, draft: &mut Draft, phase: Phase, role: &Located<MachineName>) {
     let machine = &role.value;
     clear(change, draft, phase, machine, &format!("{machine}/volumes"));
@@ -75,19 +75,14 @@ pub fn rejoin(change: &Change<'_>, draft: &mut Draft, phase: Phase, role: &Locat
     come_back(change, draft, phase, role);
 }
 
-/// A machine that has left joins again. Unless it is reinstalled, a former control plane is cleaned up: a worker must not have its keys.
-pub fn come_back(change: &Change<'_>, draft: &mut Draft, phase: Phase, role: &Located<MachineName>) {
-    let (migration, machine) = (change.migration, &role.value);
-    let system = migration.machines.get(machine).and_then(|machine| machine.os.target.clone());
-    if let Some(os) = system.filter(|_| migration.is_rebuilt(machine)) {
-        draft.then(
-            phase,
-            &format!("{machine}/reinstall"),
-            Action::Host(HostAction::Reinstall { machine: machine.clone(), os }),
-            &role.place,
-        );
-    } else if migration.source.is_control_plane(machine) {
-        draft.then(phase, &format!("{machine}/clean-up"), Action::Host(HostAction::CleanUp { machine: machine.clone() }), &role.place);
+/// A machine that has left joins again, or its successor does.
+pub fn come_back(change: &Change<'_>, draft: &mut Draft, phase: Phase, left: &Located<MachineName>) {
+    change_while_away(change, draft, phase, left);
+    let successor = change.migration.successor(&left.value).and_then(|name| change.migration.machines.get(name));
+    let role = &successor.map_or_else(|| left.clone(), |machine| Located::new(machine.name.clone(), machine.place.clone()));
+    let machine = &role.value;
+    if successor.is_some() {
+        draft.then(phase, &format!("{machine}/address"), Action::Host(HostAction::TakeOverAddress { machine: machine.clone() }), &role.place);
     }
     // An installer looks at a machine by itself when it joins.
     if !change.migration.architecture().has_inventory() {
@@ -103,6 +98,22 @@ pub fn come_back(change: &Change<'_>, draft: &mut Draft, phase: Phase, role: &Lo
         lead_with(change, draft, phase, machine, asked, &role.place);
     }
     add(change, draft, phase, &format!("{machine}/add"), role);
+}
+
+/// The machine is reinstalled, or else cleaned up: it joins as a new one, and a worker must not have the keys of a control plane.
+fn change_while_away(change: &Change<'_>, draft: &mut Draft, phase: Phase, role: &Located<MachineName>) {
+    let (migration, machine) = (change.migration, role.value.clone());
+    let Some(declared) = migration.machines.get(&machine) else { return };
+    let mut then = |step: &str, action, because| draft.then(phase, &format!("{}/{step}", role.value), Action::Host(action), because);
+    if let Some(os) = declared.os.target.clone().filter(|_| migration.is_reinstalled(&machine)) {
+        return then("reinstall", HostAction::Reinstall { machine, os }, &role.place);
+    }
+    if !migration.is_failed(&machine) {
+        then("clean-up", HostAction::CleanUp { machine: machine.clone() }, &role.place);
+    }
+    if let Some(address) = &declared.new_address {
+        then("address", HostAction::ChangeAddress { machine }, &address.place);
+    }
 }
 
 fn remove(change: &Change<'_>, draft: &mut Draft, phase: Phase, step: &str, role: &Located<MachineName>, next: Next) {
@@ -133,7 +144,8 @@ fn remove(change: &Change<'_>, draft: &mut Draft, phase: Phase, step: &str, role
 /// other.
 fn those_that_leave_too(change: &Change<'_>, draft: &Draft, role: &Located<MachineName>) -> Vec<MachineName> {
     let migration = change.migration;
-    let is_drained = |name: &MachineName| !migration.is_failed(name) && migration.source.is_node(name) && !migration.rejoins(name);
+    let is_replaced_at_once = |name: &MachineName| migration.rejoins(name) || migration.successor(name).is_some();
+    let is_drained = |name: &MachineName| !migration.is_failed(name) && migration.source.is_node(name) && !is_replaced_at_once(name);
     if migration.architecture().has_inventory() || migration.is_failed(&role.value) {
         return Vec::new();
     }

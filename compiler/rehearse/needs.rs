@@ -31,12 +31,17 @@ const FOR_A_LOAD_BALANCER: Tool = ("nginx", "nginx");
 const STREAM: &str = "stream";
 const STREAM_PACKAGE: &str = "libnginx-mod-stream";
 
+fn changed_address(plan: &PlanDocument) -> Option<String> {
+    let (name, _) = plan.machines.iter().find(|(_, machine)| machine.new_address.is_some() || machine.predecessor.is_some())?;
+    Some(format!("{name} gets its address during the plan, and the hosts of a rehearsal keep theirs; try this plan on a test cluster"))
+}
+
 /// Why this machine cannot rehearse the plan, in words for the user; nothing when it can.
 pub fn unmet(plan: &PlanDocument) -> Option<String> {
     if !cfg!(target_os = "linux") {
         return Some("a rehearsal needs Linux: its hosts are network namespaces".to_owned());
     }
-    if let Some(reason) = healed::unknown(plan).or_else(|| balancer_on_a_machine(plan)) {
+    if let Some(reason) = healed::unknown(plan).or_else(|| balancer_on_a_machine(plan)).or_else(|| changed_address(plan)) {
         return Some(reason);
     }
     let mut tools = ALWAYS.to_vec();

@@ -145,6 +145,11 @@ pub fn machine_row(machine: &MachineDocument) -> String {
     format!("{address} {}@{} {}", ssh.user, ssh.address.as_ref().unwrap_or(address), ssh.port)
 }
 
+/// The name of the setting with which a step replaces the row of a machine.
+pub fn row_setting(machine: &str) -> String {
+    format!("{MACHINES}[{machine}]")
+}
+
 /// The functions and settings that some calls need, in the order in which they were found.
 #[derive(Default)]
 pub struct Linked {

@@ -2,7 +2,7 @@
 //!
 //! Commands are shared by both languages. Does not know what any step does.
 
-use std::cell::Cell;
+use std::cell::{Cell, RefCell};
 use std::collections::BTreeSet;
 
 use indexmap::IndexMap;
@@ -15,6 +15,7 @@ use super::library::{self, API_SERVER, Linked, STEP};
 use super::step_template::{Prepared, PreparedCommand, PreparedText};
 use crate::format::{Command, Disruption, MachineDocument, Pause, PlanDocument, StepWords, Text, Trouble};
 use crate::lower::artifact::{Artifact, Destination};
+use crate::lower::moment::row;
 use crate::lower::sheet::Sheet;
 
 /// The time limit of a command whose template sets none: long enough for a slow disk, short enough for a night.
@@ -37,7 +38,7 @@ pub fn evaluate(
 ) -> Result<StepWords, RenderError> {
     let context = Context::new(&sheet.context).over(surroundings);
     let evaluation =
-        Evaluation { engine, settings: &plan.settings, machines: &plan.machines, sheet, step, context, uses_api: Cell::new(false) };
+        Evaluation { engine, settings: &plan.settings, machines: &plan.machines, sheet, step, context, uses_api: Cell::new(false), moved: RefCell::default() };
     let parts = sheet.words.iter().map(|name| engine.steps.get(name)).collect::<Result<Vec<_>, _>>()?;
     let first = |name: &str| parts.iter().find_map(|part| part.prose.get(name));
     let all =
@@ -92,6 +93,8 @@ struct Evaluation<'a> {
     context: Context,
     /// Whether a command that was evaluated reads the API server of the step.
     uses_api: Cell<bool>,
+    /// The rows of the machines that those commands reach at a new address, as settings.
+    moved: RefCell<IndexMap<String, String>>,
 }
 
 impl<'a> Evaluation<'a> {
@@ -155,6 +158,8 @@ impl<'a> Evaluation<'a> {
         let split =
             |text: String| library::call_words(&text).ok_or_else(|| self.problem(&format!("unbalanced quotes in the call `{text}`")));
         let call = optional(&prepared.call)?.map(split).transpose()?;
+        let moved = library::names_in(&on, call.as_deref().unwrap_or_default()).filter_map(|name| self.sheet.moved.get(name));
+        self.moved.borrow_mut().extend(moved.map(|machine| (library::row_setting(machine.name.as_str()), row(machine))));
         let shell = match &call {
             Some(call) => self.link(&on, call)?,
             None => render(&prepared.shell)?.trim_end().to_owned(),
@@ -194,13 +199,13 @@ impl<'a> Evaluation<'a> {
     /// The step's own machine is read from its values, which contain placeholders when one step stands for a fleet.
     fn machine_row(&self, name: &str) -> Option<String> {
         let own = self.text_value("here.row").filter(|_| self.text_value("here.name") == Some(name));
-        own.map(str::to_owned).or_else(|| self.machines.get(name).map(library::machine_row))
+        own.map(str::to_owned).or_else(|| self.sheet.moved.get(name).map(row)).or_else(|| self.machines.get(name).map(library::machine_row))
     }
 
     /// After all commands were evaluated.
     fn step_settings(&self) -> IndexMap<String, String> {
         let server = self.text_value("api.url").filter(|_| self.uses_api.get());
-        server.map(|url| (API_SERVER.to_owned(), url.to_owned())).into_iter().collect()
+        server.map(|url| (API_SERVER.to_owned(), url.to_owned())).into_iter().chain(self.moved.take()).collect()
     }
 
     fn text_value(&self, name: &str) -> Option<&str> {
@@ -260,7 +265,7 @@ mod tests {
         let sheet = Sheet::new("machine/prepare", values.as_object().unwrap().clone());
         let (engine, settings, machines, context) = (Engine::shared()?, &IndexMap::new(), &IndexMap::new(), Context::new(values));
         let evaluation =
-            Evaluation { engine, settings, machines, sheet: &sheet, step: "10-prepare/a", context, uses_api: Cell::new(false) };
+            Evaluation { engine, settings, machines, sheet: &sheet, step: "10-prepare/a", context, uses_api: Cell::new(false), moved: RefCell::default() };
         evaluation.applies(Some(&when.to_owned()))
     }
 

@@ -14,8 +14,12 @@ pub enum HostAction {
     BackUpControlPlane { machine: MachineName },
     /// Changes the server of the operator's kubeconfig to `join`.
     RepointWorkstation { join: JoinAddress },
-    /// The operator installs another operating system on a machine that has no role at this point.
+    /// The operator installs another operating system on a machine that has no role at this point, with its new address if it gets one.
     Reinstall { machine: MachineName, os: OperatingSystem },
+    /// The operator gives a machine that has no role at this point its new address.
+    ChangeAddress { machine: MachineName },
+    /// The operator gives a new machine the address of its predecessor, which has left.
+    TakeOverAddress { machine: MachineName },
     /// Removes the files of a machine that has no role any more. There is no rollback.
     CleanUp { machine: MachineName },
 }
@@ -27,6 +31,8 @@ impl HostAction {
             | Self::BackUpEtcd { member: machine }
             | Self::BackUpControlPlane { machine }
             | Self::Reinstall { machine, .. }
+            | Self::ChangeAddress { machine }
+            | Self::TakeOverAddress { machine }
             | Self::CleanUp { machine } => Some(machine),
             Self::PrepareWorkstation | Self::RepointWorkstation { .. } => None,
         }
@@ -39,6 +45,8 @@ impl HostAction {
             | Self::PrepareMachine { .. }
             | Self::BackUpEtcd { .. }
             | Self::BackUpControlPlane { .. }
+            | Self::ChangeAddress { .. }
+            | Self::TakeOverAddress { .. }
             | Self::RepointWorkstation { .. } => false,
         }
     }
@@ -51,6 +59,8 @@ impl HostAction {
             Self::BackUpControlPlane { .. } => "control-plane.back-up",
             Self::RepointWorkstation { .. } => "workstation.repoint",
             Self::Reinstall { .. } => "machine.reinstall",
+            Self::ChangeAddress { .. } => "machine.change-address",
+            Self::TakeOverAddress { .. } => "machine.take-over-address",
             Self::CleanUp { .. } => "machine.clean-up",
         }
     }

@@ -72,6 +72,11 @@ impl Action {
         }
     }
 
+    /// The machine that has its new address from this action on, if it gets one.
+    pub fn readdressed(&self) -> Option<&MachineName> {
+        if let Self::Host(HostAction::ChangeAddress { machine } | HostAction::Reinstall { machine, .. }) = self { Some(machine) } else { None }
+    }
+
     /// All machines that the action changes or verifies.
     pub fn machines(&self) -> Vec<&MachineName> {
         match self {

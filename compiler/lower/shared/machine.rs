@@ -21,8 +21,8 @@ pub fn prepare(moment: &Moment<'_>, machine: &MachineName) -> Sheet {
     let is_anew = has_left(moment, machine);
     context.insert("remove_leftovers".into(), json!(matches!(leftovers, Leftovers::Remove) && !is_anew));
     context.insert("is_anew".into(), json!(is_anew));
-    context.insert("is_reinstalled".into(), json!(moment.migration.is_rebuilt(machine)));
-    context.insert("was_member".into(), json!(source.is_etcd_member(machine)));
+    context.insert("is_reinstalled".into(), json!(moment.migration.is_reinstalled(machine)));
+    context.insert("was_member".into(), json!(source.is_etcd_member(moment.migration.predecessor(machine).unwrap_or(machine))));
     context.insert("is_new".into(), json!(is_anew || !source.has_role(machine)));
     // Everywhere else a node's own configuration says what it is called: k3s' `node-name`, kubeadm's `nodeRegistration.name` (which it hands to the
     // kubelet, cmd/kubeadm/app/phases/kubelet/flags.go). Machines installed by ocboot are called by their host names.
@@ -43,9 +43,9 @@ pub fn prepare(moment: &Moment<'_>, machine: &MachineName) -> Sheet {
     sheet
 }
 
-/// Whether the machine of this preparation has left the cluster in an earlier step. None has in the first phase.
+/// Whether the machine of this preparation, or its predecessor, has left the cluster in an earlier step. None has in the first phase.
 pub fn has_left(moment: &Moment<'_>, machine: &MachineName) -> bool {
-    moment.migration.rejoins(machine) && moment.step.phase != Phase::Prepare
+    (moment.migration.rejoins(machine) || moment.migration.predecessor(machine).is_some()) && moment.step.phase != Phase::Prepare
 }
 
 /// A person installs a machine anew that has no role at this moment, and puts the files `brought` on it.
@@ -55,14 +55,15 @@ pub fn reinstall(moment: &Moment<'_>, machine: &MachineName, os: &OperatingSyste
     context.insert("os".into(), system(os));
     context.insert("member".into(), moment.member(machine));
     context.insert("was_member".into(), json!(moment.migration.source.is_etcd_member(machine)));
-    Sheet::new("machine/reinstall", context)
+    context.insert("keeps_its_address".into(), json!(!moment.migration.changes_address(machine)));
+    Sheet::new("machine/reinstall", context).join(super::address::after_the_change(moment, machine))
 }
 
 /// Ends the step that removes a running machine, if /etc/os-release would not show that it was reinstalled afterwards.
 pub fn mark_installation(moment: &Moment<'_>, machine: &MachineName) -> Sheet {
     let migration = moment.migration;
     let look_alike = migration.machines.get(machine).is_some_and(|machine| machine.os.look_alike());
-    let is_needed = look_alike && migration.is_rebuilt(machine) && !migration.is_failed(machine);
+    let is_needed = look_alike && migration.is_reinstalled(machine) && !migration.is_failed(machine);
     if is_needed { Sheet::new("machine/mark-installation", Map::new()) } else { Sheet::default() }
 }
 
@@ -78,6 +79,7 @@ pub fn clean_up(moment: &Moment<'_>) -> Sheet {
     let address = moment.migration.cluster.virtual_ip.as_ref().filter(|_| moves).map(|vip| vip.address.value.address.to_string());
     context.insert("virtual_ip_address".into(), json!(address));
     let password = moment.migration.cluster.virtual_ip.as_ref().and_then(|virtual_ip| virtual_ip.password.as_ref());
+    context.insert("is_candidate_again".into(), json!(moment.step.action.machine().is_some_and(|name| is_candidate_again(moment, name))));
     context.insert("password_file".into(), json!(password.map(virtual_ip::password_file)));
     // A proxy of the worker's own may have the port of the API.
     let cluster = &moment.migration.cluster;
@@ -87,15 +89,21 @@ pub fn clean_up(moment: &Moment<'_>) -> Sheet {
     Sheet::new("machine/clean-up", context)
 }
 
+/// The password of the virtual IP stays on a machine that needs it later, also under the name of its successor.
+fn is_candidate_again(moment: &Moment<'_>, machine: &MachineName) -> bool {
+    moment.migration.target.is_virtual_ip_candidate(moment.migration.successor(machine).unwrap_or(machine))
+}
+
 /// Who serves at either end, and the machine itself, as a block of `/etc/hosts`. A list of thousands of workers on each of
-/// thousands would serve nobody, and nor would one that has failed for good.
+/// thousands would serve nobody, and nor would one that has failed for good, or whose address changes later.
 fn hosts(moment: &Moment<'_>, machine: &MachineName) -> Artifact {
     let machines = &moment.migration.machines;
     let ends = [&moment.migration.source, &moment.migration.target];
     let is_there = |name: &&MachineName| !moment.migration.is_failed(name) || moment.migration.is_rebuilt(name);
+    let is_final = |name: &&MachineName| moment.located(name).is_some_and(|at| at.new_address.is_none() && at.successor.is_none());
     let serving = ends.into_iter().flat_map(|end| end.control_plane.iter().chain(&end.etcd)).map(|role| &role.value).filter(is_there);
-    let known: BTreeSet<usize> = serving.chain([machine]).filter_map(|name| machines.get_index_of(name)).collect();
-    let known = known.into_iter().filter_map(|index| machines.get_index(index)).map(|(_, machine)| machine);
+    let known: BTreeSet<usize> = serving.filter(is_final).chain([machine]).filter_map(|name| machines.get_index_of(name)).collect();
+    let known = known.into_iter().filter_map(|index| moment.located(machines.get_index(index)?.0));
     let lines: Vec<String> = known.map(|machine| format!("{} {}", machine.address, machine.name)).collect();
     Artifact {
         name: "hosts",

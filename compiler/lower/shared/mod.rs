@@ -1,5 +1,6 @@
 //! What every backend shares: etcd, the virtual IP, the load balancer, the machines, the workstation, volumes, the team's own steps.
 
+pub mod address;
 pub mod daemon;
 pub mod etcd;
 pub mod etcd_flags;

@@ -27,7 +27,10 @@ pub fn check(moment: &Moment<'_>, given: impl Fn(&MachineName) -> NodeMetadata, 
     let migration = moment.migration;
     let mut lines = drains(moment);
     let leaves = |machine: &&Machine| migration.source.has_role(&machine.name) && !migration.target.has_role(&machine.name);
-    lines.extend(migration.machines.values().filter(leaves).map(|machine| format!("leaves|{}|{}", machine.name, machine.address)));
+    let freed = |machine: &Machine| if machine.successor.is_some() { String::new() } else { machine.address.to_string() };
+    lines.extend(migration.machines.values().filter(leaves).map(|machine| format!("leaves|{}|{}", machine.name, freed(machine))));
+    let moving = migration.machines.values().filter(|machine| machine.new_address.is_some());
+    lines.extend(moving.map(|machine| format!("moves|{}|{}", machine.name, machine.address)));
     lines.extend(migration.architecture().former_endpoint().map(|endpoint| format!("endpoint|{}", endpoint.host)));
     let context = json!({ "changes_nodes": !lines.is_empty(), "certified": moment.machines(&moment.step.standing.api) });
     let sheet = Sheet::new("workstation/check-cluster", object(context));

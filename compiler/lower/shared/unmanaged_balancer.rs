@@ -15,7 +15,7 @@ use crate::model::{JoinAddress, Machine, MachineName};
 pub fn awaited(moment: &Moment<'_>, upstreams: &[MachineName], advertised: impl Fn(&Machine) -> IpAddr) -> Sheet {
     let server = |name: &MachineName| {
         let mut server = object(moment.machine(name));
-        server.insert("advertised".into(), json!(moment.migration.machines.get(name).map(&advertised).map(bracketed)));
+        server.insert("advertised".into(), json!(moment.located(name).map(&advertised).map(bracketed)));
         Value::Object(server)
     };
     let (join, before) = (JoinAddress::LoadBalancer, &moment.row_before.after.upstreams);

@@ -75,6 +75,7 @@ fn check_leftovers(context: &mut Context<'_>, machines: &Machines) {
 /// What distributions whose roles come and go one by one cannot do yet.
 pub fn check_supported(context: &mut Context<'_>, distribution: &impl Rules, resolved: &Resolved<'_>) {
     let Resolved { cluster, machines, source, target, temporary } = *resolved;
+    super::addresses::check_supported(context, resolved);
     match cluster.architecture.membership() {
         Membership::Inventory => return check_leftovers(context, machines),
         Membership::Stacked => return check_stacked(context, distribution, resolved),

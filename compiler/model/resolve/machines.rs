@@ -1,14 +1,13 @@
-//! The declared machines: addresses that can belong to a machine, each once, of one family.
+//! The declared machines: their names, logins and pods.
 //!
 //! Does not know roles.
 
 use std::collections::BTreeMap;
-use std::net::IpAddr;
 
+use super::addresses;
 use super::context::{Context, Machines};
 use crate::diag::{Code, Diagnostic};
-use crate::model::{Leftovers, Machine, MachineName, MachineState, NameError, OperatingSystems, Pods, Port, Ssh, SshAddress, UserName};
-use crate::source::Place;
+use crate::model::{Leftovers, Machine, MachineName, MachineState, OperatingSystems, Pods, Port, Ssh, SshAddress, UserName};
 use crate::spec::v1alpha1 as spec;
 
 /// What steps have for names of their own, and what `on` calls the workstation.
@@ -22,9 +21,9 @@ pub fn resolve(context: &mut Context<'_>) -> Machines {
             machines.insert(machine.name.clone(), machine);
         }
     }
-    check_addresses_differ(context, &machines);
+    addresses::find_successors(context, &mut machines);
+    addresses::check(context, &machines);
     check_logins_differ(context, &machines);
-    check_one_family(context, &machines);
     check_dots(context, &machines);
     machines
 }
@@ -34,11 +33,7 @@ fn machine(context: &mut Context<'_>, name: &str, written: &spec::Machine) -> Op
     let pointer = format!("/spec/machines/{name}");
     refuse_taken(context, &pointer, name);
     let name = context.parse(&pointer, name, MachineName::parse);
-    let at = format!("{pointer}/address");
-    let address = context.parse_address(&at, &written.address.0, parse_address).unwrap_or(IpAddr::from([0, 0, 0, 0]));
-    if !address.is_unspecified() || written.address.0.parse::<IpAddr>().is_ok() {
-        check_usable(context, &context.place(&at), address);
-    }
+    let (address, new_address) = addresses::resolve(context, &pointer, &written.address);
     let defaults = &context.document.migration.spec.ssh;
     let user = written.ssh.user.as_ref().or(defaults.user.as_ref()).map_or("root", |user| &user.0);
     let user = context.parse(&format!("{pointer}/ssh/user"), user, UserName::parse);
@@ -50,6 +45,9 @@ fn machine(context: &mut Context<'_>, name: &str, written: &spec::Machine) -> Op
     Some(Machine {
         name: name?,
         address,
+        new_address,
+        predecessor: None,
+        successor: None,
         ssh: Ssh { user: user?, port: port?, address: reached? },
         leftovers: match written.leftovers {
             spec::Leftovers::Refuse => Leftovers::Refuse,
@@ -114,51 +112,10 @@ fn capacity(context: &mut Context<'_>, pointer: &str, pods: spec::Pods) -> u32 {
     pods.capacity
 }
 
-pub fn parse_address(text: &str) -> Result<IpAddr, NameError> {
-    text.parse().map_err(|_| NameError("expected an IPv4 or IPv6 address, such as 10.20.0.11".into()))
-}
-
-/// Refuses addresses that no other machine can use to reach this one.
-pub fn check_usable(context: &mut Context<'_>, place: &Place, address: IpAddr) {
-    let (link_local, broadcast, mapped) = match address {
-        IpAddr::V4(four) => (four.is_link_local(), four.is_broadcast(), false),
-        IpAddr::V6(six) => (six.is_unicast_link_local(), false, six.to_ipv4_mapped().is_some()),
-    };
-    let kinds = [
-        (address.is_loopback(), "a loopback address"),
-        (address.is_unspecified(), "the unspecified address"),
-        (address.is_multicast(), "a multicast address"),
-        (link_local, "a link-local address"),
-        (broadcast, "the broadcast address"),
-        (mapped, "an IPv4-mapped IPv6 address"),
-    ];
-    let Some((_, kind)) = kinds.into_iter().find(|(is, _)| *is) else { return };
-    let label = format!("expected an address that the other machines can reach, found {kind}");
-    context.find(Diagnostic::at(Code::M108, place, label));
-}
-
-fn check_addresses_differ(context: &mut Context<'_>, machines: &Machines) {
-    let mut first: BTreeMap<IpAddr, &Machine> = BTreeMap::new();
-    for machine in machines.values().filter(|machine| !machine.address.is_unspecified()) {
-        if let Some(other) = first.get(&machine.address) {
-            let place = context.place(&format!("/spec/machines/{}/address", machine.name));
-            let there = context.place(&format!("/spec/machines/{}/address", other.name));
-            let label = format!("expected a unique address for `{}`, found that of `{}`", machine.name, other.name);
-            let diagnostic = Diagnostic::at(Code::M106, &place, label).related(there.span, format!("`{}` has it", other.name));
-            let help = "use another address; if it is the same machine and is reinstalled, keep its name and set `os`";
-            let two_plans =
-                "if a successor takes over the address, use two plans: the first removes the old machine, the second adds the new one";
-            context.find(diagnostic.help(help).help(two_plans));
-        } else {
-            first.insert(machine.address, machine);
-        }
-    }
-}
-
 /// Commands for one machine would run on another.
 fn check_logins_differ(context: &mut Context<'_>, machines: &Machines) {
     let mut first: BTreeMap<(&SshAddress, Port), &Machine> = BTreeMap::new();
-    for machine in machines.values() {
+    for machine in machines.values().filter(|machine| machine.predecessor.is_none()) {
         let pointer = format!("/spec/machines/{}/ssh/address", machine.name);
         let Some(other) = first.insert((&machine.ssh.address, machine.ssh.port), machine) else { continue };
         let place = if context.document.has(&pointer) { pointer } else { format!("/spec/machines/{}/ssh/address", other.name) };
@@ -169,18 +126,4 @@ fn check_logins_differ(context: &mut Context<'_>, machines: &Machines) {
         let diagnostic = Diagnostic::at(Code::M106, &context.place(&place), label).related(other.place.span, format!("`{}`", other.name));
         context.find(diagnostic.why("a command for one machine would run on the other.").help("set for each of them where ssh reaches it"));
     }
-}
-
-fn check_one_family(context: &mut Context<'_>, machines: &Machines) {
-    let mut known = machines.values().filter(|machine| !machine.address.is_unspecified());
-    let Some(first) = known.next() else { return };
-    let Some(other) = known.find(|machine| machine.address.is_ipv4() != first.address.is_ipv4()) else { return };
-    let family = |machine: &Machine| if machine.address.is_ipv4() { "IPv4" } else { "IPv6" };
-    let place = context.place(&format!("/spec/machines/{}/address", other.name));
-    let there = context.place(&format!("/spec/machines/{}/address", first.name));
-    let label = format!("expected {} as for `{}`, found {}", family(first), first.name, family(other));
-    let diagnostic = Diagnostic::at(Code::M109, &place, label)
-        .related(there.span, format!("`{}` has {}", first.name, family(first)))
-        .why("all etcd members and nodes of a cluster must reach each other, which is not possible between IPv4 and IPv6 addresses.");
-    context.find(diagnostic);
 }

@@ -4,6 +4,7 @@
 //! looked at in one run. Does not judge safety.
 
 mod access;
+pub mod addresses;
 mod balancer;
 mod changes;
 pub mod cluster;
@@ -78,7 +79,10 @@ fn resolve_parts<D: Rules>(context: &mut Context<'_>, section: &D::Written) -> O
     let cluster = cluster::resolve::<D>(context, section, &machines);
     topology::compare(context, &source, &target, &temporary, &machines);
     operating_systems::check(context, &machines, [&source, &target]);
-    machines.values().for_each(|machine| operating_systems::check_reinstallation(context, machine, [&source, &target]));
+    for machine in machines.values() {
+        operating_systems::check_reinstallation(context, machine, [&source, &target]);
+        addresses::check_stays(context, machine, [&source, &target]);
+    }
     changes::check(context, &machines, [&source, &target], &temporary);
     if let Some((cluster, distribution)) = &cluster {
         cluster::compare(

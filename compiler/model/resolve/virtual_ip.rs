@@ -9,7 +9,7 @@ use indexmap::{IndexMap, IndexSet};
 
 use super::cluster::secret;
 use super::context::{Context, Machines};
-use super::machines::check_usable;
+use super::addresses::check_usable;
 use super::topology::{End, Roles};
 use crate::diag::{Code, Diagnostic};
 use crate::model::{Cidr, InterfaceName, MachineName, RouterId, Token, VirtualIp};
@@ -164,7 +164,7 @@ fn check_candidates(context: &mut Context<'_>, roles: &Roles) {
 }
 
 fn check_is_no_machine(context: &mut Context<'_>, described: &VirtualIp, machines: &Machines) {
-    if let Some(machine) = machines.values().find(|machine| machine.address == described.address.value.address) {
+    if let Some(machine) = machines.values().find(|machine| machine.has_address(described.address.value.address)) {
         let there = context.place(&format!("/spec/machines/{}/address", machine.name));
         let label = format!("expected an address that does not belong to a machine, found that of `{}`", machine.name);
         context.find(Diagnostic::at(Code::M404, &described.address.place, label).related(there.span, format!("`{}` has it", machine.name)));
@@ -176,11 +176,11 @@ fn check_network(context: &mut Context<'_>, described: &VirtualIp, ends: [&Roles
     let mut reported = IndexSet::new();
     for candidate in ends.into_iter().flat_map(|roles| &roles.virtual_ip) {
         let Some(machine) = machines.get(&candidate.value) else { continue };
-        if machine.address.is_unspecified() || network.contains(machine.address) || !reported.insert(&machine.name) {
-            continue;
-        }
+        let is_outside = |address: &IpAddr| !address.is_unspecified() && !network.contains(*address);
+        let outside = [machine.address, machine.target_address()].into_iter().find(is_outside);
+        let Some(address) = outside.filter(|_| reported.insert(&machine.name)) else { continue };
         let there = context.place(&format!("/spec/machines/{}/address", machine.name));
-        let label = format!("expected a machine in the network of `{network}`, found `{}` at `{}`", machine.name, machine.address);
+        let label = format!("expected a machine in the network of `{network}`, found `{}` at `{address}`", machine.name);
         let diagnostic = Diagnostic::at(Code::M405, &candidate.place, label)
             .related(described.address.place.span, "the virtual IP is here")
             .related(there.span, format!("the address of `{}` is here", machine.name))

@@ -31,11 +31,11 @@ pub fn apply(change: &Change<'_>, draft: &mut Draft) {
 /// Those that found nobody before.
 pub fn when_others_have_joined(change: &Change<'_>, draft: &mut Draft) {
     let target = &change.migration.target;
-    if change.control_plane.gone.is_empty() || change.migration.architecture().servers_find_each_other() {
+    if !change.an_api_address_ends() || change.migration.architecture().servers_find_each_other() {
         return;
     }
     for role in target.control_plane.iter().filter(|role| draft.standing().api.contains(&role.value)).collect::<Vec<_>>() {
-        if !draft.finds_others(&role.value, target) {
+        if !draft.finds_others(&role.value, change.migration) {
             describe(change, draft, Phase::SettleControlPlane, role);
         }
     }

@@ -1,8 +1,8 @@
-//! Machines that get another operating system are rebuilt one at a time: workers, then members of etcd that are nothing else, then
+//! Machines that get another operating system, another address or a successor at theirs are rebuilt one at a time: workers, then members of etcd that are nothing else, then
 //! control planes. Whom the installer asks about all others is rebuilt last, when another can be asked.
 
 use crate::ir::Phase;
-use crate::model::MachineName;
+use crate::model::{JoinAddress, MachineName};
 use crate::plan::change::Change;
 use crate::plan::draft::Draft;
 use crate::plan::together::rejoin;
@@ -15,9 +15,15 @@ pub fn apply(change: &Change<'_>, draft: &mut Draft) {
 
 /// Machines that only run workloads.
 pub fn workers(change: &Change<'_>, draft: &mut Draft) {
-    for role in change.only_workers(&change.workers.rebuilt) {
+    for role in change.only_workers(&change.workers.rebuilt).into_iter().filter(|_| !workers_wait(change)) {
         one(change, draft, Phase::RebuildWorkers, role);
     }
+}
+
+/// Workers cannot join at a successor before it has taken over.
+fn workers_wait(change: &Change<'_>) -> bool {
+    let migration = change.migration;
+    matches!(&migration.target.join_address.value, JoinAddress::Machine(server) if migration.predecessor(server).is_some())
 }
 
 /// Members of etcd and control planes, and workers that come back as one.
@@ -31,7 +37,8 @@ pub fn control_planes(change: &Change<'_>, draft: &mut Draft) {
     let only_members = change.etcd.rebuilt.iter().copied().filter(|role| !source.is_control_plane(&role.value)).collect();
     let (first_member, members) = apart(only_members, source.etcd.first());
     let (first, control_planes) = apart(change.control_plane.rebuilt.clone(), source.control_plane.first());
-    for role in members.into_iter().chain(first_member).chain(control_planes).chain(first) {
+    let workers = only_workers.iter().copied().filter(|_| workers_wait(change));
+    for role in members.into_iter().chain(first_member).chain(control_planes).chain(first).chain(workers) {
         one(change, draft, Phase::RebuildControlPlane, role);
     }
 }

@@ -4,6 +4,7 @@
 use std::collections::BTreeSet;
 
 use crate::ir::{Action, InventoryAction, Phase};
+use crate::model::MachineName;
 use crate::plan::change::Change;
 use crate::plan::draft::Draft;
 use crate::plan::together::{Next, come_back, leave};
@@ -40,7 +41,8 @@ pub fn apply(change: &Change<'_>, draft: &mut Draft) {
         draft.then(PHASE, "inventory", Action::Inventory(InventoryAction::Apply), because);
     }
     lead_newcomers_to_the_first(change, draft);
-    for role in failed.into_iter().filter(|role| change.migration.is_rebuilt(&role.value)) {
+    let comes_back = |name: &MachineName| change.migration.is_rebuilt(name) || change.migration.successor(name).is_some();
+    for role in failed.into_iter().filter(|role| comes_back(&role.value)) {
         come_back(change, draft, PHASE, role);
     }
 }

@@ -21,7 +21,7 @@ pub fn apply(change: &Change<'_>, draft: &mut Draft) {
     // An earlier plan ended before it told them.
     let was_interrupted = change.migration.unsettled && source.value != target.value;
     let concerns_clients =
-        !change.control_plane.gone.is_empty() || is_new || change.migration.names_another_join_address() || was_interrupted;
+        change.an_api_address_ends() || is_new || change.migration.names_another_join_address() || was_interrupted;
     if !concerns_clients || stays || matches!(source.value, JoinAddress::VirtualIp | JoinAddress::FormerEndpoint) {
         return;
     }

@@ -31,7 +31,8 @@ pub fn apply(change: &Change<'_>, draft: &mut Draft) {
     let gives_addresses = change.migration.architecture().worker_access() == WorkerAccess::JoinAddress;
     let moved = gives_addresses && *draft.workers() != join.value;
     let stays = |worker: &&&Located<MachineName>| moved && target.is_node(&worker.value);
-    for worker in change.workers.staying.iter().chain(&change.workers.joining).filter(stays) {
+    let successors: Vec<_> = target.workers.iter().filter(|worker| change.migration.predecessor(&worker.value).is_some()).collect();
+    for worker in change.workers.staying.iter().chain(&change.workers.joining).chain(&successors).filter(stays) {
         let action = Action::Node(NodeAction::RepointWorker { machine: worker.value.clone(), join: join.value.clone() });
         draft.then(PHASE, worker.value.as_str(), action, &join.place);
     }

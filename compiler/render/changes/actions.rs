@@ -31,6 +31,8 @@ pub(super) struct Outcome<'a> {
 const WITHOUT_EFFECT: &[&str] = &[
     "workstation.prepare",
     "machine.fence",
+    "machine.change-address",
+    "machine.take-over-address",
     "installer.prepare",
     "packages.import",
     "inventory.reorder",

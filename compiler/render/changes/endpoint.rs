@@ -1,16 +1,17 @@
 //! The API endpoint of clients in the source and in the target, as `host:port`.
 
 use super::Cluster;
-use crate::format::EndpointChange;
+use crate::format::{EndpointChange, MachineDocument};
 
 /// None if both are the same, or if nodes use a local proxy.
 pub(super) fn change(cluster: Cluster<'_>) -> Option<EndpointChange> {
-    let (from, to) = (endpoint(cluster, &cluster.topology.source.api)?, endpoint(cluster, &cluster.topology.target.api)?);
+    let from = endpoint(cluster, &cluster.topology.source.api, |machine| &machine.address)?;
+    let to = endpoint(cluster, &cluster.topology.target.api, |machine| machine.new_address.as_ref().unwrap_or(&machine.address))?;
     (from != to).then_some(EndpointChange { from, to })
 }
 
 /// `api` is the field of a topology: a keyword, or the name of a control plane.
-fn endpoint(cluster: Cluster<'_>, api: &str) -> Option<String> {
+fn endpoint(cluster: Cluster<'_>, api: &str, address: fn(&MachineDocument) -> &String) -> Option<String> {
     let (settings, distribution) = (cluster.settings, &cluster.settings.distribution);
     let (host, port) = match api {
         "formerEndpoint" => distribution.former_endpoint()?,
@@ -20,7 +21,7 @@ fn endpoint(cluster: Cluster<'_>, api: &str) -> Option<String> {
             let host = virtual_ip.name.as_deref().or(virtual_ip.address.split('/').next())?;
             (host, settings.load_balancer.as_ref().map_or(settings.architecture().api_port, |balancer| balancer.port))
         }
-        machine => (cluster.machines.get(machine)?.address.as_str(), settings.architecture().api_port),
+        machine => (address(cluster.machines.get(machine)?).as_str(), settings.architecture().api_port),
     };
     Some(if host.contains(':') { format!("[{host}]:{port}") } else { format!("{host}:{port}") })
 }

@@ -106,7 +106,7 @@ impl Words {
     }
 
     fn details(self, change: &MachineChange) -> String {
-        let MachineChange { kind, roles_before, roles_after, effects, reinstalled_with, restarts } = change;
+        let MachineChange { kind, roles_before, roles_after, effects, reinstalled_with, address, predecessor, restarts } = change;
         let list = |roles: &BTreeSet<Role>| self.list(roles);
         let roles = match kind {
             ChangeKind::Added => Some(list(roles_after)),
@@ -115,8 +115,10 @@ impl Words {
             ChangeKind::Changed => (roles_before != roles_after).then(|| format!("{} → {}", list(roles_before), list(roles_after))),
         };
         let reinstalled = reinstalled_with.iter().map(|os| self.fill("reinstalled", &[os]));
+        let address = address.iter().map(|address| self.fill("address", &[&address.from, &address.to]));
+        let address = address.chain(predecessor.iter().map(|name| self.fill("predecessor", &[name])));
         let restarted = (!restarts.is_empty()).then(|| self.fill("restarted", &[&self.list(restarts)]));
-        let details = roles.into_iter().chain(effects.iter().map(|effect| self.name(effect))).chain(reinstalled).chain(restarted);
+        let details = roles.into_iter().chain(effects.iter().map(|effect| self.name(effect))).chain(reinstalled).chain(address).chain(restarted);
         details.collect::<Vec<_>>().join(self.get("semicolon"))
     }
 }

@@ -11,7 +11,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use indexmap::IndexMap;
 
 use crate::format::{
-    ChangeKind, Changes, ClusterDocument, Effect, LeftoversDocument, MachineChange, MachineDocument, MachineGroup, PlanDocument, Role,
+    AddressChange, ChangeKind, Changes, ClusterDocument, Effect, LeftoversDocument, MachineChange, MachineDocument, MachineGroup, PlanDocument, Role,
     StateDocument, TopologyDocument, TopologyPair,
 };
 use actions::{Applied, Outcome};
@@ -150,7 +150,8 @@ impl<'a> Cluster<'a> {
         let removes_leftovers = is_prepared && !is_reinstalled && machine.leftovers == LeftoversDocument::Remove;
         effects.extend(removes_leftovers.then_some(Effect::LeftoversRemoved));
         let reinstalled_with = machine.target_os.clone().filter(|_| is_reinstalled);
+        let address = machine.new_address.clone().map(|to| AddressChange { from: machine.address.clone(), to });
         let is_same = roles_before == roles_after && effects.is_empty() && restarts.is_empty() && !is_reinstalled;
-        (!is_same).then_some(MachineChange { kind, roles_before, roles_after, effects, reinstalled_with, restarts })
+        (!is_same).then_some(MachineChange { kind, roles_before, roles_after, effects, reinstalled_with, address, predecessor: machine.predecessor.clone(), restarts })
     }
 }

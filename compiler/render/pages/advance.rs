@@ -8,8 +8,8 @@ use serde::{Deserialize, Serialize};
 use super::alike::Said;
 use super::sections::Section;
 use crate::format::{PlanDocument, Requirements, StateDocument, StepDocument};
-use crate::render::RenderError;
 use crate::render::requirements::{Needs, Place, Reader, WORKSTATION};
+use crate::render::{RenderError, library};
 
 #[derive(Serialize)]
 pub struct Advance {
@@ -53,7 +53,8 @@ struct Gathering<'a> {
     plan: &'a PlanDocument,
     reader: Reader<'a>,
     first_phase: &'a str,
-    /// Machines that have failed, or that an earlier step has reinstalled or changed with a hook. Today they show nothing about later steps.
+    /// Machines that have failed, are not at their address yet, or that an earlier step has reinstalled or changed with a hook. Today they
+    /// show nothing about later steps.
     changed: BTreeSet<String>,
     needs: BTreeMap<String, Needs>,
     checks: Vec<Check>,
@@ -65,12 +66,12 @@ impl Advance {
     /// # Errors
     /// Only for a bug of ours.
     pub fn of(plan: &PlanDocument, said: &[Said<'_>], sections: &[Section]) -> Result<Self, RenderError> {
-        let failed = plan.machines.iter().filter(|(_, machine)| machine.state == StateDocument::Failed).map(|(name, _)| name.clone());
+        let absent = plan.machines.iter().filter(|(_, machine)| machine.state == StateDocument::Failed || machine.predecessor.is_some());
         let mut all = Gathering {
             plan,
             reader: Reader::new(plan),
             first_phase: said.first().map_or("", |first| &first.outline.phase),
-            changed: failed.collect(),
+            changed: absent.map(|(name, _)| name.clone()).collect(),
             needs: BTreeMap::new(),
             checks: Vec::new(),
             listed: BTreeSet::new(),
@@ -107,7 +108,7 @@ impl Gathering<'_> {
         for step in steps {
             match step.outline.verb() {
                 "hook.run" => self.changed.extend(run.iter().map(|call| call.on.clone()).filter(|on| on != WORKSTATION)),
-                "machine.reinstall" => self.changed.extend(step.outline.objects().next().map(str::to_owned)),
+                "machine.reinstall" | "machine.change-address" => self.changed.extend(step.outline.objects().next().map(str::to_owned)),
                 _ => {}
             }
         }
@@ -129,6 +130,10 @@ impl Gathering<'_> {
     fn add_check(&mut self, step: &StepDocument, command: String, Call { on, call, .. }: Call, uses_api: bool) {
         let named = || call.iter().skip(1).rev().find(|word| self.plan.machines.contains_key(*word));
         let subject = if on == WORKSTATION { named().unwrap_or(&on) } else { &on }.clone();
+        let is_moved = |name: &str| step.settings.contains_key(&library::row_setting(name));
+        if library::names_in(&on, &call).any(is_moved) {
+            return;
+        }
         let is_first = call.is_empty() || self.listed.insert((on, call));
         if step.phase == self.first_phase || is_first && !self.changed.contains(&subject) {
             self.checks.push(Check { subject, step: step.id.clone(), command, uses_api });

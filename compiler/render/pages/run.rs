@@ -6,13 +6,13 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use indexmap::IndexMap;
 use rayon::prelude::*;
-use serde_json::{Map, json};
+use serde_json::{Map, Value, json};
 
 use super::advance::Advance;
 use super::alike::Said;
 use super::sections::Section;
 use super::step_script::{self, Script};
-use crate::format::{PlanDocument, StepDocument};
+use crate::format::{MachineDocument, PlanDocument, StepDocument};
 use crate::render::engine::{Context, Engine};
 use crate::render::{RenderError, library, yaml};
 
@@ -126,17 +126,23 @@ fn inventory(engine: &Engine, plan: &PlanDocument, head: &Context) -> Result<Str
     let mut hosts = Map::new();
     hosts.insert("workstation".into(), json!({ "ansible_connection": "local", "ansible_become": false }));
     for (name, machine) in &plan.machines {
-        let address = machine.ssh.address.as_ref().unwrap_or(&machine.address);
-        let becomes_root = machine.ssh.user != "root";
-        let mut host = json!({
-            "ansible_host": address, "ansible_user": machine.ssh.user, "ansible_port": machine.ssh.port, "ansible_become": becomes_root,
-        });
-        if let (Some(host), Some(options)) = (host.as_object_mut(), plan.setting(library::SSH_OPTIONS)) {
-            let own = last_jump_host(options).filter(|(jump_host, _)| jump_host == address);
-            host.insert("ansible_ssh_common_args".into(), own.map_or_else(|| options.to_owned(), |(_, own)| own).into());
-        }
-        hosts.insert(name.clone(), host);
+        let mut own = host(plan, machine, machine.ssh.address.as_ref().unwrap_or(&machine.address));
+        // `command.yml` selects the second host by the login that the step lists for a command.
+        let moved = machine.new_address.as_ref().filter(|_| machine.ssh.address.is_none());
+        own.extend(moved.map(|address| ("replank_moved".into(), format!("{}@{address} {}", machine.ssh.user, machine.ssh.port).into())));
+        hosts.insert(name.clone(), own.into());
+        hosts.extend(moved.map(|address| (format!("{name}.moved"), host(plan, machine, address).into())));
     }
     let text = engine.render("run/inventory.yml.j2", head)?;
     Ok(text + &yaml::write(&json!({ "all": { "hosts": hosts } }))?)
+}
+
+fn host(plan: &PlanDocument, machine: &MachineDocument, address: &str) -> Map<String, Value> {
+    let (user, port) = (machine.ssh.user.as_str(), machine.ssh.port);
+    let login = [("ansible_host", json!(address)), ("ansible_user", json!(user)), ("ansible_port", json!(port)), ("ansible_become", json!(user != "root"))];
+    let options = plan.setting(library::SSH_OPTIONS).map(|options| {
+        let own = last_jump_host(options).filter(|(jump_host, _)| *jump_host == address);
+        ("ansible_ssh_common_args", own.map_or_else(|| options.to_owned(), |(_, own)| own).into())
+    });
+    login.into_iter().chain(options).map(|(key, value)| (key.to_owned(), value)).collect()
 }

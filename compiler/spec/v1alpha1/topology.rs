@@ -13,8 +13,9 @@ use super::{FlagValue, word};
 #[derive(Debug, Clone, Serialize, Deserialize, JsonSchema)]
 #[serde(deny_unknown_fields, rename_all = "camelCase")]
 pub struct Machine {
-    /// The address at which the other machines reach it. It must not change during the migration.
-    pub address: word::Address,
+    /// The address at which the other machines reach it, or a mapping with `source` and `target`. A machine that joins may have the address
+    /// of one that leaves: it joins after that one has left.
+    pub address: MachineAddress,
     /// How the workstation logs in, where it differs from `spec.ssh`.
     #[serde(default)]
     pub ssh: Ssh,
@@ -54,6 +55,31 @@ pub struct Node {
     pub taints: Vec<word::Taint>,
 }
 
+/// One address for the whole migration, or one before and one after.
+#[derive(Debug, Clone, Serialize, Deserialize, JsonSchema)]
+#[serde(untagged)]
+pub enum MachineAddress {
+    Same(word::Address),
+    Changed(ChangedAddress),
+}
+
+/// The address before and after the migration. Where they differ, the machine leaves, gets the new address, and joins again with its name.
+#[derive(Debug, Clone, Serialize, Deserialize, JsonSchema)]
+#[serde(deny_unknown_fields, rename_all = "camelCase")]
+pub struct ChangedAddress {
+    /// The address today.
+    pub source: word::Address,
+    /// The address with which it joins again.
+    pub target: word::Address,
+}
+
+impl MachineAddress {
+    /// Whether two different texts are written.
+    pub fn changes(&self) -> bool {
+        matches!(self, Self::Changed(both) if both.source.0 != both.target.0)
+    }
+}
+
 /// One operating system for the whole migration, or one before and one after.
 #[derive(Debug, Clone, Serialize, Deserialize, JsonSchema)]
 #[serde(untagged)]
@@ -63,7 +89,7 @@ pub enum MachineOs {
 }
 
 /// The operating system before and after the migration. Where they differ, the machine leaves, is reinstalled, and joins again with its
-/// name and address.
+/// name.
 #[derive(Debug, Clone, Serialize, Deserialize, JsonSchema)]
 #[serde(deny_unknown_fields, rename_all = "camelCase")]
 pub struct Rebuilt {

@@ -229,6 +229,9 @@ fn declared(book: &mut Book, name: &MachineName) -> Machine {
         state: MachineState::Running,
         os: OperatingSystems::default(),
         reinstall: false,
+        new_address: None,
+        predecessor: None,
+        successor: None,
         place,
     }
 }

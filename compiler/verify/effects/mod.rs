@@ -41,6 +41,8 @@ fn apply_host(action: &HostAction, state: &mut State, migration: &Migration) {
         HostAction::BackUpControlPlane { machine } => state.records.control_plane_backed_up |= state.serves(machine),
         HostAction::RepointWorkstation { join } => repoint_workstation(state, join),
         HostAction::Reinstall { machine, os } => reinstall(state, machine, os, migration),
+        HostAction::ChangeAddress { machine } => change_address(state, machine, migration),
+        HostAction::TakeOverAddress { machine } => take_over_address(state, machine, migration),
         HostAction::CleanUp { machine } => clean_up(state, machine),
     }
 }
@@ -275,6 +277,26 @@ fn reinstall(state: &mut State, machine: &MachineName, os: &OperatingSystem, mig
         state.records.prepared.insert(machine.clone());
     }
     state.records.reinstalled.insert(machine.clone(), os.clone());
+    if migration.changes_address(machine) {
+        change_address(state, machine, migration);
+    }
+}
+
+/// The objects of the cluster and the other servers may still have the old address, and so do not name this machine any more.
+fn change_address(state: &mut State, machine: &MachineName, migration: &Migration) {
+    state.records.readdressed.insert(machine.clone());
+    state.records.prepared.remove(machine);
+    state.published.servers.retain(|name| name != machine);
+    state.published.datastore.retain(|name| name != machine);
+    if migration.source.is_control_plane(machine) {
+        state.records.servers_described.clear();
+    }
+}
+
+/// A failed predecessor is gone from its address, which is all that its clean-up would check.
+fn take_over_address(state: &mut State, machine: &MachineName, migration: &Migration) {
+    state.records.readdressed.insert(machine.clone());
+    state.records.cleaned.extend(migration.predecessor(machine).filter(|name| migration.is_failed(name)).cloned());
 }
 
 fn clean_up(state: &mut State, machine: &MachineName) {

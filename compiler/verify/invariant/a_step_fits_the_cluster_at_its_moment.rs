@@ -115,7 +115,9 @@ fn host_misfit(state: &State, action: &HostAction) -> Option<String> {
         HostAction::BackUpEtcd { member } => not_a_voter(state, member),
         HostAction::BackUpControlPlane { machine } => not_serving(state, machine),
         HostAction::RepointWorkstation { join } => unreachable(state, join),
-        HostAction::Reinstall { machine, .. } => has_role(state, machine),
+        HostAction::Reinstall { machine, .. } | HostAction::ChangeAddress { machine } | HostAction::TakeOverAddress { machine } => {
+            has_role(state, machine)
+        }
     }
 }
 

@@ -122,7 +122,9 @@ fn ends_with_too_few(scene: &Scene<'_>) -> Option<String> {
 
 /// A member that is rebuilt leaves before it comes back: only further members help.
 fn is_rebuilt_in_place(scene: &Scene<'_>) -> bool {
-    let rebuilt = |machine: &MachineName| scene.migration.is_rebuilt(machine) && scene.migration.source.is_etcd_member(machine);
+    let migration = scene.migration;
+    let is_away = |machine: &MachineName| migration.is_rebuilt(machine) || migration.successor(machine).is_some();
+    let rebuilt = |machine: &MachineName| is_away(machine) && migration.source.is_etcd_member(machine);
     scene.step.action.machine().is_some_and(rebuilt) && scene.migration.temporary.etcd.is_empty()
 }
 

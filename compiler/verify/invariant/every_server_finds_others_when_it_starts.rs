@@ -1,7 +1,7 @@
 //! Every server finds others when it starts: what it reads then names somebody who is there in the end.
 //!
 //! A server whose data are gone asks there for the cluster. Where nobody answers any more it waits for ever, or founds a cluster of its
-//! own beside the old one. Asked when a server has left, and where servers look for one another by themselves.
+//! own beside the old one. Asked when a server has left its address, and where servers look for one another by themselves.
 
 use crate::diag::Code;
 use crate::model::{MachineName, Membership};
@@ -11,9 +11,8 @@ pub fn check(whole: &Whole<'_>, report: &mut Report) {
     let (migration, target) = (whole.migration, &whole.migration.target);
     let is_told = migration.architecture().servers_find_each_other();
     let look_for_others = migration.architecture().membership() == Membership::Stacked && !is_told;
-    let somebody_leaves = Role::ControlPlane.names(&migration.source).any(|name| !target.is_control_plane(name));
     let is_alone = target.control_plane.len() == 1;
-    if !look_for_others || !somebody_leaves || is_alone {
+    if !look_for_others || !migration.loses_an_api_address() || is_alone {
         return;
     }
     let described = &whole.end.records.servers_described;

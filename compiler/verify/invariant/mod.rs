@@ -12,6 +12,7 @@ mod a_load_balancer_leads_to_those_who_serve;
 mod a_machine_is_cleaned_up_when_it_has_no_role_left;
 mod a_machine_is_prepared_before_it_joins;
 mod a_step_fits_the_cluster_at_its_moment;
+mod an_address_has_one_machine_at_a_time;
 mod an_application_keeps_what_it_needs;
 mod api_servers_use_members_that_vote;
 mod controllers_wait_for_every_node;
@@ -68,6 +69,7 @@ pub fn before(scene: &Scene<'_>, report: &mut Report) {
     who_failed_is_fenced_before_it_is_forgotten::check(scene, report);
     no_data_is_lost_with_a_volume::check(scene, report);
     no_volume_is_left_behind::check(scene, report);
+    an_address_has_one_machine_at_a_time::check(scene, report);
 }
 
 /// Asked at each moment inside a step, and after it.
@@ -113,6 +115,7 @@ pub fn of_the_whole(whole: &Whole<'_>, report: &mut Report) {
     every_server_finds_others_when_it_starts::check(whole, report);
     the_installer_lists_who_is_there::check_the_end(whole, report);
     no_volume_is_left_behind::check_the_end(whole, report);
+    an_address_has_one_machine_at_a_time::check_the_end(whole, report);
     etcd_ends_with_an_odd_number_of_voters::check(whole, report);
     removed_etcd_members_stay_removed::check(whole, report);
     the_source_can_give_what_the_policy_asks::check(whole, report);

@@ -117,7 +117,7 @@ fn proxies(whole: &Whole<'_>, report: &mut Report) {
 
 fn systems(whole: &Whole<'_>, report: &mut Report) {
     let installed = &whole.end.records.reinstalled;
-    for machine in whole.migration.machines.values().filter(|machine| whole.migration.is_rebuilt(&machine.name)) {
+    for machine in whole.migration.machines.values().filter(|machine| whole.migration.is_reinstalled(&machine.name)) {
         if machine.os.target.as_ref() != installed.get(&machine.name) {
             let wanted = machine.os.target.as_ref().map_or(String::new(), ToString::to_string);
             let text = format!("expected {} to run {wanted}; it was not reinstalled with it", machine.name);

@@ -28,7 +28,6 @@ impl Reached<'_> {
     pub fn obstacles(&self) -> Vec<Obstacle> {
         let obstacles = [
             self.between_leaving_and_joining(),
-            self.before_the_clean_up(),
             self.not_started(),
             self.between_endpoints(),
             self.balancer_without_the_address(),
@@ -58,23 +57,21 @@ impl Reached<'_> {
         }
     }
 
-    /// A machine that is reinstalled has no role for a while, and comes back.
+    /// A machine that has left to come back is like a new one only when it is reinstalled or cleaned up, and has its address.
     fn between_leaving_and_joining(&self) -> Option<String> {
-        let comes_back = |name: &&MachineName| self.migration.is_rebuilt(name) && self.state.role_of(name).is_none();
-        // An installer lists it meanwhile; elsewhere a machine that is installed joins like any other.
-        let is_away =
-            |name: &&MachineName| self.migration.architecture().has_inventory() || !self.state.records.reinstalled.contains_key(*name);
-        let name = self.migration.machines.keys().filter(comes_back).find(is_away)?;
-        Some(format!("{name} has left the cluster to be reinstalled, and has not joined again"))
-    }
-
-    /// As a new worker it would keep the files of a control plane.
-    fn before_the_clean_up(&self) -> Option<String> {
-        let migration = self.migration;
-        let demoted = migration.source.control_plane.iter().map(|role| &role.value).filter(|name| migration.rejoins_in_another_role(name));
-        let is_away = |name: &&MachineName| self.state.role_of(name).is_none() && !migration.is_rebuilt(name);
-        let name = demoted.filter(is_away).find(|name| !self.state.records.cleaned.contains(*name))?;
-        Some(format!("{name} has left the cluster to become a worker, and is not cleaned up yet"))
+        let (migration, records) = (self.migration, &self.state.records);
+        let purpose = |name: &MachineName| match migration.successor(name) {
+            Some(successor) => (!records.readdressed.contains(successor)).then(|| format!("to give its address to {successor}, which does not have it yet")),
+            // An installer lists it meanwhile.
+            None if migration.is_reinstalled(name) => (migration.architecture().has_inventory() || !records.reinstalled.contains_key(name))
+                .then(|| "to be reinstalled, and has not joined again".to_owned()),
+            None if migration.changes_address(name) => {
+                (!records.readdressed.contains(name)).then(|| "to get another address, and does not have it yet".to_owned())
+            }
+            None => (migration.rejoins(name) && !records.cleaned.contains(name)).then(|| "to get another role, and is not cleaned up yet".to_owned()),
+        };
+        let mut away = migration.machines.keys().filter(|name| self.state.role_of(name).is_none());
+        away.find_map(|name| Some(format!("{name} has left the cluster {}", purpose(name)?)))
     }
 
     fn between_endpoints(&self) -> Option<String> {
@@ -198,8 +195,7 @@ impl Reached<'_> {
     /// Whether a server that starts finds somebody who is there: one that joined, or was told, since others came.
     fn finds_others(&self, server: &MachineName) -> bool {
         let installs_all = self.migration.architecture().servers_find_each_other();
-        let nobody_leaves = self.migration.source.control_plane.iter().all(|role| self.migration.target.is_control_plane(&role.value));
-        installs_all || nobody_leaves || self.state.records.servers_described.contains(server)
+        installs_all || !self.migration.loses_an_api_address() || self.state.records.servers_described.contains(server)
     }
 }
 

@@ -125,6 +125,11 @@ impl Reached<'_> {
         self.state.records.reinstalled.keys()
     }
 
+    /// The machines that have their new address, or that of their predecessor.
+    pub fn readdressed(&self) -> impl Iterator<Item = &MachineName> {
+        self.state.records.readdressed.iter()
+    }
+
     /// Whether the machine has joined with its roles, also when it has left again.
     pub fn has_joined(&self, machine: &MachineName) -> bool {
         self.joined.contains(machine)

@@ -28,6 +28,8 @@ pub struct Records {
     pub servers_described: BTreeSet<MachineName>,
     /// Operating systems whose packages machines find.
     pub packages: BTreeSet<OperatingSystem>,
+    /// Machines that have their new address, or that of their predecessor.
+    pub readdressed: BTreeSet<MachineName>,
     /// What was installed on machines in the course of the plan.
     pub reinstalled: BTreeMap<MachineName, OperatingSystem>,
 }

@@ -1,8 +1,8 @@
 # Uninstalls k3s from a machine that has no role any more.
 title: {en: "Clean up {{ here.name }}", zh: "清理 {{ here.name }}"}
 why:
-  en: "{{ here.name }} has no role any more. What is left on it could be started by accident later."
-  zh: "{{ here.name }} 已不再承担任何角色。残留内容日后可能被误启动。"
+  en: "{% if comes_back %}{{ here.name }} joins again as a new machine, without its old keys and data.{% else %}{{ here.name }} has no role any more. What is left on it could be started by accident later.{% endif %}"
+  zh: "{% if comes_back %}{{ here.name }} 将作为新机器重新加入，不保留原有的密钥与数据。{% else %}{{ here.name }} 已不再承担任何角色。残留内容日后可能被误启动。{% endif %}"
 preconditions:
   - note: {en: "The Node object is gone", zh: "集群中已无该节点"}
     on: workstation
@@ -17,6 +17,6 @@ preconditions:
 run:
   - note: {en: "Uninstall k3s and delete its data", zh: "卸载 k3s 并删除其数据"}
     on: "{{ here.name }}"
-    call: k3s_clean_up
+    call: k3s_clean_up {{ kept | join(' ') }}
     timeoutSeconds: 900
   - include: node/remove-kubeconfigs

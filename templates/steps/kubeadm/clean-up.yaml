@@ -1,8 +1,8 @@
 # Deletes what `kubeadm reset` leaves on a machine that has no role any more.
 title: {en: "Clean up {{ here.name }}", zh: "清理 {{ here.name }}"}
 why:
-  en: "{% if comes_back %}{{ here.name }} joins again as a worker, which must not have the keys and backups of a control plane.{% else %}{{ here.name }} has no role in the cluster any more. Leftovers could be started again by accident.{% endif %}"
-  zh: "{% if comes_back %}{{ here.name }} 将作为工作节点重新加入，其上不得留有控制平面的密钥与备份。{% else %}{{ here.name }} 在集群中已没有任何角色。残留内容日后可能被误启动。{% endif %}"
+  en: "{% if comes_back %}{{ here.name }} joins again as a new machine, without its old keys and data.{% else %}{{ here.name }} has no role in the cluster any more. Leftovers could be started again by accident.{% endif %}"
+  zh: "{% if comes_back %}{{ here.name }} 将作为新机器重新加入，不保留原有的密钥与数据。{% else %}{{ here.name }} 在集群中已没有任何角色。残留内容日后可能被误启动。{% endif %}"
 preconditions:
   - note: {en: "The Node object is gone", zh: "集群中已没有该节点"}
     on: workstation

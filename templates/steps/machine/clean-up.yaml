@@ -3,7 +3,7 @@ run:
   - when: virtual_ip_address
     note: {en: "Delete the keepalived configuration of the cluster, if it has one", zh: "删除本集群的 keepalived 配置（如有）"}
     on: "{{ here.name }}"
-    call: keepalived_clean_up
+    call: keepalived_clean_up{{ ' keep-password' if is_candidate_again }}
   - note: {en: "Remove the names of the cluster from /etc/hosts", zh: "从 /etc/hosts 中删除集群的名称"}
     on: "{{ here.name }}"
     call: hosts_write_block

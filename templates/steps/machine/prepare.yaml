@@ -3,8 +3,8 @@ title:
   en: "Prepare {{ here.name }}{% if remove_leftovers %} and remove its older installation{% endif %}"
   zh: "准备 {{ here.name }}{% if remove_leftovers %}，并删除其旧安装{% endif %}"
 why:
-  en: "{% if is_anew %}{{ here.name }} {{ 'was reinstalled' if is_reinstalled else 'has left the cluster, and joins it again in another role' }}. This step looks for everything that could prevent it from joining.{% else %}{{ here.name }} gets a new role. This step looks for everything that could stop the migration later, while nothing in the cluster has been changed.{% endif %}"
-  zh: "{% if is_anew %}{{ here.name }} {{ '已重装' if is_reinstalled else '已离开集群，将以另一角色重新加入' }}。凡可能妨碍它加入集群的问题，都在加入之前检查。{% else %}{{ here.name }} 将承担新角色。凡可能使迁移中途停下的问题，都趁集群尚未变更时提前检查。{% endif %}"
+  en: "{% if is_anew %}{{ here.name }} {{ 'was reinstalled' if is_reinstalled else 'joins as a new machine' }}. This step looks for everything that could prevent it from joining.{% else %}{{ here.name }} gets a new role. This step looks for everything that could stop the migration later, while nothing in the cluster has been changed.{% endif %}"
+  zh: "{% if is_anew %}{{ here.name }} {{ '已重装' if is_reinstalled else '将作为新机器加入' }}。凡可能妨碍它加入集群的问题，都在加入之前检查。{% else %}{{ here.name }} 将承担新角色。凡可能使迁移中途停下的问题，都趁集群尚未变更时提前检查。{% endif %}"
 preconditions:
   - note: {en: "The clocks of {{ here.name }} and the workstation differ by at most 2 s", zh: "时钟与操作机一致"}
     on: workstation

@@ -15,6 +15,17 @@ use crate::spec::v1alpha1 as spec;
 /// More machines than these have one cause.
 const MOST_SHOWN: usize = 9;
 
+/// Whether a setting of the machine has the address that the machine gives up.
+pub(super) fn names_old_address(machine: &Machine, value: &serde_json::Value) -> bool {
+    machine.new_address.is_some() && addresses(value).contains(&Some(machine.address))
+}
+
+pub(super) fn refuse_old_address(context: &mut Context<'_>, machine: &Machine, key: &str, pointer: &str) {
+    let label = format!("expected {}, the new address of `{}`, found its old one", machine.target_address(), machine.name);
+    let diagnostic = Diagnostic::at(Code::M219, &context.place(pointer), label).why("the machine gets this setting when it joins again.");
+    context.find(diagnostic.help(format!("write the new address in `{key}`")));
+}
+
 /// A machine's `node-ip` begins with the address that everybody else knows it by; and a server behind a virtual IP listens there as well.
 pub(super) fn check(context: &mut Context<'_>, machine: &Machine, key: &str, value: &serde_json::Value, pointer: &str) {
     let place = context.place(pointer);
@@ -23,8 +34,8 @@ pub(super) fn check(context: &mut Context<'_>, machine: &Machine, key: &str, val
     if key == "node-ip" {
         let families: BTreeSet<bool> = addresses.iter().flatten().map(IpAddr::is_ipv4).collect();
         let is_plain = addresses.iter().all(Option::is_some) && families.len() == addresses.len();
-        if first != Some(machine.address) || !is_plain {
-            let label = format!("expected {}, followed by at most one address of the other IP family, found {value}", machine.address);
+        if first != Some(machine.target_address()) || !is_plain {
+            let label = format!("expected {}, followed by at most one address of the other IP family, found {value}", machine.target_address());
             let diagnostic = Diagnostic::at(Code::M219, &place, label)
                 .why("etcd and the API server use the first address of a node, and the plan expects them at the machine's `address`.");
             context.find(diagnostic.help("write the machine's `address` first"));

@@ -13,13 +13,14 @@ mod paths;
 mod rules;
 mod version;
 
-use std::net::{IpAddr, Ipv4Addr};
+use serde_json::json;
 
 use super::model::{DataDirs, EtcdMode, K3s, K3sLoadBalancer, K3sVersion, Runtime};
 use crate::diag::{Code, Diagnostic};
+use crate::model::resolve::addresses::check_setting;
 use crate::model::resolve::cluster::secret;
 use crate::model::resolve::context::{Context, Machines};
-use crate::model::{AbsolutePath, HostName, Port};
+use crate::model::{AbsolutePath, Host, HostName, Port};
 use crate::source::Located;
 use crate::spec::v1alpha1 as spec;
 
@@ -38,6 +39,9 @@ fn resolve(context: &mut Context<'_>, written: &spec::K3s, machines: &Machines) 
         images.extend(context.parse(&format!("{K3S}/media/images/{index}"), &image.0, AbsolutePath::parse));
     }
     let machine_config = config::resolve(context, written, version.as_ref(), machines);
+    for (field, keys) in [("serverConfig", json!(written.server_config)), ("agentConfig", json!(written.agent_config))] {
+        check_setting(context, machines, &format!("{K3S}/{field}"), &keys);
+    }
     let https_listen_port = Port::new(u64::from(written.https_listen_port)).ok()?;
     let load_balancer = match &written.load_balancer {
         Some(written) => Some(load_balancer(context, written, https_listen_port, machines)?),
@@ -87,9 +91,7 @@ fn data_dir(context: &mut Context<'_>, field: &str, keys: &spec::ConfigKeys) -> 
 fn load_balancer(context: &mut Context<'_>, written: &spec::K3sLoadBalancer, port: Port, machines: &Machines) -> Option<K3sLoadBalancer> {
     let pointer = format!("{K3S}/loadBalancer/address");
     let address = context.parse_address(&pointer, &written.address.0, HostName::parse)?;
-    let is_of =
-        |machine: &str, own: IpAddr| machine == address.as_str() || address.as_str().parse::<Ipv4Addr>().is_ok_and(|there| own == there);
-    if let Some(machine) = machines.values().find(|machine| is_of(machine.name.as_str(), machine.address)) {
+    if let Some(machine) = machines.values().find(|machine| Host::of(address.as_str()).is_of(machine)) {
         let there = context.place(&format!("/spec/machines/{}/address", machine.name));
         let label = format!("expected the address of a load balancer in front of the servers, found that of `{}`", machine.name);
         let diagnostic = Diagnostic::at(Code::M616, &context.place(&pointer), label)

@@ -63,12 +63,12 @@ fn servers_change(written: &spec::Spec) -> bool {
     a_server_leaves(written) || written.target.control_plane.iter().any(joins)
 }
 
-/// For good, after it has helped out, or to come back installed anew.
+/// For good, after it has helped out, or to join again.
 fn a_server_leaves(written: &spec::Spec) -> bool {
     let helps = written.temporary.as_ref().is_some_and(|temporary| !temporary.control_plane.is_empty());
     let is_another_system = written.source.os.is_some() && written.source.os != written.target.os;
-    let is_installed_anew = |name: &spec::word::MachineName| match written.machines.get(name) {
-        Some(machine) if machine.reinstall || machine.state == spec::State::Failed => true,
+    let is_rebuilt = |name: &spec::word::MachineName| match written.machines.get(name) {
+        Some(machine) if machine.reinstall || machine.address.changes() || machine.state == spec::State::Failed => true,
         Some(machine) => match &machine.os {
             Some(spec::MachineOs::Rebuilt(os)) => os.source != os.target,
             Some(spec::MachineOs::Same(_)) => false,
@@ -76,5 +76,5 @@ fn a_server_leaves(written: &spec::Spec) -> bool {
         },
         None => false,
     };
-    helps || written.source.control_plane.iter().any(|name| !written.target.control_plane.contains(name) || is_installed_anew(name))
+    helps || written.source.control_plane.iter().any(|name| !written.target.control_plane.contains(name) || is_rebuilt(name))
 }

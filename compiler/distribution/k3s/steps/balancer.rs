@@ -25,8 +25,7 @@ impl<'m> Agents<'m> {
             source.is_node(name) && !source.is_control_plane(name) && !migration.is_failed(name) && !migration.is_rebuilt(name)
         };
         let repointed: BTreeSet<&MachineName> = moment.later.iter().filter_map(named).filter(is_agent_today).collect();
-        let leaves = |name: &MachineName| !migration.target.is_control_plane(name);
-        let a_server_leaves = migration.source.control_plane.iter().any(|role| leaves(&role.value));
+        let a_server_leaves = migration.loses_an_api_address();
         let stays = |name: &MachineName| {
             migration.target.is_node(name) && !migration.is_failed(name) && !migration.is_rebuilt(name) && migration.becomes_worker(name)
         };
@@ -44,10 +43,12 @@ impl<'m> Agents<'m> {
 pub fn known(moment: &Moment<'_>, are_repointed: bool) -> Vec<String> {
     let migration = moment.migration;
     let servers = migration.source.control_plane.iter().chain(&migration.target.control_plane).chain(&migration.temporary.control_plane);
-    let outlive = servers.map(|role| &role.value).filter(|name| are_repointed || migration.target.is_control_plane(name));
+    let outlive = servers.map(|role| &role.value).filter(|name| are_repointed || !migration.gives_up_api_address(name));
     let outlive: BTreeSet<&MachineName> = outlive.collect();
     let machines = outlive.into_iter().filter_map(|name| migration.machines.get(name));
-    let of_machines = machines.flat_map(|machine| [machine.name.to_string(), machine.address.to_string()]);
+    let of_machines = machines.flat_map(|machine| {
+        [machine.name.to_string(), machine.address.to_string()].into_iter().chain(machine.new_address.as_ref().map(|new| new.value.to_string()))
+    });
     let in_front = [JoinAddress::VirtualIp, JoinAddress::LoadBalancer].into_iter().filter_map(|join| moment.join_host(&join));
     of_machines.chain(in_front).collect()
 }

@@ -148,11 +148,11 @@ fn remove_server(
     let mut context = context(moment, Role::Server);
     context.insert("member".into(), moment.member(machine));
     context.insert("after".into(), moment.members(others));
-    context.insert("comes_back".into(), json!(moment.migration.is_rebuilt(machine)));
+    context.insert("comes_back".into(), json!(moment.migration.rejoins(machine)));
     context.insert("heir".into(), leader_to.map_or(Value::Null, |name| moment.member(name)));
     context.insert("leaving".into(), json!(cordoned));
     context.insert("serving".into(), json!(serving(moment, k3s, machine)));
-    Sheet::new("k3s/embedded/remove-server", context).join(quorum_lost())
+    Sheet::new("k3s/embedded/remove-server", context).join(quorum_lost()).join(super::before_it_rejoins(moment, machine))
 }
 
 fn forget_machine(moment: &Moment<'_>, machine: &MachineName) -> Sheet {

@@ -86,9 +86,9 @@ fn host_step(moment: &Moment<'_>, k3s: &K3s, action: &HostAction) -> Option<Shee
         HostAction::RepointWorkstation { join } => shared::workstation::repoint(moment, join),
         HostAction::PrepareMachine { machine } => shared::machine::prepare(moment, machine).join(prepare_machine(moment, k3s, machine)),
         HostAction::CleanUp { machine } if moment.migration.is_failed(machine) => shared::failed::keep_away(moment, machine),
-        HostAction::CleanUp { machine } => clean_up(moment, machine).join(shared::machine::clean_up(moment)),
+        HostAction::CleanUp { machine } => clean_up(moment, k3s, machine).join(shared::machine::clean_up(moment)),
         HostAction::BackUpControlPlane { machine } => back_up_control_plane(moment, k3s, machine),
-        HostAction::Reinstall { .. } => return None,
+        HostAction::Reinstall { .. } | HostAction::ChangeAddress { .. } | HostAction::TakeOverAddress { .. } => return None,
     })
 }
 
@@ -176,7 +176,7 @@ fn comparison(moment: &Moment<'_>, k3s: &K3s, machine: &MachineName) -> Artifact
 fn serving(moment: &Moment<'_>, k3s: &K3s, besides: &MachineName) -> Vec<String> {
     let others = moment.step.standing.api.iter().filter(|name| *name != besides);
     let mut addresses: Vec<String> =
-        others.filter_map(|name| moment.migration.machines.get(name)).map(|machine| node::published_at(k3s, machine).to_string()).collect();
+        others.filter_map(|name| moment.located(name)).map(|machine| node::published_at(k3s, machine).to_string()).collect();
     addresses.sort();
     addresses
 }
@@ -187,14 +187,26 @@ fn remove_node(moment: &Moment<'_>, k3s: &K3s, machine: &MachineName, cordoned: 
     context.insert("is_server".into(), json!(is_server));
     context.insert("serving".into(), json!(serving(moment, k3s, machine)));
     context.insert("leaving".into(), json!(cordoned));
-    Sheet::new("k3s/remove-node", context)
+    Sheet::new("k3s/remove-node", context).join(before_it_rejoins(moment, machine))
 }
 
-fn clean_up(moment: &Moment<'_>, machine: &MachineName) -> Sheet {
+/// The installation of a machine that keeps its disk is checked before the machine leaves.
+fn before_it_rejoins(moment: &Moment<'_>, machine: &MachineName) -> Sheet {
+    let keeps_its_disk = moment.migration.rejoins(machine) && !moment.migration.is_reinstalled(machine);
+    if keeps_its_disk { Sheet::new("k3s/before-it-rejoins", Map::new()) } else { Sheet::default() }
+}
+
+fn clean_up(moment: &Moment<'_>, k3s: &K3s, machine: &MachineName) -> Sheet {
     let migration = moment.migration;
     let helped = migration.becomes_control_plane(machine) || migration.becomes_worker(machine);
     if migration.source.is_node(machine) || helped {
-        Sheet::new("k3s/clean-up", context(moment, Role::Server))
+        let mut context = context(moment, Role::Server);
+        let comes_back = migration.rejoins(machine);
+        let registries = node::registries(k3s, migration.becomes_control_plane(machine)).map(|path| path.to_string());
+        let kept: Vec<String> = recipe::own_files(k3s, machine).into_iter().chain(registries).filter(|_| comes_back).collect();
+        context.insert("comes_back".into(), json!(comes_back));
+        context.insert("kept".into(), json!(kept));
+        Sheet::new("k3s/clean-up", context)
     } else {
         Sheet::new("machine/clean-up-title", moment.context())
     }

@@ -103,7 +103,7 @@ pub(super) fn check(context: &mut Context<'_>, kubeadm: &Kubeadm, machines: &Mac
     let serves = |end: &Roles, machine: &Machine| end.control_plane.iter().any(|role| role.value == machine.name);
     let changes_role = |machine: &Machine| kubeadm.is_stacked && serves(source, machine) != serves(target, machine);
     let joins_or_leaves = |machine: &Machine| source.has(&machine.name) != target.has(&machine.name);
-    let goes = machines.values().filter(|machine| joins_or_leaves(machine) || machine.is_installed_anew() || changes_role(machine));
+    let goes = machines.values().filter(|machine| joins_or_leaves(machine) || machine.is_rebuilt() || changes_role(machine));
     let machine = kubeadm.endpoint.as_ref().and_then(|endpoint| goes.into_iter().find(|machine| endpoint.is_at(machine)));
     if let (Some(machine), Some((_, place))) = (machine, written(context)) {
         let label = format!("expected an address that stays, found that of `{}`, which joins or leaves", machine.name);

@@ -37,7 +37,7 @@ pub(super) fn resolve(
 fn kube_vip(context: &mut Context<'_>, written: &spec::KubeVip) -> Option<KubeVip> {
     let manifest = |text: &str| crate::model::resolve::endpoint_pods::parse_manifest(text, "vip");
     let address =
-        context.parse_address(&format!("{KUBEADM}/kubeVip/address"), &written.address.0, crate::model::resolve::machines::parse_address);
+        context.parse_address(&format!("{KUBEADM}/kubeVip/address"), &written.address.0, crate::model::resolve::addresses::parse_address);
     let manifest = context.parse(&format!("{KUBEADM}/kubeVip/manifest"), &written.manifest.0, manifest);
     Some(KubeVip { address: address?, manifest: manifest? })
 }
@@ -72,7 +72,7 @@ pub(super) fn check(context: &mut Context<'_>, cluster: &Cluster, kubeadm: &Kube
 
 fn lacks_an_endpoint(context: &Context<'_>, kubeadm: &Kubeadm, machines: &Machines, [source, target]: [&Roles; 2]) -> bool {
     let names = |roles: &[Located<MachineName>]| roles.iter().map(|role| role.value.clone()).collect::<std::collections::BTreeSet<_>>();
-    let is_rebuilt = |role: &Located<MachineName>| machines.get(&role.value).is_some_and(|machine| machine.is_installed_anew());
+    let is_rebuilt = |role: &Located<MachineName>| machines.get(&role.value).is_some_and(|machine| machine.is_rebuilt());
     let servers_change = names(&source.control_plane) != names(&target.control_plane)
         || names(&source.etcd) != names(&target.etcd)
         || source.control_plane.iter().any(is_rebuilt)
@@ -114,8 +114,8 @@ fn check_candidates(context: &mut Context<'_>, cluster: &Cluster, kubeadm: &Kube
 
 fn check_kube_vip(context: &mut Context<'_>, cluster: &Cluster, kube_vip: &KubeVip, machines: &Machines) {
     let place = context.place(&format!("{KUBEADM}/kubeVip/address"));
-    crate::model::resolve::machines::check_usable(context, &place, kube_vip.address);
-    if let Some(machine) = machines.values().find(|machine| machine.address == kube_vip.address) {
+    crate::model::resolve::addresses::check_usable(context, &place, kube_vip.address);
+    if let Some(machine) = machines.values().find(|machine| machine.has_address(kube_vip.address)) {
         let label = format!("expected an address that does not belong to a machine, found that of `{}`", machine.name);
         context.find(Diagnostic::at(Code::M404, &place, label));
     }

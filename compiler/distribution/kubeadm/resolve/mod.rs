@@ -172,10 +172,14 @@ fn check(
         check_etcd(context, external, &cluster.etcd, machines, source);
     } else {
         let serves = |name: &MachineName| source.control_plane.iter().any(|role| role.value == *name);
-        let joins = |name: &MachineName| !serves(name) || machines.get(name).is_some_and(Machine::is_installed_anew);
+        let joins = |name: &MachineName| !serves(name) || machines.get(name).is_some_and(Machine::is_rebuilt);
         stacked::check(context, kubeadm, target.control_plane.iter().any(|role| joins(&role.value)));
     }
     arguments::check(context, kubeadm, [source, target]);
+    // The certificates of the target are issued before any machine joins.
+    if kubeadm.change.is_none() {
+        crate::model::resolve::addresses::check_setting(context, machines, CONFIGURATION, &kubeadm.configuration);
+    }
 }
 
 /// What commands are given of the configuration must mean nothing to a shell.

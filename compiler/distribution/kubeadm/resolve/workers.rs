@@ -40,12 +40,22 @@ fn more_than_workers(context: &Context<'_>) -> Option<(&'static str, &'static st
         (differ(&source.etcd, &target.etcd), "target/etcd", "other etcd members"),
         (source.etcd.iter().any(|name| before.contains(name) != after.contains(name)), "target/workers", "a worker that is an etcd member"),
         (is_stacked && reinstalls(context), "machines", "a machine that is reinstalled"),
+        (is_stacked && changes_addresses(context), "machines", "an address that changes its machine"),
         (is_stacked && context.document.has("/spec/temporary"), "temporary", "temporary machines"),
         (*unsettled, "unsettled", "control planes that must be configured again"),
     ];
     let keys =
         OF_OTHER_PLANS.iter().map(|key| (context.document.has(&format!("/spec/{key}")), *key, "a key that such a plan does not use"));
     changes.into_iter().chain(keys).find_map(|(holds, key, what)| holds.then_some((key, what)))
+}
+
+/// Whether a machine gets another address, or shares one with its successor.
+fn changes_addresses(context: &Context<'_>) -> bool {
+    let mut seen = BTreeSet::new();
+    context.document.migration.spec.machines.values().any(|machine| match &machine.address {
+        spec::MachineAddress::Same(address) => !seen.insert(&address.0),
+        both @ spec::MachineAddress::Changed(_) => both.changes(),
+    })
 }
 
 /// Whether a node of both ends is reinstalled.

@@ -25,7 +25,7 @@ pub fn prove(moment: &Moment<'_>, kubeadm: &Kubeadm) -> Sheet {
     let are_told = migration.source.join_address.value != migration.target.join_address.value;
     let is_unmanaged = kubeadm.front == Front::Unmanaged;
     let mut context = Map::new();
-    context.insert("gone".into(), moment.machines(going.iter().copied().filter(|name| !migration.target.is_control_plane(name))));
+    context.insert("gone".into(), moment.machines(going.iter().copied().filter(|name| migration.gives_up_api_address(name))));
     context.insert("going".into(), moment.machines(going.iter().copied().filter(|_| !are_told)));
     context
         .insert("behind_others".into(), moment.machines(going.iter().copied().filter(|name| is_unmanaged && !migration.is_failed(name))));

@@ -92,7 +92,7 @@ pub fn machine(moment: &Moment<'_>, kubeadm: &Kubeadm, machine: &MachineName) ->
         ("kubeadm/reach-endpoint", becomes_node && is_behind_others),
         ("kubeadm/prepare-control-plane", becomes_server),
         ("kubeadm/stacked/prepare", becomes_server && kubeadm.is_stacked),
-        ("kubeadm/stacked/prepare-promotion", becomes_server && !becomes_node && kubeadm.is_stacked && !migration.is_rebuilt(machine)),
+        ("kubeadm/stacked/prepare-promotion", becomes_server && !becomes_node && kubeadm.is_stacked && !migration.is_reinstalled(machine)),
         ("kubeadm/copy-patches", (becomes_node || becomes_server) && kubeadm.join.patches.is_some()),
         ("kube-vip/prepare", becomes_server && matches!(kubeadm.front, Front::KubeVip(_))),
     ];

@@ -53,10 +53,11 @@ pub fn leave(moment: &Moment<'_>, kubeadm: &Kubeadm, machine: &MachineName, heir
     context.insert("leaving".into(), json!(cordoned));
     context.insert("serving".into(), serving_without(moment, machine));
     context.insert("comes_back".into(), json!(migration.rejoins(machine)));
-    context.insert("serves_again".into(), json!(migration.target.is_control_plane(machine)));
+    context.insert("serves_again".into(), json!(!migration.gives_up_api_address(machine)));
     let has_balancer = [&migration.source, &migration.target].into_iter().any(|end| migration.is_balancer(end, machine));
     context.insert("has_balancer".into(), json!(has_balancer));
-    let sheet = Sheet::new("kubeadm/stacked/remove-control-plane", context);
+    let mut sheet = Sheet::new("kubeadm/stacked/remove-control-plane", context);
+    sheet.artifacts.extend(shared::workstation::changed_machines(moment));
     endpoint::with_kube_vip(moment, kubeadm, changes_members(moment, kubeadm, machine, sheet))
 }
 

@@ -39,7 +39,7 @@ impl Footprint for SystemdFootprint<'_> {
                 vec![cleaned]
             }
             HostAction::PrepareMachine { machine } => shared::older_member(self.migration, machine),
-            HostAction::Reinstall { .. } => return None,
+            HostAction::Reinstall { .. } | HostAction::ChangeAddress { .. } | HostAction::TakeOverAddress { .. } => return None,
             HostAction::PrepareWorkstation
             | HostAction::BackUpEtcd { .. }
             | HostAction::BackUpControlPlane { .. }

@@ -50,7 +50,7 @@ fn host_step(moment: &Moment<'_>, systemd: &Systemd, action: &HostAction) -> Opt
         HostAction::CleanUp { machine } if moment.migration.is_failed(machine) => shared::failed::keep_away(moment, machine),
         HostAction::CleanUp { machine } => clean_up(moment, machine),
         HostAction::BackUpControlPlane { .. } => Sheet::new("systemd/back-up-control-plane", moment.context()),
-        HostAction::Reinstall { .. } => return None,
+        HostAction::Reinstall { .. } | HostAction::ChangeAddress { .. } | HostAction::TakeOverAddress { .. } => return None,
     })
 }
 

@@ -1,0 +1,46 @@
+//! A machine that is out of the cluster gets another address, or takes over that of its predecessor. The operator does it; the step waits.
+
+use serde_json::{Map, Value, json};
+
+use super::etcd::object;
+use crate::lower::moment::Moment;
+use crate::lower::sheet::Sheet;
+use crate::model::{Machine, MachineName};
+
+fn moving<'m>(moment: &Moment<'m>, machine: &MachineName) -> Option<&'m Machine> {
+    moment.migration.machines.get(machine).filter(|machine| machine.new_address.is_some())
+}
+
+/// Part of the step that removes a running machine: checks of its new address, and the mark by which it is recognized there.
+pub fn before_the_change(moment: &Moment<'_>, machine: &MachineName) -> Sheet {
+    let Some(moving) = moving(moment, machine).filter(|_| !moment.migration.is_failed(machine)) else { return Sheet::default() };
+    let context = json!({ "new_address": moving.target_address(), "keeps_its_disk": !moving.is_installed_anew() });
+    Sheet::new("machine/before-new-address", object(context))
+}
+
+pub fn change(moment: &Moment<'_>, machine: &MachineName) -> Sheet {
+    let mut context = moment.context();
+    context.insert("was_member".into(), json!(moment.migration.source.is_etcd_member(machine)));
+    Sheet::new("machine/change-address", context).join(after_the_change(moment, machine))
+}
+
+/// Part of the step in which a machine gets its new address, also by a reinstallation.
+pub fn after_the_change(moment: &Moment<'_>, machine: &MachineName) -> Sheet {
+    let old = |moving: &Machine| object(json!({ "old_address": moving.address }));
+    moving(moment, machine).map_or_else(Sheet::default, |moving| Sheet::new("machine/at-new-address", old(moving)))
+}
+
+/// Part of the step that adds the machine again.
+pub fn after_the_join(moment: &Moment<'_>, machine: &MachineName) -> Sheet {
+    let is_marked = moving(moment, machine).is_some_and(|moving| !moving.is_installed_anew());
+    if is_marked { Sheet::new("machine/unmark-address", Map::new()) } else { Sheet::default() }
+}
+
+pub fn take_over(moment: &Moment<'_>, machine: &MachineName) -> Sheet {
+    let (migration, mut context) = (moment.migration, moment.context());
+    let predecessor = migration.predecessor(machine);
+    context.insert("predecessor".into(), predecessor.map_or(Value::Null, |name| json!(name)));
+    context.insert("has_failed".into(), json!(predecessor.is_some_and(|name| migration.is_failed(name))));
+    context.insert("was_member".into(), json!(predecessor.is_some_and(|name| migration.source.is_etcd_member(name))));
+    Sheet::new("machine/take-over-address", context)
+}
