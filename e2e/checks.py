@@ -121,6 +121,16 @@ def check_has_no_keys(cluster: Cluster, machine: Machine) -> None:
     require_equal(f"data and keys of the cluster on {machine.name}", machine.run(f"set +e; {search}; true"), "")
 
 
+def check_is_forgotten(lab: Lab, topology: Topology, addresses: list[str]) -> None:
+    """No object, kubeconfig or certificate of the cluster has one of these addresses. etcd reads `--initial-cluster` only at its first start."""
+    search = "grep -wF " + " ".join(f"-e {address}" for address in addresses)
+    require_equal("old addresses in objects", lab.kubectl(f"get configmaps,endpoints,nodes -A -o yaml | {{ {search} || true; }}"), "")
+    certificates = "find /etc/kubernetes/pki -name '*.crt' -exec openssl x509 -noout -text -in {} ';'"
+    files = "grep -rh -v -e --initial-cluster= /etc/kubernetes /etc/hosts /var/lib/kubelet/kubeadm-flags.env /etc/rancher/k3s"
+    for name in topology.nodes:
+        require_equal(f"old addresses on {name}", lab[name].run(f"set +e; {{ {certificates}; {files}; }} 2> /dev/null | {search}; true"), "")
+
+
 def check_cluster(cluster: Cluster, topology: Topology, started_after: float = 0) -> None:
     """The cluster is `topology` and nothing else, and every workload is Ready."""
     lab = cluster.lab

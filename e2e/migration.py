@@ -5,7 +5,11 @@ from __future__ import annotations
 import json
 import os
 import re
+import threading
 import time
+from collections.abc import Callable, Iterator
+from concurrent.futures import ThreadPoolExecutor
+from contextlib import contextmanager
 from dataclasses import dataclass, field
 from pathlib import Path
 from typing import Any
@@ -150,6 +154,33 @@ class Plan:
         script = f'until line=$(grep -so "echo {name} > /.*" /plans/output.log); do sleep 1; done; eval "$line"'
         self.migration.cluster.lab.workstation.write("/root/confirm", script)
         self.migration.cluster.lab.workstation.run("systemd-run -q --collect bash /root/confirm")
+
+    @contextmanager
+    def operator(self, chores: dict[str, Callable[[], None]]) -> Iterator[None]:
+        """While the block runs, does the chore for each of these steps some seconds after it has begun. The step must still be waiting then."""
+        ended = threading.Event()
+
+        def work() -> None:
+            for step in [step for step in self.steps if step in chores]:
+                while not self._has(f"begun {step}"):
+                    if ended.wait(2):
+                        return
+                time.sleep(8)
+                require(not self._has(f"done {step}"), f"{step} has not waited for the operator")
+                chores[step]()
+
+        with ThreadPoolExecutor(1) as pool:
+            worker = pool.submit(work)
+            try:
+                yield
+            finally:
+                ended.set()
+            worker.result()
+
+    def _has(self, words: str) -> bool:
+        """Whether the record of this plan has a line that begins with these words."""
+        record = self.migration.cluster.lab.workstation.run(f"cat replank-backups/{self.spec['metadata']['name']}/steps-* 2> /dev/null || true")
+        return any(line.split()[:2] == words.split() for line in record.splitlines())
 
     def run_until(self, step: str) -> None:
         self.run_sh(f"until {step} --yes")

@@ -9,6 +9,7 @@ address: {en: "address {} → {}", zh: "地址 {} → {}"}
 predecessor: {en: "takes over the address of {}", zh: "接管 {} 的地址"}
 restarted: {en: "restarted: {}", zh: "重启：{}"}
 endpoint: {en: "API endpoint {} → {}", zh: "API 地址 {} → {}"}
+datastore: {en: "datastore SQLite → embedded etcd (pods of kube-system restarted)", zh: "数据存储 SQLite → 内嵌 etcd（重启 kube-system 的 Pod）"}
 addon: {en: "{} pods (restarted)", zh: "{} 的 Pod（重启）"}
 volume: {en: "application {} ({} volume recreated)", zh: "应用 {}（重建 {} 个卷）"}
 volumes: {en: "application {} ({} volumes recreated)", zh: "应用 {}（重建 {} 个卷）"}

@@ -1,5 +1,6 @@
 # The title of each phase. Short, because it stands above the columns of the timetable.
 10-prepare: {en: Prepare, zh: 准备}
+15-convert-datastore: {en: Convert the datastore, zh: 转换数据存储}
 20-back-up: {en: Back up, zh: 备份}
 22-change-endpoint: {en: Change endpoint, zh: 变更 API 地址}
 25-recover-failed: {en: Failed machines, zh: 处理故障机器}

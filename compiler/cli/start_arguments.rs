@@ -49,7 +49,7 @@ pub struct ImportArguments {
     /// Files and directories; `-` reads standard input
     #[arg(required = true, value_name = "PATH")]
     pub paths: Vec<PathBuf>,
-    /// A new machine takes all roles of an old one. May be repeated, like the next three
+    /// A new machine takes all roles of an old one; with the same name, the machine gets that address. May be repeated, like the next three
     #[arg(long, value_name = "OLD=NEW:ADDRESS", value_parser = replacement)]
     replace: Vec<Edit>,
     /// A machine joins, by default as a worker. ROLES are control-plane, worker, etcd and virtual-ip, separated by commas

@@ -45,7 +45,7 @@ pub fn roles(document: &Document, original: &Migration, reached: &Reached<'_>) -
 /// What follows from defaults until it is said: only the new spec, read again, shows whether it has to be.
 pub fn what_defaults_hide(new: &Migration, reached: &Reached<'_>) -> Vec<Change> {
     let mut changes = Vec::new();
-    if new.source.join_address.value != *reached.join_address() {
+    if new.source.join_address.value != *reached.join_address() && reached.moving_endpoint().is_none() {
         changes.extend(address(reached.join_address()).map(|address| Change::set("/spec/source/joinAddress", address)));
     }
     let said = |candidate: &MachineName| new.cluster.virtual_ip.as_ref()?.source_priorities.get(candidate).copied();

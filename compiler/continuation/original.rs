@@ -80,7 +80,7 @@ pub fn states(document: &Document, plan: &PlanDocument) -> Vec<Change> {
 /// The lists of one end. What is not written and empty stays so.
 fn lists(document: &Document, end: &str, topology: &TopologyDocument) -> Vec<Change> {
     let is_embedded =
-        document.migration.spec.cluster.distribution.k3s.as_ref().is_some_and(|k3s| k3s.datastore == spec::v1alpha1::Datastore::Embedded);
+        document.migration.spec.cluster.distribution.k3s.as_ref().is_some_and(|k3s| k3s.datastore != spec::v1alpha1::Datastore::External);
     let lists = [
         ("controlPlane", &topology.control_plane),
         ("workers", &topology.workers),

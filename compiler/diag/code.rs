@@ -95,6 +95,7 @@ codes! {
     M123 Error "cannot-be-reinstalled" "`reinstall` needs a machine that stays, and its operating system",
     M124 Error "address-of-one-end" "a machine with two addresses does not stay",
     M125 Warning "setting-has-old-address" "a setting contains an address that a machine gives up",
+    M126 Error "only-control-plane-away" "the only control plane would be out of the cluster",
     // Distribution, k3s and ports.
     M203 Error "k3s-too-old" "this k3s release is too old for the plan",
     M204 Warning "k3s-agent-deadlock" "agents of this k3s may hang when a server is removed",
@@ -115,6 +116,7 @@ codes! {
     M219 Error "node-elsewhere" "a node's IP address differs from its machine's address",
     M220 Error "node-lacks-address" "a node lacks an address of one of the cluster's IP families",
     M221 Error "k3s-sql-datastore" "k3s with an SQL database is not supported",
+    M222 Error "k3s-sqlite-server" "a cluster on SQLite needs one running server",
     // etcd.
     M301 Warning "etcd-plain-http" "etcd speaks plain HTTP",
     M302 Error "member-name-twice" "two etcd members have the same name",

@@ -24,6 +24,8 @@ pub enum DatastoreKind {
     StackedEtcd,
     /// Only workers change. `cluster.etcd` may contain defaults that no step uses.
     NotDescribed,
+    /// The only control plane has a database file, and appears as the one member in `etcd` of the topology and the rows. Since 1.17.
+    Sqlite,
 }
 
 /// What nodes and clients connect to after the migration.

@@ -14,6 +14,9 @@ pub struct Changes {
     /// Present if clients get another address for the API.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub endpoint: Option<EndpointChange>,
+    /// Whether SQLite is converted to embedded etcd. That restarts the workloads of `kube-system`. Since 1.17.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub converts_datastore: bool,
     /// Cluster add-ons whose pods are restarted.
     #[serde(default, skip_serializing_if = "BTreeSet::is_empty")]
     pub restarted_addons: BTreeSet<Component>,

@@ -12,7 +12,11 @@ use super::{ArchitectureDocument, DatastoreKind, EndpointKind, InstallerKind, Oc
 pub struct K3sDocument {
     /// The release at both ends, such as `v1.24.17+k3s1`.
     pub version: String,
+    /// After the plan.
     pub datastore: DatastoreDocument,
+    /// Whether the source has SQLite, and a step converts it. Since 1.17.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub converts_sqlite: bool,
     pub runtime: RuntimeDocument,
     /// The TCP port on which every server listens.
     pub https_listen_port: u16,
@@ -47,6 +51,8 @@ pub enum DatastoreDocument {
     External,
     /// In the servers themselves, each of which is a member of etcd. Since 1.4.
     Embedded,
+    /// In a file of the only server. Since 1.17.
+    Sqlite,
 }
 
 /// The container runtime of every node.
@@ -61,7 +67,11 @@ pub enum RuntimeDocument {
 
 impl K3sDocument {
     pub(super) fn architecture(&self, endpoint: EndpointKind) -> ArchitectureDocument {
-        let datastore = DatastoreKind::etcd(self.datastore == DatastoreDocument::Embedded);
+        let datastore = match self.datastore {
+            DatastoreDocument::External => DatastoreKind::ExternalEtcd,
+            DatastoreDocument::Embedded => DatastoreKind::StackedEtcd,
+            DatastoreDocument::Sqlite => DatastoreKind::Sqlite,
+        };
         ArchitectureDocument { api_port: self.https_listen_port, datastore, endpoint, installer: InstallerKind::Token }
     }
 }

@@ -49,7 +49,7 @@ pub use systemd::{ComponentDocument, DnsDocument, FlannelDocument, SettingDocume
 /// and who answers at the endpoint; 1.11 the `manifest` of keepalived and of the load balancer; 1.12 `changes`, `specVersion`,
 /// the `settings` of the plan and of a step, and the `call` of a command; 1.13 `requirements`, `acceptedFindings`, the `checks` of a
 /// step, and `inAdvance` of a command; 1.14 `acceptedEntries`; 1.15 the cluster's `architecture`; 1.16 the distribution `kubespray`; 1.17 a
-/// machine's `newAddress` and `predecessor`.
+/// machine's `newAddress` and `predecessor`, and k3s with SQLite.
 pub const FORMAT_VERSION: &str = "1.17";
 
 /// A compiled migration plan.

@@ -6,6 +6,7 @@
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Phase {
     Prepare,
+    ConvertDatastore,
     BackUp,
     ChangeEndpoint,
     RecoverFailed,
@@ -36,6 +37,7 @@ pub enum Phase {
 impl Phase {
     pub const ALL: &'static [Phase] = &[
         Phase::Prepare,
+        Phase::ConvertDatastore,
         Phase::BackUp,
         Phase::ChangeEndpoint,
         Phase::RecoverFailed,
@@ -67,6 +69,7 @@ impl Phase {
     pub fn folder(self) -> &'static str {
         match self {
             Phase::Prepare => "10-prepare",
+            Phase::ConvertDatastore => "15-convert-datastore",
             Phase::BackUp => "20-back-up",
             Phase::ChangeEndpoint => "22-change-endpoint",
             Phase::RecoverFailed => "25-recover-failed",

@@ -39,6 +39,11 @@ pub trait Lowering: Sync {
         Vec::new()
     }
 
+    /// Those of them that change in the course of the plan.
+    fn step_settings(&self, _moment: &Moment<'_>) -> Settings {
+        Vec::new()
+    }
+
     fn footprint<'a>(&'a self, migration: &'a Migration) -> Box<dyn Footprint + 'a>;
 
     /// Reads the input for an installer again, with code that is independent of the code that wrote it.

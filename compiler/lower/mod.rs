@@ -19,7 +19,7 @@ use indexmap::IndexMap;
 use serde_json::{Map, Value};
 
 use crate::diag::Findings;
-use crate::ir::{Ledger, Plan};
+use crate::ir::{Action, ConfigAction, Ledger, Plan};
 use crate::model::Migration;
 
 pub use lowering::Lowering;
@@ -39,10 +39,14 @@ pub struct Lowered<'a> {
 pub fn lower<'a>(migration: &'a Migration, distribution: &'a dyn Lowering, plan: &'a Plan, ledger: &'a Ledger) -> Lowered<'a> {
     let rows = ledger.rows.iter().zip(ledger.rows.iter().skip(1));
     let moves = Arc::new(Moves::of(migration, plan));
+    let mut endpoint = migration.moving_endpoint();
     let moments = plan.steps.iter().zip(rows).enumerate().map(|(index, (step, (row_before, row)))| {
         let before = plan.steps.get(..index).unwrap_or_default();
         let later = plan.steps.get(index + 1..).unwrap_or_default();
-        Moment { migration, step, row_before, row, before, later, moved: Moved { all: Arc::clone(&moves), step: index } }
+        if let Action::Config(ConfigAction::MoveEndpoint { to }) = &step.action {
+            endpoint = Some(to);
+        }
+        Moment { migration, step, row_before, row, before, later, endpoint, moved: Moved { all: Arc::clone(&moves), step: index } }
     });
     let moments: Vec<Moment<'a>> = moments.collect();
     let mut of_each = Vec::with_capacity(moments.len());
@@ -72,7 +76,7 @@ impl Lowered<'_> {
     /// The sheet of the step at `index` of the plan; `None` where the distribution has no way to do what the step does.
     pub fn sheet(&self, index: usize) -> Option<Sheet> {
         let (moment, surroundings) = (self.moments.get(index)?, self.surroundings.get(index)?);
-        Some(Sheet { surroundings: Arc::clone(surroundings), moved: moment.moved.clone(), ..lowering::step(moment, self.distribution)? })
+        Some(Sheet { surroundings: Arc::clone(surroundings), moved: moment.moved.clone(), settings: self.distribution.step_settings(moment), ..lowering::step(moment, self.distribution)? })
     }
 }
 

@@ -21,6 +21,8 @@ pub struct Moment<'a> {
     pub before: &'a [Step],
     /// The steps after this one.
     pub later: &'a [Step],
+    /// The control plane at which a moving endpoint is after this step.
+    pub endpoint: Option<&'a MachineName>,
     pub moved: Moved,
 }
 
@@ -50,7 +52,7 @@ impl Moment<'_> {
             moment.step.action.machine().is_some_and(|machine| standing.api.contains(machine) || standing.etcd.contains(machine))
         };
         let (own, others) = (&self.step.standing, &other.step.standing);
-        own.api == others.api && own.etcd == others.etcd && !acts_upon_one(self) && !acts_upon_one(other)
+        self.endpoint == other.endpoint && own.api == others.api && own.etcd == others.etcd && !acts_upon_one(self) && !acts_upon_one(other)
     }
 
     /// The machine with the address that it has in this step.
@@ -87,6 +89,11 @@ impl Moment<'_> {
         let host = self.address(name).map(bracketed).unwrap_or_default();
         let architecture = self.migration.architecture();
         format!("{}://{host}:{}", architecture.api_scheme(), architecture.api_port)
+    }
+
+    /// Where a machine joins in this step.
+    pub fn join_address(&self) -> JoinAddress {
+        self.endpoint.map_or_else(|| self.migration.target.join_address.value.clone(), |server| JoinAddress::Machine(server.clone()))
     }
 
     /// `https://host:port` of the address that clients are given.

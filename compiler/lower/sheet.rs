@@ -8,6 +8,7 @@ use serde_json::{Map, Value};
 
 use super::artifact::Artifact;
 use super::moves::Moved;
+use super::settings::Settings;
 use crate::model::MachineName;
 
 #[derive(Debug, Clone, Default)]
@@ -21,6 +22,8 @@ pub struct Sheet {
     pub surroundings: Arc<Map<String, Value>>,
     /// The machines that the commands reach at their new address.
     pub moved: Moved,
+    /// Variables of the library that may differ from those of the plan.
+    pub settings: Settings,
     pub artifacts: Vec<Artifact>,
     /// What an installer runs.
     pub operation: Option<Operation>,

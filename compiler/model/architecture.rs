@@ -42,7 +42,11 @@ pub enum Datastore {
     StackedEtcd {
         /// Whether the distribution contains etcd 3.5.0, which can bring removed members back.
         revives_members: bool,
+        /// Whether the only control plane of the source has SQLite, which the plan converts first.
+        is_converted: bool,
     },
+    /// The only control plane stays, with its data in a file. It counts as the one member of the datastore.
+    Sqlite,
     /// Only workers change, and no command connects to etcd or to a control plane.
     NotDescribed { is_stacked: bool },
 }
@@ -59,6 +63,11 @@ pub struct EtcdClients {
 pub enum EndpointProvider {
     /// The API server of one control plane, with its address if the cluster's configuration contains it.
     Direct(Option<Endpoint>),
+    /// The address of one control plane, which gives it up. The cluster's configuration and all clients get that of another one first.
+    Moving {
+        /// Whether the configuration has the address before the first step.
+        is_configured: bool,
+    },
     /// The virtual IP of the cluster. If clients use a DNS name for it, certificates need not contain the address.
     Keepalived { name: Option<String> },
     /// It starts and stops with each control plane.
@@ -170,17 +179,26 @@ impl Architecture {
     pub fn membership(&self) -> Membership {
         match self.datastore {
             _ if self.has_inventory() => Membership::Inventory,
-            Datastore::StackedEtcd { .. } => Membership::Stacked,
+            Datastore::StackedEtcd { .. } | Datastore::Sqlite => Membership::Stacked,
             Datastore::ExternalEtcd | Datastore::NotDescribed { .. } => Membership::Separate,
         }
     }
 
     pub fn has_stacked_etcd(&self) -> bool {
-        matches!(self.datastore, Datastore::StackedEtcd { .. } | Datastore::NotDescribed { is_stacked: true })
+        matches!(self.datastore, Datastore::StackedEtcd { .. } | Datastore::Sqlite | Datastore::NotDescribed { is_stacked: true })
     }
 
     pub fn etcd_revives_members(&self) -> bool {
-        self.datastore == Datastore::StackedEtcd { revives_members: true }
+        matches!(self.datastore, Datastore::StackedEtcd { revives_members: true, .. })
+    }
+
+    pub fn converts_datastore(&self) -> bool {
+        matches!(self.datastore, Datastore::StackedEtcd { is_converted: true, .. })
+    }
+
+    /// Whether steps can back up etcd and read its members.
+    pub fn reaches_etcd(&self) -> bool {
+        self.control_plane_is_described() && self.datastore != Datastore::Sqlite
     }
 
     pub fn control_plane_is_described(&self) -> bool {
@@ -201,13 +219,17 @@ impl Architecture {
             EndpointProvider::Direct(Some(at)) | EndpointProvider::KubeVip(at) | EndpointProvider::External(at) => {
                 Some((Host::of(&at.host), at.port))
             }
-            EndpointProvider::Direct(None) | EndpointProvider::Keepalived { .. } | EndpointProvider::LocalProxy => None,
+            EndpointProvider::Direct(None) | EndpointProvider::Moving { .. } | EndpointProvider::Keepalived { .. } | EndpointProvider::LocalProxy => None,
         }
     }
 
     /// Whether the unmanaged endpoint is the address or the name of this machine.
     pub fn is_endpoint(&self, machine: &Machine) -> bool {
         self.unmanaged_endpoint().is_some_and(|(host, _)| host.is_of(machine))
+    }
+
+    pub fn endpoint_moves(&self) -> bool {
+        matches!(self.endpoint, EndpointProvider::Moving { .. })
     }
 
     /// Whether steps wait until the operator has changed the upstreams of the endpoint.

@@ -86,6 +86,12 @@ impl Migration {
         self.names_another_join_address() || uses_a_machine && (is_new || self.loses_an_api_address() || was_interrupted)
     }
 
+    /// The control plane at which a moving endpoint is before the first step.
+    pub fn moving_endpoint(&self) -> Option<&MachineName> {
+        let JoinAddress::Machine(server) = &self.source.join_address.value else { return None };
+        self.architecture().endpoint_moves().then_some(server)
+    }
+
     /// The machines that run a load balancer at one end.
     pub fn balancers<'t>(&self, end: &'t Topology) -> &'t [Located<MachineName>] {
         match &self.cluster.balancer {

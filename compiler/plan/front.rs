@@ -17,7 +17,7 @@ pub struct Folder<'a> {
 }
 
 impl Folder<'_> {
-    fn then(&self, draft: &mut Draft, step: &str, action: Action) {
+    pub fn then(&self, draft: &mut Draft, step: &str, action: Action) {
         draft.then(self.phase, &format!("{}/{step}", self.name), action, self.because);
     }
 }

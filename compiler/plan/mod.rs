@@ -94,8 +94,10 @@ const WHERE_ROLES_TRAVEL_TOGETHER: &[Rule] = &[
 const WHERE_SERVERS_ARE_MEMBERS: &[Rule] = &[
     rule::prove_what_is_assumed::apply,
     rule::prepare_machines_before_they_join::apply,
+    rule::convert_the_datastore_before_servers_change::apply,
     rule::back_up_before_changing::apply,
     rule::change_the_endpoint_before_any_machine::apply,
+    rule::move_the_endpoint_before_its_server_leaves::configure,
     rule::recover_or_remove_failed_machines_first::apply,
     rule::grow_the_control_plane_before_it_shrinks::apply,
     rule::describe_servers_by_those_who_stay::apply,
@@ -110,6 +112,7 @@ const WHERE_SERVERS_ARE_MEMBERS: &[Rule] = &[
     rule::move_the_virtual_ip_to_those_who_serve::when_others_have_joined,
     front::settle,
     rule::describe_servers_by_those_who_stay::when_others_have_joined,
+    rule::move_the_endpoint_before_its_server_leaves::settle,
     rule::publish_the_control_plane_that_is_there::apply,
     rule::settle_the_inventory_as_the_target_lists_it::apply,
     rule::clean_up_what_plays_no_role::apply,

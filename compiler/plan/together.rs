@@ -9,6 +9,7 @@ use crate::plan::change::Change;
 use crate::plan::draft::Draft;
 use crate::plan::front;
 use crate::plan::rule::drain_nodes_before_they_stop::CORDONED;
+use crate::plan::rule::move_the_endpoint_before_its_server_leaves::move_to;
 use crate::plan::volumes::clear;
 use crate::source::{Located, Place};
 
@@ -195,6 +196,11 @@ pub fn step_aside(change: &Change<'_>, draft: &mut Draft, phase: Phase, role: &L
 fn step_aside_from_clients(change: &Change<'_>, draft: &mut Draft, phase: Phase, role: &Located<MachineName>) {
     let here = JoinAddress::Machine(role.value.clone());
     let leaves = *draft.workstation() == here;
+    if change.migration.architecture().endpoint_moves() {
+        let folder = front::Folder { phase, name: &format!("{}.aside", role.value), because: &role.place };
+        let to = next_endpoint(change, draft, &role.value).filter(|_| leaves);
+        return to.into_iter().for_each(|to| move_to(draft, &folder, &to));
+    }
     let first = draft.standing().inventory.control_plane.first().cloned();
     if let (true, Some(to)) = (leaves, first.or_else(|| first_that_stays(change, draft, &role.value))) {
         let action = Action::Host(HostAction::RepointWorkstation { join: JoinAddress::Machine(to) });
@@ -206,6 +212,15 @@ fn step_aside_from_clients(change: &Change<'_>, draft: &mut Draft, phase: Phase,
             draft.then(phase, &format!("{}.aside/{}", role.value, worker.value), action, &role.place);
         }
     }
+}
+
+/// Each move of the endpoint restarts every kubelet, so it goes to a control plane that leaves last or not at all.
+fn next_endpoint(change: &Change<'_>, draft: &Draft, besides: &MachineName) -> Option<MachineName> {
+    let migration = change.migration;
+    let is_final = |name: &MachineName| migration.target.is_control_plane(name) && (!migration.is_rebuilt(name) || draft.has_joined(name));
+    let is_target = |name: &MachineName| migration.target.join_address.value == JoinAddress::Machine(name.clone());
+    let others = draft.standing().api.iter().filter(|name| *name != besides);
+    others.max_by_key(|name| (is_final(name), is_target(name), draft.has_joined(name))).cloned()
 }
 
 /// Those of the source that answer and have not left, and those that have joined, for good or to help out.

@@ -3,7 +3,7 @@
 use std::process::Command;
 
 use super::{healed, kubectl};
-use crate::format::{EndpointKind, PlanDocument, StepDocument};
+use crate::format::{DatastoreDocument, DistributionDocument, EndpointKind, PlanDocument, StepDocument};
 
 /// Program, and the package of Debian and Ubuntu that brings it.
 type Tool = (&'static str, &'static str);
@@ -31,6 +31,12 @@ const FOR_A_LOAD_BALANCER: Tool = ("nginx", "nginx");
 const STREAM: &str = "stream";
 const STREAM_PACKAGE: &str = "libnginx-mod-stream";
 
+fn sqlite(plan: &PlanDocument) -> Option<String> {
+    let DistributionDocument::K3s(k3s) = &plan.cluster.distribution else { return None };
+    let has_sqlite = k3s.converts_sqlite || k3s.datastore == DatastoreDocument::Sqlite;
+    has_sqlite.then(|| "the stand-in for k3s has no SQLite; try this plan on a test cluster".to_owned())
+}
+
 fn changed_address(plan: &PlanDocument) -> Option<String> {
     let (name, _) = plan.machines.iter().find(|(_, machine)| machine.new_address.is_some() || machine.predecessor.is_some())?;
     Some(format!("{name} gets its address during the plan, and the hosts of a rehearsal keep theirs; try this plan on a test cluster"))
@@ -41,7 +47,7 @@ pub fn unmet(plan: &PlanDocument) -> Option<String> {
     if !cfg!(target_os = "linux") {
         return Some("a rehearsal needs Linux: its hosts are network namespaces".to_owned());
     }
-    if let Some(reason) = healed::unknown(plan).or_else(|| balancer_on_a_machine(plan)).or_else(|| changed_address(plan)) {
+    if let Some(reason) = healed::unknown(plan).or_else(|| balancer_on_a_machine(plan)).or_else(|| changed_address(plan)).or_else(|| sqlite(plan)) {
         return Some(reason);
     }
     let mut tools = ALWAYS.to_vec();

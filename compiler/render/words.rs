@@ -38,7 +38,7 @@ pub fn evaluate(
 ) -> Result<StepWords, RenderError> {
     let context = Context::new(&sheet.context).over(surroundings);
     let evaluation =
-        Evaluation { engine, settings: &plan.settings, machines: &plan.machines, sheet, step, context, uses_api: Cell::new(false), moved: RefCell::default() };
+        Evaluation { engine, settings: &plan.settings, machines: &plan.machines, sheet, step, context, uses_api: Cell::new(false), replaced: RefCell::default() };
     let parts = sheet.words.iter().map(|name| engine.steps.get(name)).collect::<Result<Vec<_>, _>>()?;
     let first = |name: &str| parts.iter().find_map(|part| part.prose.get(name));
     let all =
@@ -93,8 +93,8 @@ struct Evaluation<'a> {
     context: Context,
     /// Whether a command that was evaluated reads the API server of the step.
     uses_api: Cell<bool>,
-    /// The rows of the machines that those commands reach at a new address, as settings.
-    moved: RefCell<IndexMap<String, String>>,
+    /// The settings that those commands read, and that differ from those of the plan. The row of a machine at a new address is one.
+    replaced: RefCell<IndexMap<String, String>>,
 }
 
 impl<'a> Evaluation<'a> {
@@ -159,7 +159,7 @@ impl<'a> Evaluation<'a> {
             |text: String| library::call_words(&text).ok_or_else(|| self.problem(&format!("unbalanced quotes in the call `{text}`")));
         let call = optional(&prepared.call)?.map(split).transpose()?;
         let moved = library::names_in(&on, call.as_deref().unwrap_or_default()).filter_map(|name| self.sheet.moved.get(name));
-        self.moved.borrow_mut().extend(moved.map(|machine| (library::row_setting(machine.name.as_str()), row(machine))));
+        self.replaced.borrow_mut().extend(moved.map(|machine| (library::row_setting(machine.name.as_str()), row(machine))));
         let shell = match &call {
             Some(call) => self.link(&on, call)?,
             None => render(&prepared.shell)?.trim_end().to_owned(),
@@ -187,10 +187,13 @@ impl<'a> Evaluation<'a> {
         let mut linked = Linked::default();
         linked.add(on, call, self.settings);
         self.uses_api.set(self.uses_api.get() || linked.settings.contains(&API_SERVER));
+        let own = || self.sheet.settings.iter().filter(|(name, value)| self.settings.get(*name) != Some(value));
+        let read = own().filter(|(name, _)| linked.settings.contains(name));
+        self.replaced.borrow_mut().extend(read.map(|(name, value)| ((*name).to_owned(), value.clone())));
         let value = |name: &str| match name {
             STEP => Some(self.step),
             API_SERVER => self.text_value("api.url"),
-            _ => self.settings.get(name).map(String::as_str),
+            _ => own().find(|(own, _)| *own == name).map(|(_, value)| value).or(self.settings.get(name)).map(String::as_str),
         };
         let rows = library::names_in(on, call).filter_map(|name| Some((name, self.machine_row(name)?))).collect();
         linked.script(on, call, value, &rows).map_err(|error| self.problem(&error.0))
@@ -205,7 +208,7 @@ impl<'a> Evaluation<'a> {
     /// After all commands were evaluated.
     fn step_settings(&self) -> IndexMap<String, String> {
         let server = self.text_value("api.url").filter(|_| self.uses_api.get());
-        server.map(|url| (API_SERVER.to_owned(), url.to_owned())).into_iter().chain(self.moved.take()).collect()
+        server.map(|url| (API_SERVER.to_owned(), url.to_owned())).into_iter().chain(self.replaced.take()).collect()
     }
 
     fn text_value(&self, name: &str) -> Option<&str> {
@@ -265,7 +268,7 @@ mod tests {
         let sheet = Sheet::new("machine/prepare", values.as_object().unwrap().clone());
         let (engine, settings, machines, context) = (Engine::shared()?, &IndexMap::new(), &IndexMap::new(), Context::new(values));
         let evaluation =
-            Evaluation { engine, settings, machines, sheet: &sheet, step: "10-prepare/a", context, uses_api: Cell::new(false), moved: RefCell::default() };
+            Evaluation { engine, settings, machines, sheet: &sheet, step: "10-prepare/a", context, uses_api: Cell::new(false), replaced: RefCell::default() };
         evaluation.applies(Some(&when.to_owned()))
     }
 

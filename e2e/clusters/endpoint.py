@@ -51,7 +51,8 @@ def keepalived_without_check(candidates: Sequence[Machine], address: str, interf
         machine.run("systemctl enable -q --now keepalived")
 
 
-def haproxy(servers: Sequence[Machine], port: int) -> None:
+def haproxy(servers: Sequence[Machine], port: int, on: Sequence[Machine] = ()) -> None:
+    """In front of `servers`, and on each of them unless `on` is given."""
     configuration = f"""\
 global
   log stdout format raw local0
@@ -76,9 +77,9 @@ backend apiserverbackend
   mode tcp
   balance roundrobin
 """ + "".join(f"  server {server.name} {server.address}:6443 check verify none\n" for server in servers)
-    for machine in servers:
+    for machine in on or servers:
         machine.write("/etc/haproxy/haproxy.cfg", configuration)
-        machine.run("systemctl enable -q --now haproxy")
+        machine.run("systemctl enable -q haproxy; systemctl reload-or-restart haproxy")
 
 
 def nginx(servers: Sequence[Machine], port: int, behind: Sequence[Machine]) -> None:

@@ -42,6 +42,14 @@ def stacked(lab: Lab, release: Release, workers: Sequence[str] = ("worker-1",)) 
     return _install(release, servers, nodes, configuration, STACKED_ETCDCTL)
 
 
+def behind_load_balancer(lab: Lab, release: Release, workers: Sequence[str]) -> Cluster:
+    """Three control planes with stacked etcd behind a load balancer that is not part of the cluster: HAProxy on the workstation."""
+    machines = boot(lab, release, "control-1", "control-2", "control-3", *workers)
+    endpoint.haproxy(machines[:3], 8443, on=[lab.workstation])
+    configuration = {"controlPlaneEndpoint": f"{lab.workstation.address}:8443", "etcd": {"local": {"imageTag": release.etcd_tag}}}
+    return _install(release, machines[:3], machines[3:], configuration, STACKED_ETCDCTL)
+
+
 def hardened(lab: Lab, release: Release) -> Cluster:
     """The same with encryption at rest, an audit policy, flags of the kubelet, and a patch that binds each API server to its own address."""
     *servers, worker = boot(lab, release, "control-1", "control-2", "control-3", "worker-1")

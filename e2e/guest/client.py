@@ -1,7 +1,7 @@
 """client.py LOG KUBECONFIG: creates ConfigMaps through the API endpoint until it is stopped, for at most three hours.
 
 Twice a second on a new connection, and twice a second on a connection that is kept, as kubelets and controllers do. Each attempt is a line
-in LOG: the time, the name of the ConfigMap, and the HTTP status or the error.
+in LOG: the time, the name of the ConfigMap, and the HTTP status or the error. The client follows a change of the server in KUBECONFIG.
 """
 
 from __future__ import annotations
@@ -9,6 +9,7 @@ from __future__ import annotations
 import base64
 import http.client
 import json
+import re
 import ssl
 import sys
 import tempfile
@@ -35,9 +36,16 @@ def read_kubeconfig(path: Path) -> tuple[str, ssl.SSLContext]:
     return cluster["server"].removeprefix("https://"), context
 
 
-def write(kind: str, connection: http.client.HTTPSConnection, log: TextIO) -> None:
-    end = time.time() + LIFETIME
+def write(kind: str, kubeconfig: Path, log: TextIO) -> None:
+    endpoint, context = read_kubeconfig(kubeconfig)
+    connection, end = http.client.HTTPSConnection(endpoint, context=context, timeout=TIMEOUT), time.time() + LIFETIME
     while (began := time.time()) < end:
+        # The file is empty while kubectl writes it.
+        server = re.search(r"server: https://(\S+)\n", kubeconfig.read_text())
+        if server and server[1] != endpoint:
+            connection.close()
+            endpoint = server[1]
+            connection = http.client.HTTPSConnection(endpoint, context=context, timeout=TIMEOUT)
         name = f"{kind}-{int(began * 1000)}"
         try:
             connection.request("POST", "/api/v1/namespaces/writes/configmaps", json.dumps({"metadata": {"name": name}}), {"Content-Type": "application/json"})
@@ -53,10 +61,8 @@ def write(kind: str, connection: http.client.HTTPSConnection, log: TextIO) -> No
 
 
 def main(log_path: str, kubeconfig: str) -> None:
-    endpoint, context = read_kubeconfig(Path(kubeconfig))
     with open(log_path, "a", buffering=1) as log:
-        connections = {kind: http.client.HTTPSConnection(endpoint, context=context, timeout=TIMEOUT) for kind in ("new", "kept")}
-        threads = [threading.Thread(target=write, args=(kind, connection, log)) for kind, connection in connections.items()]
+        threads = [threading.Thread(target=write, args=(kind, Path(kubeconfig), log)) for kind in ("new", "kept")]
         for thread in threads:
             thread.start()
         for thread in threads:

@@ -43,7 +43,7 @@ spec:
                 curl -sS -m 5 --cacert $account/ca.crt -H "Authorization: Bearer $(cat $account/token)" "https://$KUBERNETES_SERVICE_HOST/api/v1/nodes" |
                   jq -r '.items[] | select(.spec.podCIDR) | "\(.metadata.name) \(.spec.podCIDR) \(.status.addresses[0].address)"' |
                   while read -r name range address; do
-                    if [ "$name" != "$NODE" ]; then ip route replace "$range" via "$address"; continue; fi
+                    if [ "$name" != "$NODE" ]; then ip route replace "$range" via "$address" $(ip -o route get "$address" | grep -o ' dev [^ ]*') onlink; continue; fi
                     grep -qs "$range" /cni/10-lab.conflist && continue
                     jq -n --arg range "$range" '{cniVersion: "1.0.0", name: "lab", plugins: [{type: "bridge", bridge: "cni0", isDefaultGateway: true,
                       hairpinMode: true, ipam: {type: "host-local", dataDir: "/run/cni-ipam", subnet: $range}}]}' > /cni/new && mv /cni/new /cni/10-lab.conflist

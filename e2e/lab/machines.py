@@ -93,6 +93,12 @@ class Machine:
         self.lab.hosts("reinstall", self.name, image)
         self.add_names()
 
+    def change_address(self, address: str) -> None:
+        """In the network configuration and in /etc/hosts, without a reboot."""
+        self.lab.hosts("readdress", self.name, address)
+        self.run(f"sed -i 's/^{self.address} /{address} /' /etc/hosts")
+        self.address = address
+
     def add_names(self) -> None:
         self.run("cat >> /etc/hosts", stdin="".join(f"{line}\n" for line in self.lab.names).encode())
 

@@ -6,7 +6,7 @@ from collections.abc import Callable
 
 from ..lab.machines import Lab
 from ..migration import Figures
-from . import hardened, k3s, kubeadm, kubean, kubespray, own_units
+from . import addresses, hardened, k3s, kubeadm, kubean, kubespray, own_units
 
 Scenario = Callable[[Lab], Figures]
 
@@ -18,6 +18,8 @@ SCENARIOS: dict[str, Scenario] = {
     "kubeadm-external-etcd": kubeadm.external_etcd,
     "kubeadm-rollback-and-continue": kubeadm.rollback_and_continue,
     "kubeadm-roles-and-reinstall": kubeadm.roles_and_reinstall,
+    "kubeadm-new-subnet": addresses.new_subnet,
+    "kubeadm-only-control-plane": addresses.only_control_plane,
     "kubeadm-old-release": kubeadm.old_release,
     "kubeadm-hardened": hardened.kubeadm_with_faults,
     "k3s-embedded-replace": k3s.embedded_replace,

@@ -40,7 +40,7 @@ address_wait() {
     elif ! grep -qF " $address" <<< "$(grep -vxF "$3" <<< "$found" || true)"; then
       state="the machine without the address $address"
     else
-      return
+      return 0
     fi
     if [ "$state" != "$shown" ]; then echo "waiting for $1, found $state"; shown=$state; fi
     sleep 5

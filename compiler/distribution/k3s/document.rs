@@ -10,6 +10,7 @@ pub fn k3s(k3s: &K3s) -> K3sDocument {
     let K3s {
         version,
         datastore,
+        converts_sqlite,
         runtime,
         https_listen_port,
         token,
@@ -30,7 +31,9 @@ pub fn k3s(k3s: &K3s) -> K3sDocument {
         datastore: match datastore {
             EtcdMode::External => DatastoreDocument::External,
             EtcdMode::Embedded => DatastoreDocument::Embedded,
+            EtcdMode::Sqlite => DatastoreDocument::Sqlite,
         },
+        converts_sqlite: *converts_sqlite,
         runtime: match runtime {
             Runtime::Containerd => RuntimeDocument::Containerd,
             Runtime::Docker => RuntimeDocument::Docker,

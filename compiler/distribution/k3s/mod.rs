@@ -1,4 +1,4 @@
-//! k3s, with an external or an embedded etcd, installed by the plan or by ocboot.
+//! k3s, with an external etcd, an embedded one or SQLite, installed by the plan or by ocboot.
 
 mod document;
 pub mod keepalived_pod;
@@ -10,9 +10,16 @@ mod steps;
 
 use super::Backend;
 use crate::format::DistributionDocument;
+use crate::model::Migration;
+use crate::spec::{Change, Document};
+use crate::verify::Reached;
 
 impl Backend for model::K3s {
     fn document(&self) -> DistributionDocument {
         DistributionDocument::K3s(document::k3s(self))
+    }
+
+    fn continued(&self, _document: &Document, _original: &Migration, reached: &Reached<'_>) -> Vec<Change> {
+        reached.datastore_is_converted().then(|| Change::set("/spec/cluster/distribution/k3s/datastore", "embedded")).into_iter().collect()
     }
 }

@@ -20,7 +20,9 @@ pub type ConfigKeys = IndexMap<String, serde_json::Value>;
 #[derive(Debug, Clone)]
 pub struct K3s {
     pub version: Located<K3sVersion>,
+    /// After the plan.
     pub datastore: EtcdMode,
+    pub converts_sqlite: bool,
     pub runtime: Runtime,
     pub https_listen_port: Port,
     pub token: SecretReference,
@@ -75,7 +77,8 @@ impl K3s {
             api_access: ApiAccess::ClientCertificate(self.admin_certificate.clone()),
             datastore: match self.datastore {
                 EtcdMode::External => Datastore::ExternalEtcd,
-                EtcdMode::Embedded => Datastore::StackedEtcd { revives_members: !self.version.value.has(ETCD_KEEPS_MEMBERS_REMOVED) },
+                EtcdMode::Embedded => Datastore::StackedEtcd { revives_members: !self.version.value.has(ETCD_KEEPS_MEMBERS_REMOVED), is_converted: self.converts_sqlite },
+                EtcdMode::Sqlite => Datastore::Sqlite,
             },
             etcd_clients: EtcdClients::default(),
             endpoint: balancer.map_or(EndpointProvider::Direct(None), EndpointProvider::External),
@@ -112,6 +115,8 @@ pub enum EtcdMode {
     External,
     /// Every server is a member of etcd, in the same process: it joins with the server, and leaves when the node is deleted.
     Embedded,
+    /// No etcd: the only server has a file, and no step changes that server.
+    Sqlite,
 }
 
 /// Which container runtime the kubelet uses.

@@ -33,6 +33,13 @@ pub const SERVERS_ARE_ASKED: Since = Since(&[(27, 13), (28, 9), (29, 4), (30, 0)
 /// hang no more when a server leaves their list (issue 10506).
 pub const SERVERS_ARE_ASKED_WELL: Since = Since(&[(27, 16), (28, 12), (29, 7), (30, 3)]);
 
+/// A server that is started with `cluster-init` copies its SQLite into etcd. Earlier ones start an empty cluster (issue 3982).
+pub const CONVERTS_SQLITE: Since = Since(&[(22, 2)]);
+
+/// That copy fails in the releases of May 2025 (issue 12478), and works again in those of June (issues 12493 to 12496).
+pub const CONVERSION_FAILS: Since = Since(&[(30, 13), (31, 9), (32, 5), (33, 1)]);
+pub const CONVERSION_WORKS_AGAIN: Since = Since(&[(30, 14), (31, 10), (32, 6), (33, 2)]);
+
 impl K3sVersion {
     /// Whether this release has a change.
     pub fn has(&self, change: Since) -> bool {

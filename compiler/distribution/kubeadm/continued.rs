@@ -16,6 +16,12 @@ const TAINTED: &str = "/spec/cluster/distribution/kubeadm/tainted";
 pub fn changes(kubeadm: &Kubeadm, document: &Document, original: &Migration, reached: &Reached<'_>) -> Vec<Change> {
     let mut changes = Vec::from_iter(published(original, reached));
     changes.extend(endpoint(kubeadm, document, reached));
+    if let Some(address) = reached.moving_endpoint() {
+        let endpoint = SocketAddr::new(address, kubeadm.api_server_port.get()).to_string();
+        let beside = Some(format!("{KUBEADM}/controlPlaneEndpoint")).filter(|pointer| document.has(pointer));
+        let pointers = beside.into_iter().chain([format!("{KUBEADM}/clusterConfiguration/controlPlaneEndpoint")]);
+        changes.extend(pointers.map(|pointer| Change::set(pointer, endpoint.as_str())));
+    }
     if kubeadm.takes_pods == PodsOnControlPlanes::Source {
         let roles = reached.roles();
         let tainted: Vec<_> = roles.control_plane.iter().filter(|name| !reached.takes_pods(name)).map(MachineName::as_str).collect();

@@ -53,7 +53,7 @@ pub fn kubeadm(kubeadm: &Kubeadm) -> KubeadmDocument {
         load_balancer: endpoint.filter(|_| !workers_only),
         kube_vip: match front {
             Front::KubeVip(own) => Some(KubeVipDocument { address: own.address.to_string(), manifest: own.manifest.to_string() }),
-            Front::ApiServer | Front::Keepalived | Front::Unmanaged => None,
+            Front::ApiServer | Front::Moving { .. } | Front::Keepalived | Front::Unmanaged => None,
         },
         former_endpoint: kubeadm.former_endpoint().map(ToString::to_string),
         certificate_names: change.as_ref().map(|change| change.names.clone()),

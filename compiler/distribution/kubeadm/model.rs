@@ -57,6 +57,10 @@ impl JoinSettings {
 pub enum Front {
     /// The API server of one control plane.
     ApiServer,
+    /// The same, where that control plane leaves: the endpoint moves to another one. `Kubeadm::endpoint` is empty then.
+    Moving {
+        is_configured: bool,
+    },
     /// The virtual IP, with or without a load balancer behind it.
     Keepalived,
     KubeVip(KubeVip),
@@ -100,12 +104,13 @@ impl Kubeadm {
             api_access: ApiAccess::Anonymous,
             datastore: match (self.workers_only, self.is_stacked) {
                 (true, is_stacked) => Datastore::NotDescribed { is_stacked },
-                (false, true) => Datastore::StackedEtcd { revives_members: false },
+                (false, true) => Datastore::StackedEtcd { revives_members: false, is_converted: false },
                 (false, false) => Datastore::ExternalEtcd,
             },
             etcd_clients: EtcdClients { pod_network: self.calico.is_some(), dns: false },
             endpoint: match (&self.front, self.endpoint.clone()) {
                 (Front::Keepalived, at) => EndpointProvider::Keepalived { name: at.as_ref().and_then(Endpoint::name).map(str::to_owned) },
+                (Front::Moving { is_configured }, _) => EndpointProvider::Moving { is_configured: *is_configured },
                 (Front::KubeVip(_), Some(at)) => EndpointProvider::KubeVip(at),
                 (Front::Unmanaged, Some(at)) => EndpointProvider::External(at),
                 (Front::ApiServer, at) | (Front::KubeVip(_) | Front::Unmanaged, at @ None) => EndpointProvider::Direct(at),

@@ -121,7 +121,7 @@ impl Installation {
             api_access: ApiAccess::Anonymous,
             datastore: match self.etcd_deployment {
                 EtcdDeployment::Host => Datastore::ExternalEtcd,
-                EtcdDeployment::Kubeadm => Datastore::StackedEtcd { revives_members: false },
+                EtcdDeployment::Kubeadm => Datastore::StackedEtcd { revives_members: false, is_converted: false },
             },
             etcd_clients: EtcdClients::default(),
             endpoint: match balancer {

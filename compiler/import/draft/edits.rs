@@ -12,7 +12,7 @@ use crate::external::origin::Origin;
 
 #[derive(Debug, Clone)]
 pub enum Edit {
-    /// The new machine gets every role of the old one.
+    /// The new machine gets every role of the old one, and may have its address. With the same name, the machine gets another address.
     Replace {
         old: String,
         new: NewMachine,
@@ -59,14 +59,19 @@ pub fn apply(edits: &[Edit], source: &Topology, machines: &mut Machines) -> Resu
         match edit {
             Edit::Fail(_) => {}
             Edit::Remove(name) => drop(leaving.insert(existing(name, machines)?)),
+            Edit::Replace { old, new } if *old == new.name => {
+                let (id, address) = (existing(old, machines)?, new.address.to_string());
+                refuse_used(&address, None, "--replace", machines)?;
+                machines.get_mut(id).new_address = Some(address);
+            }
             Edit::Replace { old, new } => {
                 let old = existing(old, machines)?;
                 let roles = ROLES.into_iter().zip(source.roles()).filter(|(_, (_, role))| ids(*role).is_some_and(|ids| ids.contains(&old)));
                 let roles: Vec<Role> = roles.map(|(role, _)| role).collect();
-                join(&mut target, add_machine(new, "--replace", machines)?, &roles);
+                join(&mut target, add_machine(new, Some(old), "--replace", machines)?, &roles);
                 leaving.insert(old);
             }
-            Edit::Add { roles, new } => join(&mut target, add_machine(new, "--add", machines)?, &with_usual_roles(roles, source)?),
+            Edit::Add { roles, new } => join(&mut target, add_machine(new, None, "--add", machines)?, &with_usual_roles(roles, source)?),
         }
     }
     for role in target.roles_mut() {
@@ -87,12 +92,17 @@ fn existing(name: &str, machines: &Machines) -> Result<Id, String> {
     })
 }
 
-fn add_machine(new: &NewMachine, option: &str, machines: &mut Machines) -> Result<Id, String> {
+/// `owner` may have the name or address.
+fn refuse_used(text: &str, owner: Option<Id>, option: &str, machines: &Machines) -> Result<(), String> {
+    let Some(id) = machines.id(text).filter(|id| Some(*id) != owner) else { return Ok(()) };
+    let name = &machines.get(id).name;
+    Err(format!("expected a new name and address for {option}, found `{text}`, which belongs to `{name}`; choose another"))
+}
+
+fn add_machine(new: &NewMachine, replaced: Option<Id>, option: &str, machines: &mut Machines) -> Result<Id, String> {
     let address = new.address.to_string();
-    if let Some((used, id)) = [&new.name, &address].into_iter().find_map(|text| Some((text, machines.id(text)?))) {
-        let owner = &machines.get(id).name;
-        return Err(format!("expected a new name and address for {option}, found `{used}`, which belongs to `{owner}`; choose another"));
-    }
+    refuse_used(&new.name, None, option, machines)?;
+    refuse_used(&address, replaced, option, machines)?;
     machines.add_named(&new.name, Some(Origin::of_file(option, None).with(address)));
     Ok(machines.len() - 1)
 }
@@ -123,6 +133,7 @@ fn with_usual_roles(roles: &[Role], source: &Topology) -> Result<Vec<Role>, Stri
 /// The name and the title of the migration.
 pub fn metadata(edits: &[Edit]) -> Outline {
     let words = |edit: &Edit| match edit {
+        Edit::Replace { old, new } if *old == new.name => Some((format!("move-{old}"), format!("move {old} to {}", new.address))),
         Edit::Replace { old, new } => Some((format!("replace-{old}"), format!("replace {old} by {}", new.name))),
         Edit::Add { new, .. } => Some((format!("add-{}", new.name), format!("add {}", new.name))),
         Edit::Remove(name) => Some((format!("remove-{name}"), format!("remove {name}"))),

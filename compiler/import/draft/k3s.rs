@@ -30,7 +30,7 @@ pub fn outline(cluster: &mut Cluster<'_>, [source, target]: [&mut Topology; 2], 
         &[node_versions(cluster.evidence), variable("k3s_version")].concat(),
         "The release of k3s: VERSION of `kubectl get nodes`.",
     );
-    k3s.required("datastore", &datastores(cluster, &servers), "`embedded` if the servers run etcd themselves, or `external`.");
+    k3s.required("datastore", &datastores(cluster, &servers), "`embedded` if the servers run etcd themselves, `external`, or `sqlite`.");
     k3s.optional("runtime", &runtimes(cluster, &servers), "containerd");
     let ports: Vec<_> = [setting("https-listen-port"), variable("api_port")].concat().iter().map(typed).collect();
     k3s.optional("httpsListenPort", &ports, 6443);
@@ -63,7 +63,7 @@ pub fn outline(cluster: &mut Cluster<'_>, [source, target]: [&mut Topology; 2], 
     k3s
 }
 
-/// The spec refuses `sqlite`, `mysql` and the like with advice.
+/// The spec refuses `mysql` and the like with advice.
 fn datastores(cluster: &Cluster<'_>, servers: &[View<'_>]) -> Vec<Found<String>> {
     let word = |origin: &crate::external::origin::Origin, word: &str| origin.with(word.to_owned());
     let mut claims: Vec<_> =

@@ -17,6 +17,8 @@ pub type Id = usize;
 pub struct Machine {
     pub name: String,
     pub addresses: Vec<Found<String>>,
+    /// From `--replace`.
+    pub new_address: Option<String>,
     pub ssh_addresses: Vec<Found<String>>,
     pub ssh_users: Vec<Found<String>>,
     pub ssh_ports: Vec<Found<String>>,
@@ -173,11 +175,16 @@ pub fn outline(machines: &Machines, listed: &BTreeSet<Id>, defaults: &ssh::Defau
     let mut all = Outline::default();
     for machine in listed.iter().map(|id| machines.get(*id)) {
         let mut entry = Outline::default();
-        entry.required(
-            "address",
-            &machine.addresses,
-            "No file has the address of this machine in the cluster: INTERNAL-IP of `kubectl get nodes -o wide`.",
-        );
+        let question = "No file has the address of this machine in the cluster: INTERNAL-IP of `kubectl get nodes -o wide`.";
+        match &machine.new_address {
+            None => entry.required("address", &machine.addresses, question),
+            Some(address) => {
+                let mut both = Outline::default();
+                both.required("source", &machine.addresses, question);
+                both.constant("target", address.as_str(), "--replace");
+                entry.compact("address", both);
+            }
+        }
         let mut login = Outline::default();
         login.optional("user", &machine.ssh_users, defaults.user.as_str());
         login.optional("port", &machine.ssh_ports.iter().map(typed).collect::<Vec<_>>(), defaults.port);

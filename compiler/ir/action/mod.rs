@@ -99,7 +99,7 @@ impl Action {
             Self::Host(action) => action.is_destructive(),
             Self::Node(action) => action.is_destructive(),
             Self::Cutover(action) => action.is_destructive(),
-            Self::FenceMachine { .. } | Self::RecoverVolume { .. } => true,
+            Self::FenceMachine { .. } | Self::RecoverVolume { .. } | Self::Config(ConfigAction::ConvertDatastore { .. }) => true,
             Self::Config(_) | Self::Inventory(_) | Self::RunHook { .. } => false,
         }
     }
@@ -128,7 +128,7 @@ impl fmt::Display for Action {
             Self::Config(ConfigAction::RepointNetwork { datastore: names } | ConfigAction::PublishControlPlane { servers: names, .. })
             | Self::Endpoint(EndpointAction::AwaitLoadBalancer { upstreams: names })
             | Self::Inventory(InventoryAction::Reorder { control_plane: names, .. }) => listed(names.iter().collect()),
-            Self::Cutover(CutoverAction::RollDns { server, .. }) | Self::Inventory(InventoryAction::RepointBootstrap { to: server }) => {
+            Self::Cutover(CutoverAction::RollDns { server, .. }) | Self::Config(ConfigAction::MoveEndpoint { to: server }) | Self::Inventory(InventoryAction::RepointBootstrap { to: server }) => {
                 server.to_string()
             }
             Self::Inventory(InventoryAction::ImportPackages { os }) => os.to_string(),

@@ -18,7 +18,7 @@ pub fn fence(moment: &Moment<'_>, machine: &MachineName) -> Sheet {
 /// Instead of cleaning it up.
 pub fn keep_away(moment: &Moment<'_>, machine: &MachineName) -> Sheet {
     let mut context = context(moment, machine);
-    context.insert("asks_etcd".into(), json!(moment.migration.architecture().control_plane_is_described()));
+    context.insert("asks_etcd".into(), json!(moment.migration.architecture().reaches_etcd()));
     Sheet::new("machine/keep-away", context)
 }
 

@@ -112,11 +112,25 @@ fn check_stacked(context: &mut Context<'_>, distribution: &impl Rules, resolved:
         check_leftovers(context, machines);
         failed::check_api_is_available(context, distribution, resolved);
     }
+    check_only_control_plane(context, resolved);
     let has_own_machines = cluster.balancer.as_ref().is_some_and(|balancer| balancer.has_own_machines);
     let staying = source.virtual_ip.iter().filter(|role| has_own_machines && target.has(&role.value));
     for machine in staying.filter_map(|role| machines.get(&role.value)).filter(|machine| machine.is_installed_anew()) {
         let label = format!("expected the load balancer `{}` to keep its operating system, found that it is reinstalled", machine.name);
         let diagnostic = Diagnostic::at(Code::M213, &operating_systems::place(context, &machine.name, End::Target), label);
         context.find(diagnostic.help("write its own `os` under the machine; or add another machine, and let this one leave"));
+    }
+}
+
+/// The cluster's data needs another etcd member while the only control plane is away.
+fn check_only_control_plane(context: &mut Context<'_>, resolved: &Resolved<'_>) {
+    let Resolved { machines, source, target, temporary, .. } = *resolved;
+    let ([before], [after]) = (source.control_plane.as_slice(), target.control_plane.as_slice()) else { return };
+    let Some(machine) = machines.get(&before.value).filter(|machine| machine.state == MachineState::Running) else { return };
+    let is_away = machine.is_rebuilt() && after.value == machine.name || machine.successor.as_ref() == Some(&after.value);
+    if is_away && temporary.control_plane.is_empty() {
+        let label = format!("expected a second control plane while `{}` is out of the cluster, found none", machine.name);
+        let help = "declare a spare machine, such as a small VM, and let it hold etcd and the API meanwhile";
+        context.find(Diagnostic::at(Code::M126, &before.place, label).help_copy(help, "temporary: {controlPlane: [spare]}"));
     }
 }

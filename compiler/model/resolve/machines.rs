@@ -72,7 +72,7 @@ fn check_dots(context: &mut Context<'_>, machines: &Machines) {
         let (expected, help) = if !context.profile.allows_dots_in_names {
             (
                 "a name without dots".to_owned(),
-                "use the short name, which must be the node's name; dots are supported with `kubeadm` and `kubespray`",
+                "use the short name, which must be the node's name; dots are supported with `kubeadm`, `kubespray`, and `k3s` without ocboot",
             )
         } else if MachineName::parse(beginning).is_ok_and(|other| machines.contains_key(&other)) {
             (format!("a name that does not look like a step of `{beginning}`"), "give the machine that joins another name")

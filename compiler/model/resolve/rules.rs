@@ -66,6 +66,8 @@ pub struct Profile {
     pub allows_static_pods: bool,
     pub load_balancer: BalancerPlacement,
     pub endpoint: Option<WrittenEndpoint>,
+    /// The control plane to which the nodes of the source connect, if that need not be the first.
+    pub source_server: Option<String>,
     /// Whether the nodes of the source connect to the virtual IP by default, instead of the first control plane.
     pub nodes_use_virtual_ip: bool,
     pub keepalived_priorities: Option<GivenPriorities>,

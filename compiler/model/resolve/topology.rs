@@ -184,7 +184,9 @@ fn default_join_address(context: &Context<'_>, roles: &Roles) -> Option<Located<
     if !roles.virtual_ip.is_empty() && (roles.end == End::Target || context.profile.nodes_use_virtual_ip) {
         return Some(Located::new(JoinAddress::VirtualIp, context.key(&format!("/spec/{}/virtualIp", roles.end.word()))));
     }
-    roles.control_plane.first().map(|first| Located::new(JoinAddress::Machine(first.value.clone()), first.place.clone()))
+    let named = context.profile.source_server.as_deref().filter(|_| roles.end == End::Source);
+    let server = roles.control_plane.iter().find(|role| Some(role.value.as_str()) == named).or(roles.control_plane.first());
+    server.map(|server| Located::new(JoinAddress::Machine(server.value.clone()), server.place.clone()))
 }
 
 /// What only both ends together show: changed roles, and machines without any.

@@ -16,7 +16,7 @@ pub fn apply(change: &Change<'_>, draft: &mut Draft) {
     let answers = |role: &&Located<MachineName>| !change.migration.is_failed(&role.value);
     let member = change.etcd.staying.iter().copied().find(answers).or(source.etcd.iter().find(answers));
     let server = change.control_plane.staying.iter().copied().find(answers).or(source.control_plane.iter().find(answers));
-    if let Some(member) = member {
+    if let Some(member) = member.filter(|_| change.migration.architecture().reaches_etcd()) {
         draft.then(Phase::BackUp, "etcd", Action::Host(HostAction::BackUpEtcd { member: member.value.clone() }), &source.place);
     }
     if let Some(server) = server {

@@ -37,7 +37,7 @@ pub fn apply(change: &Change<'_>, draft: &mut Draft) {
         draft.then(PHASE, worker.value.as_str(), action, &join.place);
     }
     let (Some(member), rebuilt) = (target.etcd.first(), !change.etcd.rebuilt.is_empty()) else { return };
-    if members_change || rebuilt {
+    if (members_change || rebuilt) && change.migration.architecture().reaches_etcd() {
         draft.then(Phase::SettleEtcd, "etcd", Action::Etcd(EtcdAction::Verify { member: member.value.clone() }), &member.place);
     }
 }

@@ -102,7 +102,7 @@ pub fn supply(stage: &Stage<'_>, machine: &str) -> Result<()> {
     k3s::bring_media_to(stage, given, machine)?;
     match given.datastore {
         DatastoreDocument::External => etcd::bring_programs(stage, machine),
-        DatastoreDocument::Embedded => embedded::bring_client(stage, machine),
+        DatastoreDocument::Embedded | DatastoreDocument::Sqlite => embedded::bring_client(stage, machine),
     }
 }
 

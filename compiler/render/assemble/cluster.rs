@@ -28,11 +28,12 @@ fn architecture(architecture: &Architecture) -> ArchitectureDocument {
         api_port: architecture.api_port.get(),
         datastore: match architecture.datastore {
             Datastore::ExternalEtcd => DatastoreKind::ExternalEtcd,
+            Datastore::Sqlite => DatastoreKind::Sqlite,
             Datastore::StackedEtcd { .. } => DatastoreKind::StackedEtcd,
             Datastore::NotDescribed { .. } => DatastoreKind::NotDescribed,
         },
         endpoint: match architecture.endpoint {
-            EndpointProvider::Direct(None) => EndpointKind::ControlPlane,
+            EndpointProvider::Direct(None) | EndpointProvider::Moving { .. } => EndpointKind::ControlPlane,
             EndpointProvider::Keepalived { .. } => EndpointKind::Keepalived,
             EndpointProvider::KubeVip(_) => EndpointKind::KubeVip,
             EndpointProvider::Direct(Some(_)) | EndpointProvider::External(_) => EndpointKind::Unmanaged,

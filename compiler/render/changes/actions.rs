@@ -21,6 +21,7 @@ pub(super) struct Outcome<'a> {
     pub restarted_addons: BTreeSet<Component>,
     pub recreated_volumes: BTreeMap<String, usize>,
     pub repoints_clients: bool,
+    pub converts_datastore: bool,
     /// An installer has run on all control planes and etcd members.
     configures_control_plane: bool,
     /// An installer has run on all machines.
@@ -48,6 +49,7 @@ const WITHOUT_EFFECT: &[&str] = &[
     "controllers.start",
     "load-balancer.await",
     "endpoint.publish",
+    "endpoint.move",
     "bootstrap.repoint",
     "worker.add",
     "hook.run",
@@ -81,6 +83,11 @@ impl<'a> Outcome<'a> {
                 self.restart(&workers.copied().collect::<Vec<_>>(), &[Some(kubelet)]);
             }
             "control-plane.repoint" => self.restart(objects, &[Some(api_server), flannel]),
+            "datastore.convert" => {
+                self.converts_datastore = true;
+                let agents = topology.source.workers.iter().map(String::as_str);
+                self.restart(&objects.iter().copied().chain(agents).collect::<Vec<_>>(), &[Some(kubelet)]);
+            }
             "control-plane.demote" | "worker.repoint" => self.restart(objects, &[Some(kubelet)]),
             "nodes.repoint" => {
                 let api_moves = topology.source.api != topology.target.api;

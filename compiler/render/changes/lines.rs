@@ -64,7 +64,8 @@ impl Changes {
             .recreated_volumes
             .iter()
             .map(|(application, count)| words.fill(if *count == 1 { "volume" } else { "volumes" }, &[application, &thousands(*count)]));
-        let cluster = endpoint.chain(addons).chain(volumes).map(|text| Line::new(ChangeKind::Changed, &text));
+        let datastore = self.converts_datastore.then(|| words.fill("datastore", &[]));
+        let cluster = endpoint.chain(datastore).chain(addons).chain(volumes).map(|text| Line::new(ChangeKind::Changed, &text));
         self.machines.iter().flat_map(|group| words.group(group, listed)).chain(cluster).collect()
     }
 }

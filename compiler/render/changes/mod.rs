@@ -55,6 +55,7 @@ impl Changes {
         Self {
             machines: grouped(machines),
             endpoint: endpoint::change(cluster).filter(|_| outcome.repoints_clients),
+            converts_datastore: outcome.converts_datastore,
             restarted_addons: outcome.restarted_addons,
             recreated_volumes: outcome.recreated_volumes,
         }
@@ -74,6 +75,7 @@ impl Changes {
         Self {
             machines: grouped(machines.map(|(name, change)| (name, change.clone()))),
             endpoint: self.endpoint.clone().filter(|_| self.endpoint != other.endpoint),
+            converts_datastore: self.converts_datastore && !other.converts_datastore,
             restarted_addons: &self.restarted_addons - &other.restarted_addons,
             recreated_volumes,
         }

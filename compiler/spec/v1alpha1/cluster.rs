@@ -37,7 +37,7 @@ const NOT_YET: &str = "this distribution is not supported yet: no plan can be ma
 #[serde(deny_unknown_fields, rename_all = "camelCase")]
 #[schemars(extend("minProperties" = 1, "maxProperties" = 1, "x-instead" = {"rke2": NOT_YET, "k0s": NOT_YET, "microk8s": NOT_YET, "talos": NOT_YET}))]
 pub struct Distribution {
-    /// k3s with an external etcd, or with etcd embedded in its servers. k3s over SQLite or an SQL database is not supported.
+    /// k3s with an external etcd, with etcd embedded in its servers, or with SQLite. MySQL and PostgreSQL are not supported.
     pub k3s: Option<K3s>,
     /// A cluster that kubean's operator deployed with kubespray, from another cluster.
     pub kubean: Option<Kubean>,

@@ -17,7 +17,7 @@ pub struct K3s {
     /// The release that runs, such as `v1.24.17+k3s1`. `kubectl get nodes` shows it. The migration does not change it.
     pub version: word::K3sVersion,
     /// Where k3s keeps the data of the cluster. `ls /var/lib/rancher/k3s/server/db` on a server tells: `etcd` means `embedded`;
-    /// `state.db` alone means SQLite, which is not supported.
+    /// `state.db` alone means `sqlite`.
     pub datastore: Datastore,
     /// The container runtime of every node. `kubectl get nodes -o wide` shows it.
     #[serde(default)]
@@ -65,8 +65,7 @@ pub struct K3sLoadBalancer {
     pub port: Option<u16>,
 }
 
-const SQLITE: &str = "let k3s copy its data into an etcd of its own first: back up `/var/lib/rancher/k3s/server`, restart the only server with `--cluster-init`, and write `embedded` when all is there; the page of this message says how";
-const SQL: &str = "no plan can move this datastore yet, and k3s cannot turn it into etcd: build a new cluster beside this one, and restore its workloads there";
+const SQL: &str = "k3s with an SQL server is not supported: add and remove its nodes as the k3s documentation describes";
 
 /// Keys of k3s's configuration file with their values.
 pub type ConfigKeys = IndexMap<String, serde_json::Value>;
@@ -90,12 +89,14 @@ fn config_keys(_: &mut schemars::SchemaGenerator) -> schemars::Schema {
 /// Where k3s keeps the data of the cluster.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "camelCase")]
-#[schemars(extend("x-instead" = {"sqlite": SQLITE, "mysql": SQL, "mariadb": SQL, "postgres": SQL, "postgresql": SQL, "nats": SQL}))]
+#[schemars(extend("x-instead" = {"mysql": SQL, "mariadb": SQL, "postgres": SQL, "postgresql": SQL, "nats": SQL}))]
 pub enum Datastore {
     /// In an etcd outside k3s, which `cluster.etcd` describes.
     External,
     /// In the etcd that every server runs itself.
     Embedded,
+    /// In a file of the only server. If servers change, the plan converts it to `embedded` first.
+    Sqlite,
 }
 
 /// A container runtime.

@@ -9,7 +9,7 @@ use serde::{Deserialize, Serialize};
 use super::{FlagValue, word};
 
 /// A machine, whatever its roles are. Its name in the spec must be the name of its node in the cluster, as `kubectl get nodes` shows it.
-/// Names with dots, such as `master1.example.com`, are supported with `kubeadm` and `kubespray`. A machine that runs etcd alone can have any name.
+/// Names with dots, such as `master1.example.com`, are supported with `kubeadm`, `kubespray`, and `k3s` without ocboot. A machine that runs etcd alone can have any name.
 #[derive(Debug, Clone, Serialize, Deserialize, JsonSchema)]
 #[serde(deny_unknown_fields, rename_all = "camelCase")]
 pub struct Machine {
@@ -74,6 +74,12 @@ pub struct ChangedAddress {
 }
 
 impl MachineAddress {
+    pub fn today(&self) -> &str {
+        match self {
+            Self::Same(address) | Self::Changed(ChangedAddress { source: address, .. }) => &address.0,
+        }
+    }
+
     /// Whether two different texts are written.
     pub fn changes(&self) -> bool {
         matches!(self, Self::Changed(both) if both.source.0 != both.target.0)
@@ -197,4 +203,24 @@ pub struct Temporary {
     pub workers: Vec<word::MachineName>,
     /// Temporary members of etcd.
     pub etcd: Vec<word::MachineName>,
+}
+
+impl Machine {
+    /// Whether it is reinstalled if it stays, given the `os` of both ends.
+    pub fn is_reinstalled(&self, [source, target]: [&End; 2]) -> bool {
+        let (was, becomes) = match &self.os {
+            Some(MachineOs::Same(os)) => (Some(os), Some(os)),
+            Some(MachineOs::Rebuilt(both)) => (Some(&both.source), Some(&both.target)),
+            None => (source.os.as_ref(), target.os.as_ref()),
+        };
+        becomes.is_some() && (was != becomes || self.reinstall || self.state == State::Failed)
+    }
+}
+
+impl super::Spec {
+    /// Whether a control plane of the source leaves, for good or to join again.
+    pub fn control_plane_leaves(&self, name: &word::MachineName) -> bool {
+        let is_rebuilt = |machine: &Machine| machine.address.changes() || machine.is_reinstalled([&self.source, &self.target]);
+        !self.target.control_plane.contains(name) || self.machines.get(name).is_some_and(is_rebuilt)
+    }
 }

@@ -18,6 +18,7 @@ pub fn join_cluster(
     observe: &mut Observer<'_>,
 ) {
     let has = |role| roles.contains(&role);
+    let endpoint = state.moving_endpoint.clone().map(JoinAddress::Machine);
     if migration.architecture().has_inventory() {
         state.installer.inventory.list(machine, roles);
     }
@@ -34,11 +35,11 @@ pub fn join_cluster(
             state.records.servers_described.insert(machine.clone());
         }
         state.api.configure(machine, std::slice::from_ref(machine));
-        state.nodes.register(machine, NodeRole::ControlPlane, None, migration);
+        state.nodes.register(machine, NodeRole::ControlPlane, endpoint.as_ref(), migration);
         install_candidates(state, machine, migration, observe);
     } else if has(MachineRole::Worker) {
         let address = match migration.architecture().worker_access() {
-            WorkerAccess::JoinAddress => migration.target.join_address.value.clone(),
+            WorkerAccess::JoinAddress => endpoint.unwrap_or_else(|| migration.target.join_address.value.clone()),
             WorkerAccess::OwnProxy => JoinAddress::OwnProxy,
             WorkerAccess::LoadBalancer => JoinAddress::LoadBalancer,
         };

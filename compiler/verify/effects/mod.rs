@@ -24,7 +24,7 @@ pub fn apply(action: &Action, state: &mut State, migration: &Migration, observe:
         Action::Etcd(action) => apply_etcd(action, state, migration, observe),
         Action::Node(action) => apply_node(action, state, migration, observe),
         Action::Cutover(action) => apply_cutover(action, state, observe),
-        Action::Config(action) => apply_config(action, state),
+        Action::Config(action) => apply_config(action, state, observe),
         Action::Inventory(action) => apply_inventory(action, state, migration, observe),
         Action::RunHook { .. } => {}
         Action::FenceMachine { machine } => drop(state.records.fenced.insert(machine.clone())),
@@ -103,10 +103,17 @@ fn apply_cutover(action: &CutoverAction, state: &mut State, observe: &mut Observ
     }
 }
 
-fn apply_config(action: &ConfigAction, state: &mut State) {
+fn apply_config(action: &ConfigAction, state: &mut State, observe: &mut Observer<'_>) {
     match action {
+        ConfigAction::ConvertDatastore { machine } => {
+            state.api.set_serving(machine, Serving::Restarting);
+            observe(state, While("the server copies its data from SQLite into etcd", "server 正将数据从 SQLite 复制到 etcd"));
+            state.api.set_serving(machine, Serving::Up);
+            state.records.datastore_converted = true;
+        }
         ConfigAction::IssueCertificate { machine } => control_plane::issue_certificate(state, machine),
         ConfigAction::PublishEndpoint => state.records.endpoint_published = true,
+        ConfigAction::MoveEndpoint { to } => state.moving_endpoint = Some(to.clone()),
         ConfigAction::RepointKubeProxy { join } => repoint_service_proxies(state, join),
         ConfigAction::RepointNetwork { datastore } => state.network.repoint(datastore),
         ConfigAction::PublishControlPlane { servers, datastore } => {

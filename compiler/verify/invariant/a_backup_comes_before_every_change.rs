@@ -5,6 +5,7 @@
 
 use crate::diag::Code;
 use crate::ir::{Action, ConfigAction, CutoverAction, EtcdAction, MachineRole, NodeAction};
+use crate::model::Datastore;
 use crate::verify::scene::{Report, Scene};
 
 pub fn check(scene: &Scene<'_>, report: &mut Report) {
@@ -15,7 +16,8 @@ pub fn check(scene: &Scene<'_>, report: &mut Report) {
             | Action::Node(NodeAction::Join { .. } | NodeAction::Leave { .. })
     );
     let control_plane = changes_control_planes(scene);
-    if !members && !control_plane {
+    // A worker needs no snapshot where the datastore is not etcd.
+    if !control_plane && (!members || scene.migration.architecture().datastore == Datastore::Sqlite) {
         return;
     }
     if !records.etcd_backed_up {

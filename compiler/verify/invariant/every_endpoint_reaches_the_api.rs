@@ -7,6 +7,7 @@
 //! controller to miss them. A machine whose API server is gone for good is found as an address that outlived its machine.
 
 use crate::diag::{Code, Diagnostic};
+use crate::ir::{Action, ConfigAction};
 use crate::model::JoinAddress;
 use crate::verify::scene::{Report, Scene, listed, listed_in_chinese};
 use crate::verify::state::Serving;
@@ -55,6 +56,9 @@ fn advise(scene: &Scene<'_>, finding: Diagnostic) -> Diagnostic {
             "It lasts a few seconds, until the new API server has started. No order of steps avoids it: with this distribution only one API server \
              may write at a time.",
         );
+    }
+    if matches!(scene.step.action, Action::Config(ConfigAction::ConvertDatastore { .. })) {
+        return finding.help("It lasts while the server restarts and copies its data. No order of steps avoids it: SQLite has only one server.");
     }
     finding.help("Add another control plane to the target, so that one serves while another restarts.")
 }

@@ -76,6 +76,10 @@ impl Reached<'_> {
 
     fn between_endpoints(&self) -> Option<String> {
         let has_begun = !self.state.records.certified.is_empty();
+        if let Some(server) = &self.state.moving_endpoint {
+            let is_split = self.used_addresses().any(|address| *address != JoinAddress::Machine(server.clone()));
+            return is_split.then(|| format!("the endpoint has moved to {server}, and not all clients have followed"));
+        }
         (has_begun && !self.endpoint_is_changed()).then(|| "the change of the endpoint and the certificates is half done".to_owned())
     }
 
@@ -147,7 +151,7 @@ impl Reached<'_> {
     fn clients(&self, described: &Migration) -> Option<String> {
         let (said, target) = (&described.source.join_address.value, &described.target.join_address.value);
         let is_known = |address: &&JoinAddress| *address == said || *address == target || **address == JoinAddress::OwnProxy;
-        let mut used = std::iter::once(&self.state.workstation).chain(&self.state.service_proxies).chain(self.state.nodes.addresses());
+        let mut used = self.used_addresses().filter(|_| self.state.moving_endpoint.is_none());
         used.find(|address| !is_known(address)).map(|_| "clients reach the API at more than one address".to_owned())
     }
 

@@ -6,6 +6,7 @@ mod compare;
 
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
+use std::net::IpAddr;
 
 use crate::ir::{Action, CutoverAction, Frame, NodeAction};
 use crate::model::{JoinAddress, Label, MachineName, Migration, ObjectName, OperatingSystem};
@@ -108,9 +109,18 @@ impl Reached<'_> {
     /// every client the target's address again.
     pub fn join_address(&self) -> &JoinAddress {
         let target = &self.migration.target.join_address.value;
-        let nodes = self.state.nodes.addresses().filter(|address| **address != JoinAddress::OwnProxy);
-        let mut used = std::iter::once(&self.state.workstation).chain(&self.state.service_proxies).chain(nodes);
-        used.find(|address| *address != target).unwrap_or(target)
+        self.used_addresses().find(|address| *address != target && **address != JoinAddress::OwnProxy).unwrap_or(target)
+    }
+
+    /// The addresses that the workstation, the service proxies and the nodes use.
+    fn used_addresses(&self) -> impl Iterator<Item = &JoinAddress> {
+        std::iter::once(&self.state.workstation).chain(&self.state.service_proxies).chain(self.state.nodes.addresses())
+    }
+
+    /// The address of the control plane at which a moving endpoint is.
+    pub fn moving_endpoint(&self) -> Option<IpAddr> {
+        let machine = self.migration.machines.get(self.state.moving_endpoint.as_ref()?)?;
+        Some(if self.state.records.readdressed.contains(&machine.name) { machine.target_address() } else { machine.address })
     }
 
     /// What is installed on a machine of the cluster.
@@ -123,6 +133,10 @@ impl Reached<'_> {
     /// The machines that the steps have reinstalled.
     pub fn reinstalled(&self) -> impl Iterator<Item = &MachineName> {
         self.state.records.reinstalled.keys()
+    }
+
+    pub fn datastore_is_converted(&self) -> bool {
+        self.state.records.datastore_converted
     }
 
     /// The machines that have their new address, or that of their predecessor.

@@ -29,7 +29,7 @@ pub use storage::{Contents, Storage, StoredApplication, Volume};
 pub use virtual_ip::{Candidate, Configuration, VirtualIpState, skew_milliseconds};
 pub use writers::Writers;
 
-use crate::model::{JoinAddress, MachineName, Migration};
+use crate::model::{EndpointProvider, JoinAddress, MachineName, Migration};
 
 #[derive(Debug, Clone)]
 pub struct State {
@@ -54,6 +54,8 @@ pub struct State {
     pub workstation: JoinAddress,
     /// The machine whose own address is the endpoint of all nodes: without it, no API server is reached.
     endpoint_machine: Option<MachineName>,
+    /// The control plane at which machines join, where the endpoint moves and the cluster's configuration has one.
+    pub moving_endpoint: Option<MachineName>,
     /// The endpoint of the target, if it is new. Its machine matters only once a client uses it.
     new_endpoint: Option<JoinAddress>,
     /// The same for those who still use the endpoint of before.
@@ -87,6 +89,7 @@ impl State {
             published: Published::of(migration),
             workstation: source.join_address.value.clone(),
             endpoint_machine: at_endpoint.map(|machine| machine.name.clone()),
+            moving_endpoint: migration.moving_endpoint().filter(|_| architecture.endpoint == EndpointProvider::Moving { is_configured: true }).cloned(),
             new_endpoint: former.map(|_| migration.target.join_address.value.clone()),
             storage: Storage::of(migration),
             records: Records { membership_changed: migration.unsettled, ..Records::default() },
@@ -114,7 +117,7 @@ impl State {
     /// The machines at whose own addresses clients reach the API.
     pub fn endpoint_machines(&self) -> impl Iterator<Item = &MachineName> {
         let former = self.former_endpoint_machine.iter().filter(|_| self.is_used(&JoinAddress::FormerEndpoint));
-        former.chain(self.endpoint_machine.iter().filter(|_| self.new_endpoint.as_ref().is_none_or(|endpoint| self.is_used(endpoint))))
+        former.chain(&self.moving_endpoint).chain(self.endpoint_machine.iter().filter(|_| self.new_endpoint.as_ref().is_none_or(|endpoint| self.is_used(endpoint))))
     }
 
     /// Whether the machine plays any role at this moment.

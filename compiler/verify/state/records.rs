@@ -6,6 +6,7 @@ use crate::model::{MachineName, OperatingSystem};
 
 #[derive(Debug, Clone, Default)]
 pub struct Records {
+    pub datastore_converted: bool,
     pub etcd_backed_up: bool,
     pub control_plane_backed_up: bool,
     pub prepared: BTreeSet<MachineName>,

@@ -4,3 +4,8 @@ preconditions:
     on: "{{ here.name }}"
     call: k3s_assert_media {{ k3s.binary }} {{ k3s.images | join(' ') }}
     inAdvance: always
+  - when: needs_etcdctl
+    note: {en: "etcdctl is installed, which it needs as a server", zh: "已安装其作为 server 所需的 etcdctl"}
+    on: "{{ here.name }}"
+    call: assert_programs {{ etcd.bin }}/etcdctl
+    inAdvance: always

@@ -1,8 +1,8 @@
 # Adds a worker.
 title: {en: "Add {{ here.name }} as a worker", zh: "将 {{ here.name }} 作为工作节点加入"}
 why:
-  en: "It joins through {{ join_url }}, an address that remains valid after the migration, with a token that is valid for one hour."
-  zh: "它通过 {{ join_url }} 加入，该地址在迁移后仍然有效；所用 token 一小时后失效。"
+  en: "It joins through {{ join_url }}{{ '' if kubeadm.endpoint_moves else ', an address that remains valid after the migration' }}, with a token that is valid for one hour."
+  zh: "它通过 {{ join_url }} 加入{{ '' if kubeadm.endpoint_moves else '，该地址在迁移后仍然有效' }}；所用 token 一小时后失效。"
 preconditions:
   - note: {en: "The machine reaches the API at the join address", zh: "它可通过该地址访问 API"}
     on: "{{ here.name }}"

@@ -12,7 +12,8 @@ preconditions:
     call: node_assert_absent {{ here.name }}
     timeoutSeconds: 60
     retryEverySeconds: 5
-  - note: {en: "The machine is not an etcd member", zh: "它不是 etcd 成员"}
+  - when: asks_etcd
+    note: {en: "The machine is not an etcd member", zh: "它不是 etcd 成员"}
     on: "{{ etcd.witness.name }}"
     call: etcd_assert_not_member {{ here.name }} {{ etcd.voters | names }}
     timeoutSeconds: 60

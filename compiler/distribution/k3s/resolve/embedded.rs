@@ -6,10 +6,10 @@ use crate::model::resolve::stacked_etcd::{refuse_settings, settings};
 use crate::model::{AbsolutePath, EtcdSettings, EtcdTls, MachinePath, TlsFiles};
 use crate::spec::v1alpha1 as spec;
 
-/// Whether the spec has `datastore: embedded`.
+/// Whether the spec has `datastore: embedded`, or SQLite that the plan converts.
 pub fn is_written(context: &Context<'_>) -> bool {
     let k3s = context.document.migration.spec.cluster.distribution.k3s.as_ref();
-    k3s.is_some_and(|k3s| k3s.datastore == spec::Datastore::Embedded)
+    k3s.is_some_and(|k3s| k3s.datastore == spec::Datastore::Embedded) || super::sqlite::is_converted(context)
 }
 
 /// The etcd that every server of k3s runs (k3s v1.22 to v1.34, `pkg/etcd`): ports, directories and certificates are fixed.

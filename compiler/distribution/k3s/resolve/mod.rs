@@ -11,6 +11,7 @@ mod ocboot;
 mod ocboot_checks;
 mod paths;
 mod rules;
+mod sqlite;
 mod version;
 
 use serde_json::json;
@@ -30,6 +31,9 @@ fn resolve(context: &mut Context<'_>, written: &spec::K3s, machines: &Machines) 
     let version = context.parse(&format!("{K3S}/version"), &written.version.0, K3sVersion::parse);
     if let Some(version) = &version {
         version::check(context, version);
+        if written.datastore == spec::Datastore::Sqlite {
+            sqlite::check(context, version);
+        }
     }
     let token = secret(context, &format!("{K3S}/token"), &written.token);
     let binary = context.parse(&format!("{K3S}/media/binary"), &written.media.binary.0, AbsolutePath::parse);
@@ -62,8 +66,10 @@ fn resolve(context: &mut Context<'_>, written: &spec::K3s, machines: &Machines) 
         version: Located::new(version?, place),
         datastore: match written.datastore {
             spec::Datastore::External => EtcdMode::External,
-            spec::Datastore::Embedded => EtcdMode::Embedded,
+            spec::Datastore::Sqlite if !sqlite::is_converted(context) => EtcdMode::Sqlite,
+            spec::Datastore::Embedded | spec::Datastore::Sqlite => EtcdMode::Embedded,
         },
+        converts_sqlite: sqlite::is_converted(context),
         runtime: match written.runtime {
             spec::Runtime::Containerd => Runtime::Containerd,
             spec::Runtime::Docker => Runtime::Docker,

@@ -48,8 +48,8 @@ impl Subject<'_> {
 
 pub(super) fn check(context: &mut Context<'_>, subject: &Subject<'_>) {
     let Some(ocboot) = &subject.k3s.ocboot else { return };
-    if subject.k3s.datastore == EtcdMode::External {
-        let label = "expected `ocboot` only with an embedded datastore, found it with an external one";
+    if subject.k3s.datastore != EtcdMode::Embedded || subject.k3s.converts_sqlite {
+        let label = "expected `ocboot` only with an embedded datastore, found it with another one";
         let diagnostic = Diagnostic::at(Code::M901, &ocboot.place, label)
             .why("ocboot starts its servers with `--cluster-init` and `--server`: they store the cluster's state in their embedded etcd.");
         context.find(diagnostic.help("write `datastore: embedded` if the servers use it; otherwise remove `ocboot`"));

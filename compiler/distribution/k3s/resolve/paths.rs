@@ -24,7 +24,7 @@ pub(super) fn check(context: &mut Context<'_>, k3s: &K3s, etcd: &EtcdSettings, m
             check_data(context, etcd, &deleted);
         }
         // Where etcd's files lie is k3s's business, and not written in the spec.
-        EtcdMode::Embedded => {}
+        EtcdMode::Embedded | EtcdMode::Sqlite => {}
     }
     check_archives(context, k3s);
     let helps = helpers(context);

@@ -23,11 +23,13 @@ impl Rules for K3s {
 
     fn profile(context: &Context<'_>, written: &spec::K3s) -> Profile {
         Profile {
-            stacked_etcd: (written.datastore == spec::Datastore::Embedded).then_some(StackedEtcd { code: Code::M214, help: None }),
-            other_datastores: Some("k3s with another datastore than etcd, such as PostgreSQL or MySQL, is not supported yet"),
+            stacked_etcd: (written.datastore != spec::Datastore::External).then_some(StackedEtcd { code: Code::M214, help: None }),
+            other_datastores: Some("for a single server without etcd, write `datastore: sqlite`; PostgreSQL and MySQL are not supported"),
             load_balancer: if written.ocboot.is_some() { BalancerPlacement::Nowhere } else { BalancerPlacement::OwnMachines },
             endpoint: written.load_balancer.as_ref().map(|_| WrittenEndpoint::load_balancer(context.key(&format!("{K3S}/loadBalancer")))),
             keepalived_priorities: written.ocboot.as_ref().map(|_| PRIORITIES),
+            allows_role_changes: written.datastore != spec::Datastore::External && written.ocboot.is_none(),
+            allows_dots_in_names: written.ocboot.is_none(),
             api_port_key: Some("/spec/cluster/distribution/k3s/httpsListenPort"),
             ..Profile::default()
         }
@@ -39,7 +41,7 @@ impl Rules for K3s {
 
     fn etcd(context: &mut Context<'_>, resolved: Option<&Self>, machines: &Machines) -> Option<EtcdSettings> {
         match resolved {
-            Some(k3s) if k3s.datastore == EtcdMode::Embedded => embedded::etcd(context, &k3s.data_dirs.server),
+            Some(k3s) if k3s.datastore != EtcdMode::External => embedded::etcd(context, &k3s.data_dirs.server),
             Some(_) | None => cluster::etcd(context, machines),
         }
     }

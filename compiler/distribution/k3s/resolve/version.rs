@@ -2,7 +2,7 @@
 //!
 //! Does not know keys of the configuration.
 
-use super::{K3S, embedded};
+use super::{K3S, embedded, sqlite};
 use crate::diag::{Code, Diagnostic};
 use crate::distribution::k3s::model::K3sVersion;
 use crate::distribution::k3s::releases::{
@@ -20,7 +20,7 @@ pub(super) fn check(context: &mut Context<'_>, version: &K3sVersion) {
     let written = &context.document.migration.spec;
     let is_embedded = embedded::is_written(context);
     let upgrade = "upgrade k3s first, as a separate change";
-    if is_embedded && *version < OLDEST_EMBEDDED {
+    if is_embedded && *version < OLDEST_EMBEDDED && !sqlite::is_converted(context) {
         let label = format!("expected v1.22.0 or later with an embedded datastore, found {version}");
         let diagnostic = Diagnostic::at(Code::M203, &place, label).why(
             "before v1.22 not every k3s release has `k3s etcd-snapshot save`, which the plan needs for its backup: it would stop \
@@ -28,7 +28,8 @@ pub(super) fn check(context: &mut Context<'_>, version: &K3sVersion) {
         );
         return context.find(diagnostic.help(upgrade));
     }
-    if !is_embedded && !version.has(TOKENS_HAVE_TWO_FORMS) {
+    let is_external = written.cluster.distribution.k3s.as_ref().is_some_and(|k3s| k3s.datastore == spec::Datastore::External);
+    if is_external && !version.has(TOKENS_HAVE_TWO_FORMS) {
         let label = format!("expected {TOKENS_HAVE_TWO_FORMS} or later, found {version}");
         let diagnostic = Diagnostic::at(Code::M203, &place, label).why(
             "in earlier releases a server that is given the cluster's token in its other form does not find the CA certificates in \
@@ -58,7 +59,7 @@ fn has_agents(written: &spec::Spec) -> bool {
     helps || !written.source.workers.is_empty() || !written.target.workers.is_empty()
 }
 
-fn servers_change(written: &spec::Spec) -> bool {
+pub(super) fn servers_change(written: &spec::Spec) -> bool {
     let joins = |name| !written.source.control_plane.contains(name);
     a_server_leaves(written) || written.target.control_plane.iter().any(joins)
 }
@@ -66,15 +67,5 @@ fn servers_change(written: &spec::Spec) -> bool {
 /// For good, after it has helped out, or to join again.
 fn a_server_leaves(written: &spec::Spec) -> bool {
     let helps = written.temporary.as_ref().is_some_and(|temporary| !temporary.control_plane.is_empty());
-    let is_another_system = written.source.os.is_some() && written.source.os != written.target.os;
-    let is_rebuilt = |name: &spec::word::MachineName| match written.machines.get(name) {
-        Some(machine) if machine.reinstall || machine.address.changes() || machine.state == spec::State::Failed => true,
-        Some(machine) => match &machine.os {
-            Some(spec::MachineOs::Rebuilt(os)) => os.source != os.target,
-            Some(spec::MachineOs::Same(_)) => false,
-            None => is_another_system,
-        },
-        None => false,
-    };
-    helps || written.source.control_plane.iter().any(|name| !written.target.control_plane.contains(name) || is_rebuilt(name))
+    helps || written.source.control_plane.iter().any(|name| written.control_plane_leaves(name))
 }

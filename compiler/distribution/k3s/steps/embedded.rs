@@ -16,10 +16,12 @@ use crate::model::{JoinAddress, MachineName, OperatingSystem};
 
 /// The words of a step, where they are not those of a cluster over an external etcd.
 pub fn lower(moment: &Moment<'_>, k3s: &K3s) -> Option<Sheet> {
-    if k3s.datastore != EtcdMode::Embedded {
+    let migration = moment.migration;
+    // With SQLite agents join and leave in the same way, and no step may write the configuration of the server.
+    let is_server = moment.step.action.machine().is_some_and(|name| migration.becomes_control_plane(name) || migration.source.is_control_plane(name));
+    if k3s.datastore == EtcdMode::External || k3s.datastore == EtcdMode::Sqlite && is_server {
         return None;
     }
-    let migration = moment.migration;
     Some(match &moment.step.action {
         Action::Host(HostAction::PrepareMachine { machine }) => prepare_machine(moment, k3s, machine),
         Action::Host(HostAction::BackUpEtcd { member }) => back_up_etcd(moment, k3s, member),
@@ -39,6 +41,17 @@ pub fn lower(moment: &Moment<'_>, k3s: &K3s) -> Option<Sheet> {
     })
 }
 
+/// The only server copies its SQLite into etcd. Agents restart, because revisions begin again.
+pub fn convert(moment: &Moment<'_>) -> Sheet {
+    let migration = moment.migration;
+    let agents = migration.source.workers.iter().map(|role| &role.value).filter(|name| !migration.is_failed(name));
+    let agents: Vec<_> = agents.filter_map(|name| moment.located(name)).collect();
+    let mut context = context(moment, Role::Server);
+    context.insert("has_agents".into(), json!(!agents.is_empty()));
+    let sheet = Sheet::new("k3s/embedded/convert-sqlite", context);
+    if agents.is_empty() { sheet } else { sheet.with(shared::workstation::machines(agents)) }
+}
+
 /// The command does the work itself, or asks a server: without being told which, one at the usual port, or the one where this server joined.
 fn back_up_etcd(moment: &Moment<'_>, k3s: &K3s, member: &MachineName) -> Sheet {
     let version = &k3s.version.value;
@@ -56,9 +69,10 @@ fn back_up_etcd(moment: &Moment<'_>, k3s: &K3s, member: &MachineName) -> Sheet {
 fn prepare_machine(moment: &Moment<'_>, k3s: &K3s, machine: &MachineName) -> Sheet {
     let sheet = shared::machine::prepare(moment, machine).join(super::prepare_machine(moment, k3s, machine));
     let migration = moment.migration;
-    let is_there = migration.source.is_control_plane(machine) && !shared::machine::has_left(moment, machine);
+    // An agent that becomes a server is checked when it has left.
+    let is_there = migration.source.is_node(machine) && !shared::machine::has_left(moment, machine);
     let becomes_server = migration.becomes_control_plane(machine) && !is_there;
-    let is_asked_about = becomes_server || sheet.removes_leftovers() && !is_there;
+    let is_asked_about = becomes_server || sheet.removes_leftovers() && !is_there && k3s.datastore == EtcdMode::Embedded;
     let sheet = if is_asked_about { sheet.join(Sheet::new("k3s/embedded/not-a-member", Map::new())) } else { sheet };
     if becomes_server { sheet.join(Sheet::new("k3s/embedded/prepare-machine", Map::new())) } else { sheet }
 }
@@ -68,7 +82,8 @@ fn reinstall_machine(moment: &Moment<'_>, k3s: &K3s, machine: &MachineName, os: 
     let etcdctl = format!("{}/etcdctl", moment.migration.cluster.etcd.binary_directory);
     let files = [&k3s.binary, &k3s.install_script].into_iter().chain(&k3s.images).map(ToString::to_string);
     let brought: Vec<String> = files.chain(moment.migration.becomes_control_plane(machine).then_some(etcdctl)).collect();
-    shared::machine::reinstall(moment, machine, os, &brought).join(Sheet::new("machine/recent-backup", Map::new()))
+    let sheet = shared::machine::reinstall(moment, machine, os, &brought);
+    if k3s.datastore == EtcdMode::Embedded { sheet.join(Sheet::new("machine/recent-backup", Map::new())) } else { sheet }
 }
 
 /// Where a server that joins finds the others: at the virtual IP while somebody holds it, else at one that serves and stays.

@@ -5,7 +5,7 @@
 use super::{AGENT_SERVICE, SERVER_SERVICE, scripts};
 use crate::distribution::k3s::keepalived_pod;
 use crate::distribution::k3s::model::{EtcdMode, K3s};
-use crate::ir::{HostAction, NodeAction};
+use crate::ir::{ConfigAction, HostAction, NodeAction};
 use crate::lower::removal::{Footprint, Item, Part, Removal, Role, removal};
 use crate::lower::shared::footprint as shared;
 use crate::model::{Leftovers, MachineName, Migration};
@@ -25,12 +25,12 @@ impl Footprint for K3sFootprint<'_> {
         let etcd = &self.migration.cluster.etcd;
         match (role, self.k3s.datastore) {
             (Role::EtcdMember, EtcdMode::External) => shared::etcd_member(etcd, machine),
-            (Role::EtcdMember, EtcdMode::Embedded) => vec![Item::unit(SERVER_SERVICE), self.database()],
+            (Role::EtcdMember, EtcdMode::Embedded | EtcdMode::Sqlite) => vec![Item::unit(SERVER_SERVICE), self.database()],
             (Role::ControlPlane, datastore) => {
                 let own = self.server_files().into_iter().chain([Item::unit(SERVER_SERVICE)]);
                 let files = match datastore {
                     EtcdMode::External => shared::etcd_client(&etcd.tls, machine),
-                    EtcdMode::Embedded => Vec::new(),
+                    EtcdMode::Embedded | EtcdMode::Sqlite => Vec::new(),
                 };
                 own.chain(files).collect()
             }
@@ -67,7 +67,7 @@ impl Footprint for K3sFootprint<'_> {
             }
             NodeAction::Remove { machine, .. } | NodeAction::Leave { machine, .. } => {
                 let data = match self.k3s.datastore {
-                    EtcdMode::External => None,
+                    EtcdMode::External | EtcdMode::Sqlite => None,
                     EtcdMode::Embedded => Some(self.database()),
                 };
                 removal(machine, Part::Run, "stopping k3s", JOINED, scripts::killall().into_iter().chain(data).collect())
@@ -78,6 +78,11 @@ impl Footprint for K3sFootprint<'_> {
             }
             NodeAction::DemoteControlPlane { .. } => return None,
         })
+    }
+
+    /// The rollback of a conversion replaces the database with its backup, while k3s is stopped.
+    fn config(&self, action: &ConfigAction) -> Option<Vec<Removal>> {
+        matches!(action, ConfigAction::ConvertDatastore { .. }).then(Vec::new)
     }
 }
 

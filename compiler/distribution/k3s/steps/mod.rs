@@ -19,10 +19,10 @@ use serde_json::{Map, Value, json};
 use super::model::{ConfigKeys, EtcdMode, K3s, Runtime};
 use super::releases::READS_DROP_INS;
 use crate::diag::Findings;
-use crate::ir::{Action, HostAction, Ledger, NodeAction, Plan};
+use crate::ir::{Action, ConfigAction, HostAction, Ledger, NodeAction, Plan};
 use crate::lower::artifact::{Artifact, ArtifactKind, Body, Destination};
 use crate::lower::moment::Moment;
-use crate::lower::removal::Footprint;
+use crate::lower::removal::{Footprint, Item};
 use crate::lower::settings::{Settings, flag};
 use crate::lower::shared::etcd::object;
 use crate::lower::sheet::Sheet;
@@ -40,6 +40,10 @@ impl Lowering for K3s {
 
     fn node(&self, moment: &Moment<'_>, action: &NodeAction) -> Option<Sheet> {
         variant_step(moment, self).or_else(|| node_step(moment, self, action))
+    }
+
+    fn config(&self, moment: &Moment<'_>, action: &ConfigAction) -> Option<Sheet> {
+        matches!(action, ConfigAction::ConvertDatastore { .. }).then(|| embedded::convert(moment))
     }
 
     fn shared_context(&self, _moment: &Moment<'_>) -> Map<String, Value> {
@@ -94,6 +98,7 @@ fn host_step(moment: &Moment<'_>, k3s: &K3s, action: &HostAction) -> Option<Shee
 
 fn node_step(moment: &Moment<'_>, k3s: &K3s, action: &NodeAction) -> Option<Sheet> {
     Some(match action {
+        NodeAction::AddControlPlane { .. } | NodeAction::RepointControlPlane { .. } if k3s.datastore == EtcdMode::Sqlite => return None,
         NodeAction::AddControlPlane { machine, datastore, .. } => {
             let sheet = server("k3s/add-control-plane", moment, k3s, machine, datastore);
             sheet.and_words_first("k3s/switched-off").and_words_first("k3s/free-name")
@@ -165,7 +170,11 @@ fn comparison(moment: &Moment<'_>, k3s: &K3s, machine: &MachineName) -> Artifact
     let known = [balancer::known(moment, true), balancer::known(moment, are_repointed)].map(|known| known.join(" "));
     let [for_servers, for_agents] = known;
     let prefixed = |prefix: &str, lines: Vec<String>| lines.iter().map(|line| format!("{prefix} {line}")).collect::<Vec<_>>();
-    let datastore = (k3s.datastore == EtcdMode::External).then(|| "datastore external".to_owned());
+    let datastore = match k3s.datastore {
+        EtcdMode::External => Some("datastore external".to_owned()),
+        EtcdMode::Sqlite => Some("datastore sqlite".to_owned()),
+        EtcdMode::Embedded => None,
+    };
     let joins = [format!("server-joins {for_servers}"), format!("agent-joins {for_agents}")].into_iter().chain(datastore).collect();
     // The settings of a single machine come first: they replace those of its role.
     let lines: Vec<String> = [joins, prefixed("machine", machines), prefixed("server", servers), prefixed("agent", agents)].concat();
@@ -193,7 +202,8 @@ fn remove_node(moment: &Moment<'_>, k3s: &K3s, machine: &MachineName, cordoned: 
 /// The installation of a machine that keeps its disk is checked before the machine leaves.
 fn before_it_rejoins(moment: &Moment<'_>, machine: &MachineName) -> Sheet {
     let keeps_its_disk = moment.migration.rejoins(machine) && !moment.migration.is_reinstalled(machine);
-    if keeps_its_disk { Sheet::new("k3s/before-it-rejoins", Map::new()) } else { Sheet::default() }
+    let context = object(json!({ "needs_etcdctl": moment.migration.becomes_control_plane(machine) && !moment.migration.source.is_control_plane(machine) }));
+    if keeps_its_disk { Sheet::new("k3s/before-it-rejoins", context) } else { Sheet::default() }
 }
 
 fn clean_up(moment: &Moment<'_>, k3s: &K3s, machine: &MachineName) -> Sheet {
@@ -202,14 +212,20 @@ fn clean_up(moment: &Moment<'_>, k3s: &K3s, machine: &MachineName) -> Sheet {
     if migration.source.is_node(machine) || helped {
         let mut context = context(moment, Role::Server);
         let comes_back = migration.rejoins(machine);
-        let registries = node::registries(k3s, migration.becomes_control_plane(machine)).map(|path| path.to_string());
-        let kept: Vec<String> = recipe::own_files(k3s, machine).into_iter().chain(registries).filter(|_| comes_back).collect();
         context.insert("comes_back".into(), json!(comes_back));
-        context.insert("kept".into(), json!(kept));
+        context.insert("kept".into(), json!(if comes_back { needed_again(moment, k3s, machine) } else { Vec::new() }));
         Sheet::new("k3s/clean-up", context)
     } else {
         Sheet::new("machine/clean-up-title", moment.context())
     }
+}
+
+/// The files that the machine needs for its next join, and that uninstalling k3s would delete.
+fn needed_again(moment: &Moment<'_>, k3s: &K3s, machine: &MachineName) -> Vec<String> {
+    let registries = node::registries(k3s, moment.migration.becomes_control_plane(machine));
+    let files = [&k3s.binary, &k3s.install_script].into_iter().chain(&k3s.images).chain(&registries).map(ToString::to_string);
+    let removed = scripts::uninstall(&k3s.data_dirs);
+    files.chain(recipe::own_files(k3s, machine)).filter(|path| removed.iter().any(|item| item.touches(&Item::path(path)))).collect()
 }
 
 #[derive(Clone, Copy)]

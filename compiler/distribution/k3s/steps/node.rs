@@ -80,7 +80,7 @@ pub fn compared(moment: &Moment<'_>, k3s: &K3s, machine: &MachineName) -> Compar
     let migration = moment.migration;
     let of_server = |k3s: &K3s, machine: &MachineName| match k3s.datastore {
         EtcdMode::External => server_config(moment, k3s, machine, &[]),
-        EtcdMode::Embedded => embedded_server_config(moment, k3s, machine, ""),
+        EtcdMode::Embedded | EtcdMode::Sqlite => embedded_server_config(moment, k3s, machine, ""),
     };
     let of_role = K3s { machine_config: IndexMap::new(), ..k3s.clone() };
     let is_said = |key: &str| !GIVEN.contains(&key);

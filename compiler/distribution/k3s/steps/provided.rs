@@ -21,14 +21,15 @@ pub fn sheet(moment: &Moment<'_>, k3s: &K3s) -> Sheet {
     }
     let (migration, servers) = (moment.migration, &moment.step.standing.api);
     let nodes = migration.target.nodes().chain(migration.temporary.roles()).map(|role| &role.value);
-    let joins = |name: &&MachineName| !migration.source.is_node(name) && !migration.is_failed(name);
+    let is_new = |name: &MachineName| !migration.source.is_node(name) && migration.predecessor(name).is_none();
+    let joins = |name: &&MachineName| (is_new(name) || migration.rejoins(name)) && !migration.is_failed(name) && !servers.contains(name);
     let suppliers = moment.machines(nodes.filter(joins).take(SUPPLIERS));
     let context = json!({
         "needed_files": files, "servers": moment.machines(servers), "suppliers": suppliers,
         "revives_members": migration.architecture().etcd_revives_members(),
     });
     let mut sheet = Sheet::new("k3s/provide-files", object(context));
-    sheet.words.extend((k3s.datastore == EtcdMode::Embedded).then_some("k3s/embedded/check-etcd"));
+    sheet.words.extend((k3s.datastore == EtcdMode::Embedded && !k3s.converts_sqlite).then_some("k3s/embedded/check-etcd"));
     sheet
 }
 

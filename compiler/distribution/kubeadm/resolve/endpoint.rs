@@ -12,8 +12,9 @@ use crate::distribution::kubeadm::model::Kubeadm;
 use crate::model::resolve::context::{Context, Machines};
 use crate::model::resolve::rules::WrittenEndpoint;
 use crate::model::resolve::topology::Roles;
-use crate::model::{Endpoint, EndpointChange, HostName, Machine, MachineName, MachineState, NameError, Port};
+use crate::model::{Endpoint, EndpointChange, Host, HostName, Machine, MachineName, MachineState, NameError, Port, Release};
 use crate::source::{Located, Place};
+use crate::spec::v1alpha1::State;
 
 const TARGET: &str = "/spec/cluster/distribution/kubeadm/target";
 const SHOWS_ENDPOINT: &str = "kubectl -n kube-public get configmap cluster-info -o jsonpath='{.data.kubeconfig}' | grep server:";
@@ -39,11 +40,36 @@ pub(super) fn written<'a>(context: &Context<'a>) -> Option<(&'a str, Place)> {
 }
 
 pub(super) fn profile(context: &Context<'_>) -> Option<WrittenEndpoint> {
-    written(context).map(|(_, place)| WrittenEndpoint { place, is_new: new(context).is_some(), may_be_virtual_ip: true })
+    let (_, place) = written(context).filter(|_| moving(context).is_none())?;
+    Some(WrittenEndpoint { place, is_new: new(context).is_some(), may_be_virtual_ip: true })
+}
+
+/// The control plane whose own address is the endpoint, if it leaves and the plan moves the endpoint to another one. Several control
+/// planes need an endpoint of their own where the cluster has none yet. API servers reload their certificates from v1.17 on.
+pub(super) fn moving<'a>(context: &Context<'a>) -> Option<&'a str> {
+    let spec = &context.document.migration.spec;
+    let kubeadm = spec.cluster.distribution.kubeadm.as_ref()?;
+    let has_front = kubeadm.target.is_some() || kubeadm.kube_vip.is_some() || spec.cluster.virtual_ip.is_some() || spec.cluster.load_balancer.is_some();
+    if has_front || !super::stacked::is_written(context) || Release::parse(&kubeadm.version.0).ok()?.minor < 17 {
+        return None;
+    }
+    let port = Port::new(kubeadm.api_server_port.into()).ok()?;
+    let mut servers = spec.source.control_plane.iter().filter_map(|name| Some((name, spec.machines.get(name)?)));
+    let (name, machine) = match of_today(context) {
+        Some((text, _)) => {
+            let endpoint = Endpoint::parse(text, port).filter(|endpoint| endpoint.port == port)?;
+            servers.find(|(name, machine)| [&name.0, machine.address.today()].map(Host::of).contains(&Host::of(&endpoint.host)))?
+        }
+        None => servers.next().filter(|_| spec.source.control_plane.len() == 1 && spec.target.control_plane.len() == 1)?,
+    };
+    (machine.state == State::Running && spec.control_plane_leaves(name)).then_some(&name.0)
 }
 
 /// The endpoint of the target, and what changes.
 pub(super) fn resolve(context: &mut Context<'_>, machines: &Machines, port: Port) -> Option<(Option<Endpoint>, Option<EndpointChange>)> {
+    if moving(context).is_some() {
+        return Some((None, None));
+    }
     let spec = &context.document.migration.spec;
     let [today, new] =
         [of_today(context), new(context)].map(|given| given.map_or(Some(None), |given| parse(context, given, port).map(Some)));

@@ -29,6 +29,9 @@ pub(super) fn resolve(
     if cluster.virtual_ip.is_some() || cluster.load_balancer.is_some() {
         return Some(Front::Keepalived);
     }
+    if super::endpoint::moving(context).is_some() {
+        return Some(Front::Moving { is_configured: super::endpoint::written(context).is_some() });
+    }
     let mut servers = source.control_plane.iter().filter_map(|name| machines.get(&MachineName::parse(&name.0).ok()?));
     let is_direct = endpoint.is_none_or(|at| at.port.get() == written.api_server_port && servers.any(|machine| at.is_at(machine)));
     Some(if is_direct { Front::ApiServer } else { Front::Unmanaged })
@@ -55,7 +58,7 @@ pub(super) fn check(context: &mut Context<'_>, cluster: &Cluster, kubeadm: &Kube
         return context.find(diagnostic);
     }
     match &kubeadm.front {
-        Front::ApiServer => {}
+        Front::ApiServer | Front::Moving { .. } => {}
         Front::Unmanaged => refuse_local_proxy(context, kubeadm),
         Front::KubeVip(kube_vip) => {
             check_kube_vip(context, cluster, kube_vip, machines);
@@ -80,6 +83,7 @@ fn lacks_an_endpoint(context: &Context<'_>, kubeadm: &Kubeadm, machines: &Machin
     match kubeadm.front {
         // With an external etcd, that API server would be restarted.
         Front::ApiServer => servers_change && (kubeadm.endpoint.is_none() || !kubeadm.is_stacked),
+        Front::Moving { .. } => false,
         Front::Keepalived => kubeadm.endpoint.is_none() && kubeadm.is_stacked,
         Front::KubeVip(_) | Front::Unmanaged => kubeadm.endpoint.is_none(),
     }

@@ -178,7 +178,9 @@ fn check(
     arguments::check(context, kubeadm, [source, target]);
     // The certificates of the target are issued before any machine joins.
     if kubeadm.change.is_none() {
-        crate::model::resolve::addresses::check_setting(context, machines, CONFIGURATION, &kubeadm.configuration);
+        for (key, value) in kubeadm.configuration.as_object().into_iter().flatten().filter(|(key, _)| *key != "controlPlaneEndpoint") {
+            crate::model::resolve::addresses::check_setting(context, machines, &format!("{CONFIGURATION}/{key}"), value);
+        }
     }
 }
 

@@ -21,6 +21,7 @@ impl Rules for Kubeadm {
             allows_static_pods: true,
             load_balancer: BalancerPlacement::Anywhere,
             endpoint: endpoint::profile(context),
+            source_server: endpoint::moving(context).map(str::to_owned),
             nodes_use_virtual_ip: true,
             allows_role_changes: true,
             allows_dots_in_names: true,

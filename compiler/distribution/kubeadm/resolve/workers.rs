@@ -62,14 +62,7 @@ fn changes_addresses(context: &Context<'_>) -> bool {
 fn reinstalls(context: &Context<'_>) -> bool {
     let spec::Spec { machines, source, target, .. } = &context.document.migration.spec;
     let [before, after] = [source, target].map(|end| end.control_plane.iter().chain(&end.workers).collect::<BTreeSet<_>>());
-    before.intersection(&after).filter_map(|name| machines.get(*name)).any(|machine| {
-        let (was, becomes) = match &machine.os {
-            Some(spec::MachineOs::Same(os)) => (Some(os), Some(os)),
-            Some(spec::MachineOs::Rebuilt(both)) => (Some(&both.source), Some(&both.target)),
-            None => (source.os.as_ref(), target.os.as_ref()),
-        };
-        becomes.is_some() && (was != becomes || machine.reinstall || machine.state == spec::State::Failed)
-    })
+    before.intersection(&after).filter_map(|name| machines.get(*name)).any(|machine| machine.is_reinstalled([source, target]))
 }
 
 /// Whether the spec is of this kind. Any other needs the cluster's own configuration.

@@ -14,9 +14,17 @@ pub fn of_the_cluster(kubeadm: &Kubeadm) -> Value {
     kubeadm.configuration.clone()
 }
 
+/// That of the target, with the address at which a moving endpoint is in this step.
+pub fn of_the_step(moment: &Moment<'_>, kubeadm: &Kubeadm) -> Value {
+    let endpoint = moment.endpoint.and_then(|server| moment.address(server));
+    let endpoint = endpoint.map(|address| std::net::SocketAddr::new(address, kubeadm.api_server_port.get()).to_string());
+    let configuration = object(kubeadm.configuration_of_the_target()).into_iter();
+    sorted_by_name(configuration.chain(endpoint.map(|text| ("controlPlaneEndpoint".to_owned(), json!(text)))).collect())
+}
+
 /// With the endpoints of the moment, and an address and certificates for the virtual IP.
 pub fn with_datastore(moment: &Moment<'_>, kubeadm: &Kubeadm, datastore: &[MachineName]) -> Value {
-    let mut configuration = kubeadm.configuration_of_the_target();
+    let mut configuration = of_the_step(moment, kubeadm);
     let endpoints: Vec<String> = datastore.iter().map(|name| moment.client_url(name)).collect();
     if let Some(external) = configuration.pointer_mut("/etcd/external").and_then(Value::as_object_mut) {
         external.insert("endpoints".into(), json!(endpoints));

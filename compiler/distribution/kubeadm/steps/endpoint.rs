@@ -4,15 +4,17 @@
 
 use std::net::Ipv6Addr;
 
+use indexmap::IndexSet;
 use serde_json::{Map, Value, json};
 
 use super::{CONFIGURATION, configuration, context, on_machine};
 use crate::distribution::kubeadm::model::{Front, Kubeadm};
-use crate::ir::{Action, NodeAction};
+use crate::ir::{Action, ConfigAction, NodeAction, Phase};
 use crate::lower::artifact::{Artifact, Body};
 use crate::lower::moment::Moment;
+use crate::lower::shared::etcd::object;
 use crate::lower::sheet::Sheet;
-use crate::model::{Host, JoinAddress, MachineName};
+use crate::model::{Endpoint, Host, JoinAddress, MachineName};
 
 /// Where kubeadm issues a certificate while the old one is still in use.
 const ISSUED: &str = "/etc/kubernetes/replank/pki";
@@ -22,7 +24,7 @@ pub fn prove(moment: &Moment<'_>, kubeadm: &Kubeadm) -> Sheet {
     let migration = moment.migration;
     let servers = migration.source.control_plane.iter().map(|role| &role.value);
     let going: Vec<_> = servers.filter(|name| !migration.target.is_control_plane(name) || migration.is_rebuilt(name)).collect();
-    let are_told = migration.source.join_address.value != migration.target.join_address.value;
+    let are_told = migration.source.join_address.value != migration.target.join_address.value || moment.endpoint.is_some();
     let is_unmanaged = kubeadm.front == Front::Unmanaged;
     let mut context = Map::new();
     context.insert("gone".into(), moment.machines(going.iter().copied().filter(|name| migration.gives_up_api_address(name))));
@@ -35,27 +37,53 @@ pub fn prove(moment: &Moment<'_>, kubeadm: &Kubeadm) -> Sheet {
 }
 
 pub fn issue_certificate(moment: &Moment<'_>, kubeadm: &Kubeadm, machine: &MachineName) -> Option<Sheet> {
-    let change = kubeadm.change.as_ref()?;
-    let names: indexmap::IndexSet<&String> = kubeadm.endpoint.iter().map(|endpoint| &endpoint.host).chain(&change.names).collect();
+    let (names, dropped): (IndexSet<String>, Vec<String>) = match &kubeadm.change {
+        Some(change) => (kubeadm.endpoint.iter().map(|endpoint| &endpoint.host).chain(&change.names).cloned().collect(), change.dropped.clone()),
+        None => (moment.join_host(&moment.join_address()).into_iter().collect(), former_endpoints(moment, kubeadm, machine)),
+    };
     // As `openssl x509 -text` prints it.
     let printed = |name: &String| {
         name.parse::<Ipv6Addr>().map_or(name.clone(), |address| address.segments().map(|part| format!("{part:X}")).join(":"))
     };
     let mut context = context(moment);
     context.insert("names".into(), json!(names));
-    context.insert("dropped".into(), change.dropped.iter().map(printed).collect());
-    let mut cluster = kubeadm.configuration_of_the_target();
+    context.insert("dropped".into(), dropped.iter().map(printed).collect());
+    let mut cluster = configuration::of_the_step(moment, kubeadm);
     cluster.as_object_mut()?.insert("certificatesDir".into(), json!(ISSUED));
     Some(Sheet::new("kubeadm/issue-certificate", context).with(given(moment, kubeadm, machine, cluster)))
 }
 
+/// The hosts at which a moving endpoint may have been when the machine joined, and that its new certificate lacks.
+fn former_endpoints(moment: &Moment<'_>, kubeadm: &Kubeadm, machine: &MachineName) -> Vec<String> {
+    let moved_to = moment.before.iter().filter_map(|step| if let Action::Config(ConfigAction::MoveEndpoint { to }) = &step.action { Some(to) } else { None });
+    let servers = moment.migration.moving_endpoint().into_iter().chain(moved_to).filter_map(|name| moment.migration.machines.get(name));
+    let addresses = servers.flat_map(|server| [server.address, server.target_address()]).map(|address| address.to_string());
+    let written = kubeadm.configuration.get("controlPlaneEndpoint").and_then(Value::as_str);
+    let written = written.and_then(|text| Endpoint::parse(text, kubeadm.api_server_port)).map(|endpoint| endpoint.host);
+    let own = [Some(machine.to_string()), moment.address(machine).map(|address| address.to_string()), moment.join_host(&moment.join_address())];
+    let listed = kubeadm.configuration.pointer("/apiServer/certSANs").and_then(Value::as_array).into_iter().flatten();
+    let kept: Vec<&str> = listed.filter_map(Value::as_str).chain(own.iter().flatten().map(String::as_str)).collect();
+    addresses.chain(written).filter(|host| !kept.contains(&host.as_str())).collect::<IndexSet<_>>().into_iter().collect()
+}
+
+/// A moving endpoint gets to this control plane, or is written into the configuration for the first time.
+pub fn move_to(moment: &Moment<'_>, kubeadm: &Kubeadm, server: &MachineName) -> Option<Sheet> {
+    let moves_again = moment.later.iter().find(|step| matches!(step.action, Action::Config(ConfigAction::MoveEndpoint { .. })));
+    let context = json!({
+        "server": moment.machine(server),
+        "is_first": moment.step.phase == Phase::ChangeEndpoint,
+        "until": moves_again.map(|step| step.id.as_str()),
+    });
+    Some(Sheet::new("kubeadm/move-endpoint", object(context)).join(publish(moment, kubeadm)?))
+}
+
 pub fn publish(moment: &Moment<'_>, kubeadm: &Kubeadm) -> Option<Sheet> {
-    let machine = moment.step.standing.api.first()?;
+    let machine = moment.endpoint.or(moment.step.standing.api.first())?;
     let mut context = context(moment);
     context.insert("here".into(), moment.machine(machine));
-    context.insert("join_url".into(), json!(moment.join_url(&moment.migration.target.join_address.value)));
+    context.insert("join_url".into(), json!(moment.join_url(&moment.join_address())));
     context.extend(["monitoring", "cluster_status", "lists_members"].map(|name| (name.to_owned(), json!([]))));
-    Some(Sheet::new("kubeadm/publish", context).with(given(moment, kubeadm, machine, kubeadm.configuration_of_the_target())))
+    Some(Sheet::new("kubeadm/publish", context).with(given(moment, kubeadm, machine, configuration::of_the_step(moment, kubeadm))))
 }
 
 fn given(moment: &Moment<'_>, kubeadm: &Kubeadm, machine: &MachineName, cluster: Value) -> Artifact {
@@ -66,7 +94,7 @@ fn given(moment: &Moment<'_>, kubeadm: &Kubeadm, machine: &MachineName, cluster:
 /// A node that stays gets another address. With a new endpoint, a control plane has more clients than its kubelet.
 pub fn repoint_node(moment: &Moment<'_>, machine: &MachineName, join: &JoinAddress) -> Sheet {
     let (migration, is_server) = (moment.migration, moment.step.standing.api.contains(machine));
-    let is_new = migration.architecture().former_endpoint().is_some();
+    let is_new = migration.architecture().former_endpoint().is_some() || moment.endpoint.is_some();
     let keeps_its_server = is_server && (is_new || migration.target.is_control_plane(machine));
     let mut context = context(moment);
     context.insert("join_url".into(), json!(moment.join_url(join)));
@@ -107,6 +135,6 @@ pub fn name_and_address<'k>(moment: &Moment<'_>, kubeadm: &'k Kubeadm) -> (Optio
     match &kubeadm.front {
         Front::KubeVip(kube_vip) => (name, Some(kube_vip.address.to_string())),
         Front::Keepalived => (name, moment.join_host(&JoinAddress::VirtualIp)),
-        Front::ApiServer | Front::Unmanaged => (None, moment.join_host(&moment.migration.target.join_address.value)),
+        Front::ApiServer | Front::Moving { .. } | Front::Unmanaged => (None, moment.join_host(&moment.join_address())),
     }
 }

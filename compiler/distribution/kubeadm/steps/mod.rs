@@ -33,6 +33,8 @@ const JOIN: &str = "/etc/kubernetes/replank/join.yaml";
 /// A kubeconfig with the address and the authority of the cluster and a token for joining.
 const DISCOVERY: &str = "/etc/kubernetes/replank/discovery.conf";
 
+const ENDPOINT: &str = "PLAN_KUBEADM_ENDPOINT";
+
 impl Lowering for Kubeadm {
     fn host(&self, moment: &Moment<'_>, action: &HostAction) -> Option<Sheet> {
         host_step(moment, self, action)
@@ -52,6 +54,10 @@ impl Lowering for Kubeadm {
 
     fn settings(&self, moment: &Moment<'_>) -> Settings {
         settings(moment, self)
+    }
+
+    fn step_settings(&self, moment: &Moment<'_>) -> Settings {
+        moment.endpoint.iter().map(|server| (ENDPOINT, moment.api_url(server))).collect()
     }
 
     fn footprint<'a>(&'a self, migration: &'a Migration) -> Box<dyn Footprint + 'a> {
@@ -93,7 +99,9 @@ fn node_step(moment: &Moment<'_>, kubeadm: &Kubeadm, action: &NodeAction) -> Opt
 fn config_step(moment: &Moment<'_>, kubeadm: &Kubeadm, action: &ConfigAction) -> Option<Sheet> {
     Some(match action {
         ConfigAction::IssueCertificate { machine } => endpoint::issue_certificate(moment, kubeadm, machine)?,
+        ConfigAction::ConvertDatastore { .. } => return None,
         ConfigAction::PublishEndpoint => endpoint::publish(moment, kubeadm)?,
+        ConfigAction::MoveEndpoint { to } => endpoint::move_to(moment, kubeadm, to)?,
         ConfigAction::RepointKubeProxy { join } => repoint_service_proxies(moment, join),
         ConfigAction::RepointNetwork { datastore } => repoint_network(moment, kubeadm, datastore),
         ConfigAction::PublishControlPlane { servers, datastore } => publish(moment, kubeadm, servers, datastore),
@@ -296,7 +304,8 @@ fn shared_context(moment: &Moment<'_>, kubeadm: &Kubeadm) -> Map<String, Value> 
         "etcd_image": kubeadm.is_stacked.then(|| json!({ "repository": setting("/etcd/local/imageRepository"), "tag": setting("/etcd/local/imageTag") })),
         "endpoint_name": name, "endpoint_address": address,
         "kube_vip": endpoint::kube_vip(kubeadm),
-        "endpoint": moment.join_url(&moment.migration.target.join_address.value),
+        "endpoint": moment.join_url(&moment.join_address()),
+        "endpoint_moves": moment.endpoint.is_some(),
         "image_repository": kubeadm.configuration.get("imageRepository"),
     });
     [("kubeadm".to_owned(), value), ("recipe".to_owned(), recipe::of(kubeadm, &moment.migration.cluster.etcd).value())]
@@ -316,7 +325,7 @@ fn settings(moment: &Moment<'_>, kubeadm: &Kubeadm) -> Settings {
         ("PLAN_CERTIFICATES", files::directory(kubeadm).to_owned()),
         ("PLAN_KUBEADM_VERSION", kubeadm.version.value.to_string()),
         ("PLAN_KUBEADM_CLUSTER_NAME", kubeadm.configuration.get("clusterName").and_then(Value::as_str).unwrap_or("kubernetes").to_owned()),
-        ("PLAN_KUBEADM_ENDPOINT", moment.join_url(&moment.migration.target.join_address.value)),
+        (ENDPOINT, moment.join_url(&moment.join_address())),
         ("PLAN_KUBEADM_CRI_SOCKET", optional(kubeadm.cri_socket.as_ref().map(|path| format!("unix://{path}")))),
         ("PLAN_KUBEADM_KNOWS_DOCKER", flag(kubeadm.knows_docker())),
         ("PLAN_KUBEADM_PKI", files::directory(kubeadm).to_owned()),

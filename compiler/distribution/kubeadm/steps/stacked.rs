@@ -25,7 +25,7 @@ pub fn prove(kubeadm: &Kubeadm) -> Sheet {
 /// A machine joins with all its roles.
 pub fn join(moment: &Moment<'_>, kubeadm: &Kubeadm, machine: &MachineName, roles: &[MachineRole]) -> Sheet {
     if !roles.contains(&MachineRole::ControlPlane) {
-        return super::add_worker(moment, kubeadm, machine, &moment.migration.target.join_address.value);
+        return super::add_worker(moment, kubeadm, machine, &moment.join_address());
     }
     let mut context = of_a_member(moment, machine, moment.etcd_witness());
     context.insert("joined".into(), moment.members(moment.step.standing.etcd.iter().chain([machine])));
