@@ -121,8 +121,7 @@ impl<'a> Interrupted<'a> {
         self.is_the_row_of_the_plan(last, &reached.frame())?;
         unsayable(reached.obstacles())?;
         // Until it is known better: what a cluster at rest must fulfil is not asked of it. A plan for workers unsettles nothing.
-        let mut changes =
-            vec![Change::set(UNSETTLED, self.original.migration.architecture().reaches_etcd()).behind("source")];
+        let mut changes = vec![Change::set(UNSETTLED, self.original.migration.architecture().reaches_etcd()).behind("source")];
         changes.extend(changes::roles(&self.document, &self.original.migration, &reached));
         changes.extend(self.original.backend.continued(&self.document, &self.original.migration, &reached));
         let (_, described) = self.described(&changes)?;

@@ -49,7 +49,10 @@ impl StepDocument {
     /// Whether the step waits until a person has switched a machine off, reinstalled it, changed its address, or changed an unmanaged load
     /// balancer.
     pub fn waits_for_a_person(&self) -> bool {
-        matches!(self.verb(), "machine.fence" | "machine.reinstall" | "machine.change-address" | "machine.take-over-address" | "load-balancer.await")
+        matches!(
+            self.verb(),
+            "machine.fence" | "machine.reinstall" | "machine.change-address" | "machine.take-over-address" | "load-balancer.await"
+        )
     }
 }
 

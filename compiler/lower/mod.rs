@@ -76,7 +76,12 @@ impl Lowered<'_> {
     /// The sheet of the step at `index` of the plan; `None` where the distribution has no way to do what the step does.
     pub fn sheet(&self, index: usize) -> Option<Sheet> {
         let (moment, surroundings) = (self.moments.get(index)?, self.surroundings.get(index)?);
-        Some(Sheet { surroundings: Arc::clone(surroundings), moved: moment.moved.clone(), settings: self.distribution.step_settings(moment), ..lowering::step(moment, self.distribution)? })
+        Some(Sheet {
+            surroundings: Arc::clone(surroundings),
+            moved: moment.moved.clone(),
+            settings: self.distribution.step_settings(moment),
+            ..lowering::step(moment, self.distribution)?
+        })
     }
 }
 

@@ -219,7 +219,10 @@ impl Architecture {
             EndpointProvider::Direct(Some(at)) | EndpointProvider::KubeVip(at) | EndpointProvider::External(at) => {
                 Some((Host::of(&at.host), at.port))
             }
-            EndpointProvider::Direct(None) | EndpointProvider::Moving { .. } | EndpointProvider::Keepalived { .. } | EndpointProvider::LocalProxy => None,
+            EndpointProvider::Direct(None)
+            | EndpointProvider::Moving { .. }
+            | EndpointProvider::Keepalived { .. }
+            | EndpointProvider::LocalProxy => None,
         }
     }
 

@@ -120,7 +120,8 @@ impl<'m> Change<'m> {
     /// Machines that only run workloads, of those that join, leave or are rebuilt: who is a member of etcd besides travels with those.
     pub fn only_workers(&self, roles: &[&'m Role]) -> Vec<&'m Role> {
         let migration = self.migration;
-        let is_member = |role: &Role| migration.source.is_etcd_member(&role.value) || migration.becomes_etcd_member(self.returning(&role.value));
+        let is_member =
+            |role: &Role| migration.source.is_etcd_member(&role.value) || migration.becomes_etcd_member(self.returning(&role.value));
         roles.iter().copied().filter(|role| !is_member(role)).collect()
     }
 

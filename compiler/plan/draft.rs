@@ -298,12 +298,18 @@ impl Draft {
     /// joined. Steps before a server has changed its address do not count.
     pub fn finds_others(&self, server: &MachineName, migration: &Migration) -> bool {
         let target = &migration.target;
-        let moves = |step: &Step| step.action.readdressed().is_some_and(|name| migration.changes_address(name) && migration.source.is_control_plane(name));
+        let moves = |step: &Step| {
+            step.action.readdressed().is_some_and(|name| migration.changes_address(name) && migration.source.is_control_plane(name))
+        };
         let told = |action: &Action| matches!(action, Action::Node(NodeAction::RewriteServerConfig { machine, .. } | NodeAction::RepointControlPlane { machine, .. }) if machine == server);
         let joins = |action: &Action| matches!(action, Action::Node(NodeAction::Join { machine, .. }) if machine == server);
         let are_there =
             |standing: &Standing| !standing.virtual_ip.is_empty() || standing.api.iter().any(|name| target.is_control_plane(name));
-        self.steps.iter().rev().take_while(|step| !moves(step)).any(|step| told(&step.action) || (joins(&step.action) && are_there(&step.standing)))
+        self.steps
+            .iter()
+            .rev()
+            .take_while(|step| !moves(step))
+            .any(|step| told(&step.action) || (joins(&step.action) && are_there(&step.standing)))
     }
 
     /// The control plane at which machines that join ask, where that is written down by its name.

@@ -83,7 +83,12 @@ pub fn come_back(change: &Change<'_>, draft: &mut Draft, phase: Phase, left: &Lo
     let role = &successor.map_or_else(|| left.clone(), |machine| Located::new(machine.name.clone(), machine.place.clone()));
     let machine = &role.value;
     if successor.is_some() {
-        draft.then(phase, &format!("{machine}/address"), Action::Host(HostAction::TakeOverAddress { machine: machine.clone() }), &role.place);
+        draft.then(
+            phase,
+            &format!("{machine}/address"),
+            Action::Host(HostAction::TakeOverAddress { machine: machine.clone() }),
+            &role.place,
+        );
     }
     // An installer looks at a machine by itself when it joins.
     if !change.migration.architecture().has_inventory() {
@@ -199,7 +204,7 @@ fn step_aside_from_clients(change: &Change<'_>, draft: &mut Draft, phase: Phase,
     if change.migration.architecture().endpoint_moves() {
         let folder = front::Folder { phase, name: &format!("{}.aside", role.value), because: &role.place };
         let to = next_endpoint(change, draft, &role.value).filter(|_| leaves);
-        return to.into_iter().for_each(|to| move_to(draft, &folder, &to));
+        return to.into_iter().for_each(|to| move_to(change, draft, &folder, &to));
     }
     let first = draft.standing().inventory.control_plane.first().cloned();
     if let (true, Some(to)) = (leaves, first.or_else(|| first_that_stays(change, draft, &role.value))) {
@@ -226,9 +231,11 @@ fn next_endpoint(change: &Change<'_>, draft: &Draft, besides: &MachineName) -> O
 /// Those of the source that answer and have not left, and those that have joined, for good or to help out.
 fn workers_that_are_there<'m>(change: &Change<'m>, draft: &Draft) -> Vec<&'m Located<MachineName>> {
     let Migration { source, target, temporary, .. } = change.migration;
-    let newcomers = target.workers.iter().chain(&temporary.workers).filter(|worker| !source.is_node(&worker.value));
+    let is_new = |name: &MachineName| !source.is_node(name) || source.is_control_plane(name);
+    let newcomers = target.workers.iter().chain(&temporary.workers).filter(|worker| is_new(&worker.value));
     let answers = |name: &MachineName| source.is_node(name) && !change.migration.is_failed(name);
     let is_there = |name: &MachineName| (answers(name) || draft.has_joined(name)) && !draft.has_left(name);
+    let is_there = |name: &MachineName| is_there(name) && !draft.standing().api.contains(name);
     source.workers.iter().chain(newcomers).filter(|worker| is_there(&worker.value)).collect()
 }
 

@@ -47,7 +47,9 @@ pub fn unmet(plan: &PlanDocument) -> Option<String> {
     if !cfg!(target_os = "linux") {
         return Some("a rehearsal needs Linux: its hosts are network namespaces".to_owned());
     }
-    if let Some(reason) = healed::unknown(plan).or_else(|| balancer_on_a_machine(plan)).or_else(|| changed_address(plan)).or_else(|| sqlite(plan)) {
+    if let Some(reason) =
+        healed::unknown(plan).or_else(|| balancer_on_a_machine(plan)).or_else(|| changed_address(plan)).or_else(|| sqlite(plan))
+    {
         return Some(reason);
     }
     let mut tools = ALWAYS.to_vec();

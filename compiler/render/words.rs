@@ -37,8 +37,16 @@ pub fn evaluate(
     step: &str,
 ) -> Result<StepWords, RenderError> {
     let context = Context::new(&sheet.context).over(surroundings);
-    let evaluation =
-        Evaluation { engine, settings: &plan.settings, machines: &plan.machines, sheet, step, context, uses_api: Cell::new(false), replaced: RefCell::default() };
+    let evaluation = Evaluation {
+        engine,
+        settings: &plan.settings,
+        machines: &plan.machines,
+        sheet,
+        step,
+        context,
+        uses_api: Cell::new(false),
+        replaced: RefCell::default(),
+    };
     let parts = sheet.words.iter().map(|name| engine.steps.get(name)).collect::<Result<Vec<_>, _>>()?;
     let first = |name: &str| parts.iter().find_map(|part| part.prose.get(name));
     let all =
@@ -267,8 +275,16 @@ mod tests {
     fn applies(when: &str, values: &Value) -> Result<bool, RenderError> {
         let sheet = Sheet::new("machine/prepare", values.as_object().unwrap().clone());
         let (engine, settings, machines, context) = (Engine::shared()?, &IndexMap::new(), &IndexMap::new(), Context::new(values));
-        let evaluation =
-            Evaluation { engine, settings, machines, sheet: &sheet, step: "10-prepare/a", context, uses_api: Cell::new(false), replaced: RefCell::default() };
+        let evaluation = Evaluation {
+            engine,
+            settings,
+            machines,
+            sheet: &sheet,
+            step: "10-prepare/a",
+            context,
+            uses_api: Cell::new(false),
+            replaced: RefCell::default(),
+        };
         evaluation.applies(Some(&when.to_owned()))
     }
 

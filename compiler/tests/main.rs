@@ -37,6 +37,7 @@ mod kubean;
 mod kubespray;
 mod library;
 mod login;
+mod moves;
 mod needed;
 mod nodes;
 mod ocboot;

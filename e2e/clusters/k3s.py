@@ -83,6 +83,17 @@ def embedded(version: Release, servers: Sequence[Machine], agents: Sequence[Mach
     return finish(first, f"https://{client_of.address}:6443", token, EMBEDDED_ETCDCTL)
 
 
+def sqlite(version: Release, server: Machine, agents: Sequence[Machine]) -> Cluster:
+    """The default: one server without etcd."""
+    token, url = secrets.token_hex(16), f"https://{server.address}:6443"
+    install(server, version, f"K3S_TOKEN={token}", "server " + " ".join(f"--disable {name}" for name in DISABLED))
+    wait_until_ready(server, server)
+    for agent in agents:
+        install(agent, version, f"K3S_URL={url} K3S_TOKEN={token}", "")
+        wait_until_ready(server, agent)
+    return finish(server, url, token, EMBEDDED_ETCDCTL)
+
+
 def external(version: Release, datastore: Etcd, flags: str, url: str) -> Cluster:
     """A server beside each etcd member. The workstation uses `url`."""
     servers, token = list(datastore.members.values()), secrets.token_hex(16)

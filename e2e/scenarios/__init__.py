@@ -6,7 +6,7 @@ from collections.abc import Callable
 
 from ..lab.machines import Lab
 from ..migration import Figures
-from . import addresses, hardened, k3s, kubeadm, kubean, kubespray, own_units
+from . import addresses, hardened, k3s, kubeadm, kubean, kubespray, own_units, sqlite
 
 Scenario = Callable[[Lab], Figures]
 
@@ -25,6 +25,7 @@ SCENARIOS: dict[str, Scenario] = {
     "k3s-embedded-replace": k3s.embedded_replace,
     "k3s-dead-server": k3s.dead_server,
     "k3s-external-etcd": k3s.external_etcd,
+    "k3s-sqlite-to-three": sqlite.to_three_servers,
     "k3s-own-units": own_units.replace_nodes,
     "k3s-hardened": hardened.k3s_by_its_guide,
     "kubean-first-in-place": kubean.first_in_place,

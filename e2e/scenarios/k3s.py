@@ -15,7 +15,7 @@ SERVERS = {f"server-{number}": f"10.0.0.1{number}" for number in (1, 2, 3, 4)}
 def with_risk_of_release(spec: Spec) -> Spec:
     """Adds the entry that `replank check` asks for with some releases."""
     settings = spec["spec"]["cluster"]["distribution"]["k3s"]
-    if settings["datastore"] == "embedded" and re.match(r"v1\.(22\.[0-5]|23\.[01])\+", settings["version"]):
+    if settings["datastore"] != "external" and re.match(r"v1\.(22\.[0-5]|23\.[01])\+", settings["version"]):
         spec["spec"]["accept"] = [{"risk": "etcd-revives-members", "at": "20-back-up/etcd", "reason": "A test cluster with this release."}]
     return spec
 

@@ -54,7 +54,7 @@ address_wait_for_change() {
   address=$(machine_address "$1")
   echo "Change the address of $1 from $2 to $address now:"
   echo '  * in its network configuration or at the DHCP server, so that it lasts over a reboot'
-  echo '  * in DNS, in its /etc/hosts, and in firewalls and security groups'
+  echo '  * in DNS, in /etc/hosts of all machines that list it, and in firewalls and security groups'
   echo 'Its host key stays the same. Connect once, so that ssh saves it for the new address:'
   address_print_login "$1"
   address_wait "$1" 'cat /etc/replank-new-address' "$PLAN_MIGRATION $1 $address" 'another machine, without the file /etc/replank-new-address'

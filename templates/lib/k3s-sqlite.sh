@@ -33,6 +33,12 @@ k3s_conversion_has_ended() {
   k3s_sqlite_is_copied || [[ $(unit_property "$1" ActiveState) =~ ^(failed|inactive)$ && -z $(unit_property "$1" Job) ]] || k3s_server_is_ready
 }
 
+# k3s_request_conversion UNIT: in the file that k3s_prevent_restart has written, so that both settings end together.
+k3s_request_conversion() {
+  echo 'Environment=K3S_CLUSTER_INIT=true' >> "/run/systemd/system/$1.service.d/replank.conf"
+  systemctl daemon-reload
+}
+
 # k3s_convert_sqlite: pods keep running while k3s is stopped. Neither systemd nor a reboot starts k3s before the copy is complete; `cluster-init` is
 # not needed afterwards, because etcd data on the disk takes precedence (pkg/cluster/managed.go).
 k3s_convert_sqlite() {
@@ -47,8 +53,7 @@ k3s_convert_sqlite() {
       k3s_start_as_usual
       fail 'a backup of the database' 'the error above' 'k3s runs on SQLite again'
     fi
-    echo 'Environment=K3S_CLUSTER_INIT=true' >> "/run/systemd/system/$unit.service.d/replank.conf"
-    systemctl daemon-reload
+    k3s_request_conversion "$unit"
     systemctl start --no-block "$unit"
     if ! wait_until 1500 1 k3s_conversion_has_ended "$unit" || ! k3s_sqlite_is_copied; then
       journalctl --no-pager -u "$unit" -n 40 >&2 || true

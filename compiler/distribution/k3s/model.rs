@@ -77,7 +77,10 @@ impl K3s {
             api_access: ApiAccess::ClientCertificate(self.admin_certificate.clone()),
             datastore: match self.datastore {
                 EtcdMode::External => Datastore::ExternalEtcd,
-                EtcdMode::Embedded => Datastore::StackedEtcd { revives_members: !self.version.value.has(ETCD_KEEPS_MEMBERS_REMOVED), is_converted: self.converts_sqlite },
+                EtcdMode::Embedded => Datastore::StackedEtcd {
+                    revives_members: !self.version.value.has(ETCD_KEEPS_MEMBERS_REMOVED),
+                    is_converted: self.converts_sqlite,
+                },
                 EtcdMode::Sqlite => Datastore::Sqlite,
             },
             etcd_clients: EtcdClients::default(),

@@ -24,7 +24,11 @@ impl ConfigAction {
     pub(super) fn machine(&self) -> Option<&MachineName> {
         match self {
             Self::IssueCertificate { machine } | Self::ConvertDatastore { machine } => Some(machine),
-            Self::PublishEndpoint | Self::MoveEndpoint { .. } | Self::RepointKubeProxy { .. } | Self::RepointNetwork { .. } | Self::PublishControlPlane { .. } => None,
+            Self::PublishEndpoint
+            | Self::MoveEndpoint { .. }
+            | Self::RepointKubeProxy { .. }
+            | Self::RepointNetwork { .. }
+            | Self::PublishControlPlane { .. } => None,
         }
     }
 

@@ -74,7 +74,11 @@ impl Action {
 
     /// The machine that has its new address from this action on, if it gets one.
     pub fn readdressed(&self) -> Option<&MachineName> {
-        if let Self::Host(HostAction::ChangeAddress { machine } | HostAction::Reinstall { machine, .. }) = self { Some(machine) } else { None }
+        if let Self::Host(HostAction::ChangeAddress { machine } | HostAction::Reinstall { machine, .. }) = self {
+            Some(machine)
+        } else {
+            None
+        }
     }
 
     /// All machines that the action changes or verifies.
@@ -128,9 +132,9 @@ impl fmt::Display for Action {
             Self::Config(ConfigAction::RepointNetwork { datastore: names } | ConfigAction::PublishControlPlane { servers: names, .. })
             | Self::Endpoint(EndpointAction::AwaitLoadBalancer { upstreams: names })
             | Self::Inventory(InventoryAction::Reorder { control_plane: names, .. }) => listed(names.iter().collect()),
-            Self::Cutover(CutoverAction::RollDns { server, .. }) | Self::Config(ConfigAction::MoveEndpoint { to: server }) | Self::Inventory(InventoryAction::RepointBootstrap { to: server }) => {
-                server.to_string()
-            }
+            Self::Cutover(CutoverAction::RollDns { server, .. })
+            | Self::Config(ConfigAction::MoveEndpoint { to: server })
+            | Self::Inventory(InventoryAction::RepointBootstrap { to: server }) => server.to_string(),
             Self::Inventory(InventoryAction::ImportPackages { os }) => os.to_string(),
             Self::RunHook { hook } => hook.to_string(),
             Self::RecoverVolume { application, claim, .. } => format!("{application}, {claim}"),

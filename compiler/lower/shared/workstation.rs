@@ -18,7 +18,9 @@ pub fn prepare(moment: &Moment<'_>) -> Sheet {
     let takes_part = |machine: &&Machine| {
         let name = &machine.name;
         let is_used = if migration.architecture().control_plane_is_described() { Topology::has_role } else { Topology::is_node };
-        (is_used(&migration.source, name) || is_used(&migration.target, name) || helps(name)) && !migration.is_failed(name) && machine.predecessor.is_none()
+        (is_used(&migration.source, name) || is_used(&migration.target, name) || helps(name))
+            && !migration.is_failed(name)
+            && machine.predecessor.is_none()
     };
     let taking_part: Vec<&Machine> = migration.machines.values().filter(takes_part).collect();
     let is_node = |name: &&MachineName| migration.architecture().control_planes_are_nodes() || !migration.source.is_control_plane(name);
@@ -42,7 +44,10 @@ pub fn machines<'a>(machines: impl IntoIterator<Item = &'a Machine>) -> Artifact
 
 /// The nodes that have another row in this step than in the list of the first step, or none there.
 pub fn changed_machines(moment: &Moment<'_>) -> Option<Artifact> {
-    let joined = moment.before.iter().filter_map(|step| if let Action::Node(NodeAction::Join { machine, .. }) = &step.action { Some(machine) } else { None });
+    let joined = moment
+        .before
+        .iter()
+        .filter_map(|step| if let Action::Node(NodeAction::Join { machine, .. }) = &step.action { Some(machine) } else { None });
     let is_changed = |name: &&MachineName| moment.migration.changes_address(name) || moment.migration.predecessor(name).is_some();
     let changed: Vec<&Machine> = joined.filter(is_changed).filter_map(|name| moment.located(name)).collect();
     (!changed.is_empty()).then(|| machines(changed))

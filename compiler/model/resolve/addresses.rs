@@ -59,7 +59,13 @@ pub fn check_usable(context: &mut Context<'_>, place: &Place, address: IpAddr) {
 pub(super) fn find_successors(context: &Context<'_>, machines: &mut Machines) {
     let spec::Spec { source, target, .. } = &context.document.migration.spec;
     let [before, after] = [source, target].map(|end| {
-        end.control_plane.iter().chain(&end.workers).chain(&end.etcd).chain(&end.virtual_ip).map(|name| name.0.as_str()).collect::<BTreeSet<_>>()
+        end.control_plane
+            .iter()
+            .chain(&end.workers)
+            .chain(&end.etcd)
+            .chain(&end.virtual_ip)
+            .map(|name| name.0.as_str())
+            .collect::<BTreeSet<_>>()
     });
     let only = |here: &BTreeSet<&str>, there: &BTreeSet<&str>| -> BTreeMap<IpAddr, MachineName> {
         let is_one = |machine: &&Machine| here.contains(machine.name.as_str()) && !there.contains(machine.name.as_str());
@@ -132,17 +138,24 @@ pub(super) fn check_supported(context: &mut Context<'_>, resolved: &Resolved<'_>
     let architecture = &resolved.cluster.architecture;
     let is_supported = architecture.membership() == Membership::Stacked && !architecture.virtual_ip_comes_with_servers();
     let ends = [resolved.source, resolved.target];
-    let nodes: BTreeSet<&MachineName> = ends.iter().flat_map(|end| end.control_plane.iter().chain(&end.workers)).map(|role| &role.value).collect();
+    let nodes: BTreeSet<&MachineName> =
+        ends.iter().flat_map(|end| end.control_plane.iter().chain(&end.workers)).map(|role| &role.value).collect();
     for machine in resolved.machines.values() {
         let are_nodes = nodes.contains(&machine.name) && machine.predecessor.iter().all(|name| nodes.contains(name));
         let (place, code, label) = match (&machine.new_address, &machine.predecessor) {
             _ if is_supported && are_nodes => continue,
-            (Some(new), _) => (new.place.clone(), Code::M213, format!("expected `{}` to keep its address, found {}", machine.name, new.value)),
-            (None, Some(old)) => (place(context, machine), Code::M106, format!("expected a unique address for `{}`, found that of `{old}`", machine.name)),
+            (Some(new), _) => {
+                (new.place.clone(), Code::M213, format!("expected `{}` to keep its address, found {}", machine.name, new.value))
+            }
+            (None, Some(old)) => {
+                (place(context, machine), Code::M106, format!("expected a unique address for `{}`, found that of `{old}`", machine.name))
+            }
             (None, None) => continue,
         };
         let why = "addresses change in one plan only for nodes, and only where the plan itself joins control planes with their etcd.";
-        context.find(Diagnostic::at(code, &place, label).why(why).help("use two plans: the first removes the machine, and the second adds one"));
+        context.find(
+            Diagnostic::at(code, &place, label).why(why).help("use two plans: the first removes the machine, and the second adds one"),
+        );
     }
 }
 

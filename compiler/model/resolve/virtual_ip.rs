@@ -7,9 +7,9 @@ use std::net::IpAddr;
 
 use indexmap::{IndexMap, IndexSet};
 
+use super::addresses::check_usable;
 use super::cluster::secret;
 use super::context::{Context, Machines};
-use super::addresses::check_usable;
 use super::topology::{End, Roles};
 use crate::diag::{Code, Diagnostic};
 use crate::model::{Cidr, InterfaceName, MachineName, RouterId, Token, VirtualIp};

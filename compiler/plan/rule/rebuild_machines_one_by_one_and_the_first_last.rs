@@ -23,7 +23,8 @@ pub fn workers(change: &Change<'_>, draft: &mut Draft) {
 /// Workers cannot join at a successor before it has taken over.
 fn workers_wait(change: &Change<'_>) -> bool {
     let migration = change.migration;
-    !migration.architecture().endpoint_moves() && matches!(&migration.target.join_address.value, JoinAddress::Machine(server) if migration.predecessor(server).is_some())
+    !migration.architecture().endpoint_moves()
+        && matches!(&migration.target.join_address.value, JoinAddress::Machine(server) if migration.predecessor(server).is_some())
 }
 
 /// Members of etcd and control planes, and workers that come back as one.

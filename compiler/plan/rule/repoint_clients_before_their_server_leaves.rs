@@ -20,8 +20,7 @@ pub fn apply(change: &Change<'_>, draft: &mut Draft) {
     let stays = source.value == target.value && source.value == JoinAddress::LoadBalancer;
     // An earlier plan ended before it told them.
     let was_interrupted = change.migration.unsettled && source.value != target.value;
-    let concerns_clients =
-        change.an_api_address_ends() || is_new || change.migration.names_another_join_address() || was_interrupted;
+    let concerns_clients = change.an_api_address_ends() || is_new || change.migration.names_another_join_address() || was_interrupted;
     let has_own_rule = change.migration.architecture().endpoint_moves();
     if !concerns_clients || stays || has_own_rule || matches!(source.value, JoinAddress::VirtualIp | JoinAddress::FormerEndpoint) {
         return;

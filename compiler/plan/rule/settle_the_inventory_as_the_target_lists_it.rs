@@ -31,8 +31,9 @@ pub fn apply(change: &Change<'_>, draft: &mut Draft) {
     let gives_addresses = change.migration.architecture().worker_access() == WorkerAccess::JoinAddress;
     let moved = gives_addresses && *draft.workers() != join.value;
     let stays = |worker: &&&Located<MachineName>| moved && target.is_node(&worker.value);
-    let successors: Vec<_> = target.workers.iter().filter(|worker| change.migration.predecessor(&worker.value).is_some()).collect();
-    for worker in change.workers.staying.iter().chain(&change.workers.joining).chain(&successors).filter(stays) {
+    let is_listed_apart = |name| change.migration.predecessor(name).is_some() || change.migration.rejoins_in_another_role(name);
+    let others: Vec<_> = target.workers.iter().filter(|worker| is_listed_apart(&worker.value)).collect();
+    for worker in change.workers.staying.iter().chain(&change.workers.joining).chain(&others).filter(stays) {
         let action = Action::Node(NodeAction::RepointWorker { machine: worker.value.clone(), join: join.value.clone() });
         draft.then(PHASE, worker.value.as_str(), action, &join.place);
     }

@@ -35,7 +35,9 @@ pub fn build(stage: &Stage<'_>, given: &K3sDocument) -> Result<()> {
     match (&given.ocboot, given.datastore) {
         (Some(ocboot), _) => ocboot::start_servers(stage, given, ocboot)?,
         (None, DatastoreDocument::External) => start_servers(stage)?,
-        (None, DatastoreDocument::Embedded | DatastoreDocument::Sqlite) => embedded::bring(stage, first).and_then(|()| embedded::start_servers(stage, given))?,
+        (None, DatastoreDocument::Embedded | DatastoreDocument::Sqlite) => {
+            embedded::bring(stage, first).and_then(|()| embedded::start_servers(stage, given))?
+        }
     }
     set_up_workstation(stage, &stage.shell(first, "cat /etc/rancher/k3s/k3s.yaml")?, &join_url(stage)?)?;
     trust(stage, &stage.shell(first, &format!("cat {}/server/tls/server-ca.crt", data_dir(stage)?))?)?;

@@ -119,7 +119,8 @@ impl Words {
         let address = address.iter().map(|address| self.fill("address", &[&address.from, &address.to]));
         let address = address.chain(predecessor.iter().map(|name| self.fill("predecessor", &[name])));
         let restarted = (!restarts.is_empty()).then(|| self.fill("restarted", &[&self.list(restarts)]));
-        let details = roles.into_iter().chain(effects.iter().map(|effect| self.name(effect))).chain(reinstalled).chain(address).chain(restarted);
+        let details =
+            roles.into_iter().chain(effects.iter().map(|effect| self.name(effect))).chain(reinstalled).chain(address).chain(restarted);
         details.collect::<Vec<_>>().join(self.get("semicolon"))
     }
 }

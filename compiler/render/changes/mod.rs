@@ -11,8 +11,8 @@ use std::collections::{BTreeMap, BTreeSet};
 use indexmap::IndexMap;
 
 use crate::format::{
-    AddressChange, ChangeKind, Changes, ClusterDocument, Effect, LeftoversDocument, MachineChange, MachineDocument, MachineGroup, PlanDocument, Role,
-    StateDocument, TopologyDocument, TopologyPair,
+    AddressChange, ChangeKind, Changes, ClusterDocument, Effect, LeftoversDocument, MachineChange, MachineDocument, MachineGroup,
+    PlanDocument, Role, StateDocument, TopologyDocument, TopologyPair,
 };
 use actions::{Applied, Outcome};
 pub use lines::Line;
@@ -154,6 +154,15 @@ impl<'a> Cluster<'a> {
         let reinstalled_with = machine.target_os.clone().filter(|_| is_reinstalled);
         let address = machine.new_address.clone().map(|to| AddressChange { from: machine.address.clone(), to });
         let is_same = roles_before == roles_after && effects.is_empty() && restarts.is_empty() && !is_reinstalled;
-        (!is_same).then_some(MachineChange { kind, roles_before, roles_after, effects, reinstalled_with, address, predecessor: machine.predecessor.clone(), restarts })
+        (!is_same).then_some(MachineChange {
+            kind,
+            roles_before,
+            roles_after,
+            effects,
+            reinstalled_with,
+            address,
+            predecessor: machine.predecessor.clone(),
+            restarts,
+        })
     }
 }

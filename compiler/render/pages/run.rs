@@ -139,7 +139,12 @@ fn inventory(engine: &Engine, plan: &PlanDocument, head: &Context) -> Result<Str
 
 fn host(plan: &PlanDocument, machine: &MachineDocument, address: &str) -> Map<String, Value> {
     let (user, port) = (machine.ssh.user.as_str(), machine.ssh.port);
-    let login = [("ansible_host", json!(address)), ("ansible_user", json!(user)), ("ansible_port", json!(port)), ("ansible_become", json!(user != "root"))];
+    let login = [
+        ("ansible_host", json!(address)),
+        ("ansible_user", json!(user)),
+        ("ansible_port", json!(port)),
+        ("ansible_become", json!(user != "root")),
+    ];
     let options = plan.setting(library::SSH_OPTIONS).map(|options| {
         let own = last_jump_host(options).filter(|(jump_host, _)| *jump_host == address);
         ("ansible_ssh_common_args", own.map_or_else(|| options.to_owned(), |(_, own)| own).into())

@@ -1,6 +1,6 @@
 //! The rest of a plan that was carried out in part: after every step of every example there is a true spec for it, or a reason why not.
 
-mod steps;
+pub mod steps;
 mod text;
 mod unsettled;
 

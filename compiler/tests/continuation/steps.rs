@@ -101,16 +101,17 @@ fn a_machine_that_joins_again_can_be_continued_and_is_reinstalled_once() {
     use crate::kubeadm::clusters::{Front, cluster};
     let exchange = cluster(Front::Unmanaged, "abc", "bcd").workers("dw", "aw");
     let reinstalled = cluster(Front::Unmanaged, "bcd", "bcd").workers("aw", "aw").first_reinstalled_with_the_same_system();
-    for (cluster, refused) in [(exchange, "75-swap-control-plane/m-a/remove"), (reinstalled, "62-rebuild-workers/m-a/remove")] {
+    let removals = ["40-add-control-plane/m-d/remove", "75-swap-control-plane/m-a/remove"];
+    for (cluster, refused) in [(exchange, &removals[..]), (reinstalled, &["62-rebuild-workers/m-a/remove"])] {
         let example = Example::compiled("stacked", &cluster.text());
         let last = example.plan.steps.len() - 1;
         let interrupted = Interrupted::read(&example.spec, &example.plan, last).ok().unwrap();
         let without_spec = (0..=last).filter(|step| !is_sayable(&example, &interrupted, *step));
-        assert_eq!(without_spec.map(|step| example.plan.steps[step].id.as_str()).collect::<Vec<_>>(), [refused]);
+        assert_eq!(without_spec.map(|step| example.plan.steps[step].id.as_str()).collect::<Vec<_>>(), refused);
     }
 }
 
-fn is_sayable(example: &Example, interrupted: &Interrupted<'_>, step: usize) -> bool {
+pub fn is_sayable(example: &Example, interrupted: &Interrupted<'_>, step: usize) -> bool {
     let id = &example.plan.steps[step].id;
     match interrupted.after(step) {
         Ok(continuation) => {

@@ -3,6 +3,7 @@
 //! Read the result as a gallery in `snapshots/diagnostics/`.
 
 use super::base::{changed, edited, edited_kubean};
+use crate::moves::Spec;
 
 /// A code, and the text that provokes it.
 pub struct Case {
@@ -130,6 +131,15 @@ fn distribution() -> Vec<Case> {
         ),
         edit("M122", &[("10.20.0.31,", "10.20.0.31, os: {source: debian-12, target: debian-12},")]),
         edit("M123", &[("10.20.0.11}", "10.20.0.11, reinstall: true}")]),
+        edit("M124", &[("new-2: {address: 10.20.0.22}", "new-2: {address: {source: 10.20.0.22, target: 10.20.0.23}}")]),
+        raw(
+            "M125",
+            Spec::k3s("embedded", "abcde/w", "abcde/w")
+                .moving("b")
+                .with("cluster/distribution/k3s/serverConfig/tls-san", ["10.40.0.12"].into())
+                .text(),
+        ),
+        raw("M126", Spec::k3s("embedded", "a/w", "a/w").moving("a").text()),
         edit("M203", &[("v1.31.4+k3s1", "v1.18.20+k3s1")]),
         edit("M204", &[("v1.31.4+k3s1", "v1.30.2+k3s1")]),
         edit("M205", &[(config, "serverConfig: {tls-sans: [api.example.org]}")]),
@@ -158,6 +168,7 @@ fn distribution() -> Vec<Case> {
         edit("M219", &[(config, &machine("new-1", "{node-ip: 192.0.2.7}"))]),
         edit("M220", &[(config, "serverConfig: {cluster-cidr: \"10.42.0.0/16,2001:db8:42::/56\"}")]),
         edit("M221", &[(config, "serverConfig: {datastore-endpoint: \"postgres://192.0.2.50:5432/k3s\"}")]),
+        raw("M222", Spec::k3s("sqlite", "ab/w", "abc/w").text()),
     ]
 }
 

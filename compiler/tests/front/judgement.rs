@@ -242,12 +242,11 @@ fn the_base_stays_clean() {
 #[test]
 fn what_is_not_supported_yet_is_said() {
     for (edits, expected) in [
-        (vec![("datastore: external", "datastore: sqlite")], "restart the only server with `--cluster-init`"),
-        (vec![("datastore: external", "datastore: Postgres")], "build a new cluster beside this one"),
+        (vec![("datastore: external", "datastore: Postgres")], "k3s with an SQL server is not supported"),
         (vec![("      k3s:\n", "      rke2: {}\n      k3s:\n")], "this distribution is not supported yet"),
         (vec![("      routerId: 51\n", "      routerId: 51\n      kubeVip: true\n")], "as `loadBalancer` under `k3s`"),
         (vec![("address: 10.20.0.22}", "address: 10.20.0.22, os: alpine-3.20}")], "which Alpine Linux does not have"),
-        (vec![("    etcd: [old-1, old-2]\n", "")], "such as PostgreSQL or MySQL, is not supported yet"),
+        (vec![("    etcd: [old-1, old-2]\n", "")], "PostgreSQL and MySQL are not supported"),
     ] {
         let shown = human(&edited(&edits));
         assert!(shown.contains(expected), "{edits:?}: {shown}");

@@ -245,6 +245,7 @@ fn cluster(book: &mut Book) -> Cluster {
         data_dirs: DataDirs { server: data_dir.clone(), agent: data_dir },
         version: book.located("/spec/cluster/version", "v1.24.17+k3s1", K3sVersion::parse("v1.24.17+k3s1").unwrap()),
         datastore: EtcdMode::External,
+        converts_sqlite: false,
         runtime: Runtime::Containerd,
         https_listen_port: Port::new(6443).unwrap(),
         token: secret("/etc/token"),

@@ -29,7 +29,7 @@ fn role_changes_need_no_accepted_risk_behind_any_endpoint() {
 #[test]
 fn a_worker_is_checked_in_advance_and_joins_before_a_control_plane_leaves() {
     let plan = of(&exchange(Front::Haproxy).text());
-    let promotion = ["remove", "prepare", "add"].map(|step| format!("40-add-control-plane/m-d/{step}"));
+    let promotion = ["remove", "clean-up", "prepare", "add"].map(|step| format!("40-add-control-plane/m-d/{step}"));
     assert_eq!(steps_of(&plan, "m-d"), [&["10-prepare/m-d".to_owned()], &promotion[..]].concat());
     assert_eq!(steps_of(&plan, "m-a"), ["remove", "clean-up", "prepare", "add"].map(|step| format!("75-swap-control-plane/m-a/{step}")));
     let checks = plan.calls("10-prepare/m-d", "preconditions");

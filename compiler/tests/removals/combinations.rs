@@ -11,6 +11,9 @@ enum Condition {
     Failed,
     /// An older installation on it is to be removed.
     Leftovers,
+    NewAddress,
+    /// It hands its address to a successor with the roles of afterwards.
+    HandsOver,
     /// It has its roles for the length of the migration alone.
     Temporary,
     TemporaryWithLeftovers,
@@ -49,6 +52,13 @@ pub fn of(cluster: &Cluster) -> Vec<Combination> {
                 let joins = after.chars().any(|role| !before.contains(role));
                 found.extend(joins.then(|| Condition::Leftovers.combination(cluster, before, after)));
                 found.extend((!before.is_empty()).then(|| Condition::Failed.combination(cluster, before, after)));
+                let stays = cluster.etcd == Etcd::Inside && !before.is_empty() && !after.is_empty();
+                found.extend(
+                    [Condition::NewAddress, Condition::HandsOver]
+                        .into_iter()
+                        .filter(|_| stays)
+                        .map(|each| each.combination(cluster, before, after)),
+                );
             }
         }
     }
@@ -66,6 +76,18 @@ impl Condition {
             Condition::Runs => Combination { name: change, spec: spec(cluster, before, after, &json!({})) },
             Condition::Failed => {
                 Combination { name: format!("{change}, failed"), spec: spec(cluster, before, after, &json!({"state": "failed"})) }
+            }
+            Condition::NewAddress => {
+                let mut spec = spec(cluster, before, after, &json!({}));
+                let address = &mut spec["spec"]["machines"]["x"]["address"];
+                *address = json!({"source": address, "target": "192.0.2.99"});
+                Combination { name: format!("{change}, new address"), spec }
+            }
+            Condition::HandsOver => {
+                let mut spec = spec(cluster, before, after, &json!({}));
+                spec["spec"]["machines"]["y"] = spec["spec"]["machines"]["x"].clone();
+                spec["spec"]["target"] = serde_json::from_str(&spec["spec"]["target"].to_string().replace("\"x\"", "\"y\"")).unwrap();
+                Combination { name: format!("{change}, a successor"), spec }
             }
             Condition::Leftovers => Combination {
                 name: format!("{change}, leftovers: remove"),

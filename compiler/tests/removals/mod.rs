@@ -50,6 +50,11 @@ pub fn planned(spec: &mut Value) -> Option<Compiled> {
     accepting(spec, |source| compile(source, &[]))
 }
 
+/// The same without the files of the plan.
+pub fn judged(spec: &mut Value) -> Option<Judged> {
+    accepting(spec, judge)
+}
+
 /// The commands and files of a plan. Its pages are not read here, and would take a third of the time.
 fn steps(source: &SourceFile) -> Result<Tree, Refusal> {
     let Judged { migration, plan, ledger, .. } = &judge(source)?;

@@ -71,7 +71,11 @@ fn misfit(state: &State, action: &Action) -> Option<String> {
         Action::Endpoint(action) => endpoint_misfit(state, action),
         Action::Host(action) => host_misfit(state, action),
         Action::Node(action) => node_misfit(state, action),
-        Action::Config(ConfigAction::IssueCertificate { machine } | ConfigAction::ConvertDatastore { machine } | ConfigAction::MoveEndpoint { to: machine }) => not_serving(state, machine),
+        Action::Config(
+            ConfigAction::IssueCertificate { machine }
+            | ConfigAction::ConvertDatastore { machine }
+            | ConfigAction::MoveEndpoint { to: machine },
+        ) => not_serving(state, machine),
         Action::Config(ConfigAction::RepointKubeProxy { join }) => unreachable(state, join),
         Action::Config(ConfigAction::PublishEndpoint | ConfigAction::RepointNetwork { .. } | ConfigAction::PublishControlPlane { .. }) => {
             None

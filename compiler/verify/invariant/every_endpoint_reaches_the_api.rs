@@ -58,7 +58,8 @@ fn advise(scene: &Scene<'_>, finding: Diagnostic) -> Diagnostic {
         );
     }
     if matches!(scene.step.action, Action::Config(ConfigAction::ConvertDatastore { .. })) {
-        return finding.help("It lasts while the server restarts and copies its data. No order of steps avoids it: SQLite has only one server.");
+        return finding
+            .help("It lasts while the server restarts and copies its data. No order of steps avoids it: SQLite has only one server.");
     }
     finding.help("Add another control plane to the target, so that one serves while another restarts.")
 }

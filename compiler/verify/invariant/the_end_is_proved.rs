@@ -36,7 +36,10 @@ fn backups(whole: &Whole<'_>, report: &mut Report) {
     if !migration.architecture().control_plane_is_described() {
         return;
     }
-    let taken = [("etcd", records.etcd_backed_up || !migration.architecture().reaches_etcd()), ("the control plane", records.control_plane_backed_up)];
+    let taken = [
+        ("etcd", records.etcd_backed_up || !migration.architecture().reaches_etcd()),
+        ("the control plane", records.control_plane_backed_up),
+    ];
     for (what, _) in taken.iter().filter(|(_, taken)| !taken) {
         let text = format!("expected a backup of {what} in a plan that changes the cluster; found none");
         report.whole(format!("backup of {what}"), Diagnostic::new(Code::V501, migration.target.place.span, text));

@@ -61,14 +61,16 @@ impl Reached<'_> {
     fn between_leaving_and_joining(&self) -> Option<String> {
         let (migration, records) = (self.migration, &self.state.records);
         let purpose = |name: &MachineName| match migration.successor(name) {
-            Some(successor) => (!records.readdressed.contains(successor)).then(|| format!("to give its address to {successor}, which does not have it yet")),
+            Some(successor) => (!records.readdressed.contains(successor))
+                .then(|| format!("to give its address to {successor}, which does not have it yet")),
             // An installer lists it meanwhile.
             None if migration.is_reinstalled(name) => (migration.architecture().has_inventory() || !records.reinstalled.contains_key(name))
                 .then(|| "to be reinstalled, and has not joined again".to_owned()),
             None if migration.changes_address(name) => {
                 (!records.readdressed.contains(name)).then(|| "to get another address, and does not have it yet".to_owned())
             }
-            None => (migration.rejoins(name) && !records.cleaned.contains(name)).then(|| "to get another role, and is not cleaned up yet".to_owned()),
+            None => (migration.rejoins(name) && !records.cleaned.contains(name))
+                .then(|| "to get another role, and is not cleaned up yet".to_owned()),
         };
         let mut away = migration.machines.keys().filter(|name| self.state.role_of(name).is_none());
         away.find_map(|name| Some(format!("{name} has left the cluster {}", purpose(name)?)))

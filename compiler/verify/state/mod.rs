@@ -89,7 +89,10 @@ impl State {
             published: Published::of(migration),
             workstation: source.join_address.value.clone(),
             endpoint_machine: at_endpoint.map(|machine| machine.name.clone()),
-            moving_endpoint: migration.moving_endpoint().filter(|_| architecture.endpoint == EndpointProvider::Moving { is_configured: true }).cloned(),
+            moving_endpoint: migration
+                .moving_endpoint()
+                .filter(|_| architecture.endpoint == EndpointProvider::Moving { is_configured: true })
+                .cloned(),
             new_endpoint: former.map(|_| migration.target.join_address.value.clone()),
             storage: Storage::of(migration),
             records: Records { membership_changed: migration.unsettled, ..Records::default() },
@@ -117,7 +120,9 @@ impl State {
     /// The machines at whose own addresses clients reach the API.
     pub fn endpoint_machines(&self) -> impl Iterator<Item = &MachineName> {
         let former = self.former_endpoint_machine.iter().filter(|_| self.is_used(&JoinAddress::FormerEndpoint));
-        former.chain(&self.moving_endpoint).chain(self.endpoint_machine.iter().filter(|_| self.new_endpoint.as_ref().is_none_or(|endpoint| self.is_used(endpoint))))
+        former
+            .chain(&self.moving_endpoint)
+            .chain(self.endpoint_machine.iter().filter(|_| self.new_endpoint.as_ref().is_none_or(|endpoint| self.is_used(endpoint))))
     }
 
     /// Whether the machine plays any role at this moment.

@@ -2,8 +2,8 @@
 # The values that the functions in lib/ read. `yes` and the empty string are true and false.
 # shellcheck shell=bash disable=SC2034,SC2088,SC2209
 
-LIBRARY='backup.sh core.sh etcd.sh findings.sh host.sh k3s-embedded.sh k3s-recipe.sh k3s-removal.sh k3s-settings.sh k3s-unit.sh k3s.sh keepalived.sh '\
-'kubeconfig.sh kubectl.sh network.sh node-deletion.sh node.sh recipe.sh service.sh ssh.sh step.sh virtual-ip.sh workstation.sh'
+LIBRARY='backup.sh core.sh etcd.sh findings.sh host.sh k3s-embedded.sh k3s-recipe.sh k3s-removal.sh k3s-settings.sh k3s-sqlite.sh k3s-unit.sh k3s.sh '\
+'keepalived.sh kubeconfig.sh kubectl.sh network.sh node-deletion.sh node.sh recipe.sh service.sh ssh.sh step.sh virtual-ip.sh workstation.sh'
 
 PLAN_MIGRATION=one-becomes-three
 PLAN_CLUSTER=edge

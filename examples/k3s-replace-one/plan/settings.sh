@@ -3,8 +3,8 @@
 # shellcheck shell=bash disable=SC2034,SC2088,SC2209
 
 LIBRARY='backup.sh core.sh etcd-certificates.sh etcd-external.sh etcd-initial-cluster.sh etcd-member-list.sh etcd-process.sh etcd-service.sh etcd.sh '\
-'findings.sh home.sh host.sh k3s-recipe.sh k3s-removal.sh k3s-settings.sh k3s-unit.sh k3s.sh keepalived-hand-over.sh keepalived-settings.sh keepalived.sh '\
-'kubectl.sh network.sh node.sh recipe.sh references.sh service.sh ssh.sh step.sh virtual-ip.sh workload-health.sh workloads.sh workstation.sh'
+'findings.sh home.sh host.sh k3s-recipe.sh k3s-removal.sh k3s-settings.sh k3s-sqlite.sh k3s-unit.sh k3s.sh keepalived-hand-over.sh keepalived-settings.sh '\
+'keepalived.sh kubectl.sh network.sh node.sh recipe.sh references.sh service.sh ssh.sh step.sh virtual-ip.sh workload-health.sh workloads.sh workstation.sh'
 
 PLAN_MIGRATION=replace-node-3
 PLAN_CLUSTER=edge

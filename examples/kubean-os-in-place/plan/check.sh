@@ -49,8 +49,9 @@ check_subject() {
     if check_command "$1" "$step_id" "$command" < /dev/null; then continue; fi
     if grep -qE "^(ssh: |.*Permission denied \(|Host key verification failed|sudo: )" "$work/output" && [ "$on" = "$1" ]; then break; fi
   done < "$work/list" > "$work/records"
-  job=$REPLANK_SSH_SOCKETS/$(cksum <<< "$1" | cut -d ' ' -f 1)
-  if [ -S "$job" ] && [ "${#subjects[@]}" -gt 100 ]; then ssh -o "ControlPath=$job" -O stop replank 2> /dev/null; fi
+  for job in "$REPLANK_SSH_SOCKETS/$(cksum <<< "$1" | cut -d ' ' -f 1)"-*; do
+    if [ -S "$job" ] && [ "${#subjects[@]}" -gt 100 ]; then ssh -o "ControlPath=$job" -O stop replank 2> /dev/null; fi
+  done
 }
 
 # Groups the records by machine. A line that begins with `on NAME:` belongs to that machine, and no line is printed twice for one.

@@ -35,7 +35,8 @@ pub(super) fn check(context: &mut Context<'_>, machine: &Machine, key: &str, val
         let families: BTreeSet<bool> = addresses.iter().flatten().map(IpAddr::is_ipv4).collect();
         let is_plain = addresses.iter().all(Option::is_some) && families.len() == addresses.len();
         if first != Some(machine.target_address()) || !is_plain {
-            let label = format!("expected {}, followed by at most one address of the other IP family, found {value}", machine.target_address());
+            let label =
+                format!("expected {}, followed by at most one address of the other IP family, found {value}", machine.target_address());
             let diagnostic = Diagnostic::at(Code::M219, &place, label)
                 .why("etcd and the API server use the first address of a node, and the plan expects them at the machine's `address`.");
             context.find(diagnostic.help("write the machine's `address` first"));

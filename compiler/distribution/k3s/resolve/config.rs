@@ -101,9 +101,10 @@ fn unsupported(context: &Context<'_>, keys: &Keys<'_>, key: &str, value: &serde_
     if key == "datastore-endpoint" {
         let database = sql_database(value.as_str()?)?;
         let diagnostic = Diagnostic::at(Code::M221, &place, format!("expected etcd as the datastore, found {database}"));
-        return Some(
-            diagnostic.help(format!("k3s with {database} is not supported: add and remove its nodes as the k3s documentation describes")),
-        );
+        return Some(diagnostic.help(match database {
+            "SQLite" => "only the default database file is supported: remove the key, and write `datastore: sqlite`".to_owned(),
+            _ => format!("k3s with {database} is not supported: add and remove its nodes as the k3s documentation describes"),
+        }));
     }
     let component = disabled_component(key, keys.machine.is_some()).filter(|_| !keys.is_agent && *value != false && *value != "false")?;
     let diagnostic = Diagnostic::at(Code::M207, &place, format!("expected servers that run all components, found `{key}`"))

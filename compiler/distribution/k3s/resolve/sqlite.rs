@@ -19,9 +19,10 @@ pub(super) fn check(context: &mut Context<'_>, version: &K3sVersion) {
     let has_failed = |name| written.machines.get(name).is_some_and(|machine| machine.state == spec::State::Failed);
     let (found, help) = match written.source.control_plane.as_slice() {
         [_, _, ..] => ("several servers", "write `embedded` or `external`: servers cannot share SQLite"),
-        [server] if has_failed(server) => {
-            ("that it has failed", "restore /var/lib/rancher/k3s/server from a backup on a machine, start k3s there, and describe that machine")
-        }
+        [server] if has_failed(server) => (
+            "that it has failed",
+            "restore /var/lib/rancher/k3s/server from a backup on a machine, start k3s there, and describe that machine",
+        ),
         _ if written.cluster.virtual_ip.is_some() && !is_converted(context) => {
             ("a virtual IP in front of it", "leave the virtual IP out, or add servers: the plan then converts the datastore to etcd")
         }
@@ -35,7 +36,9 @@ fn check_release(context: &mut Context<'_>, version: &K3sVersion) {
     let (expected, why) = match (version.has(CONVERTS_SQLITE), version.has(CONVERSION_FAILS) && !version.has(CONVERSION_WORKS_AGAIN)) {
         _ if !is_converted(context) => return,
         (false, _) => (CONVERTS_SQLITE, "this release does not copy SQLite into etcd, and starts an empty cluster (k3s issue 3982)."),
-        (true, true) => (CONVERSION_WORKS_AGAIN, "this release fails to copy SQLite into etcd, and then starts an empty cluster (k3s issue 12478)."),
+        (true, true) => {
+            (CONVERSION_WORKS_AGAIN, "this release fails to copy SQLite into etcd, and then starts an empty cluster (k3s issue 12478).")
+        }
         (true, false) => return,
     };
     let label = format!("expected {expected} or later to convert SQLite, found {version}");

@@ -47,7 +47,9 @@ pub fn known(moment: &Moment<'_>, are_repointed: bool) -> Vec<String> {
     let outlive: BTreeSet<&MachineName> = outlive.collect();
     let machines = outlive.into_iter().filter_map(|name| migration.machines.get(name));
     let of_machines = machines.flat_map(|machine| {
-        [machine.name.to_string(), machine.address.to_string()].into_iter().chain(machine.new_address.as_ref().map(|new| new.value.to_string()))
+        [machine.name.to_string(), machine.address.to_string()]
+            .into_iter()
+            .chain(machine.new_address.as_ref().map(|new| new.value.to_string()))
     });
     let in_front = [JoinAddress::VirtualIp, JoinAddress::LoadBalancer].into_iter().filter_map(|join| moment.join_host(&join));
     of_machines.chain(in_front).collect()

@@ -18,7 +18,8 @@ use crate::model::{JoinAddress, MachineName, OperatingSystem};
 pub fn lower(moment: &Moment<'_>, k3s: &K3s) -> Option<Sheet> {
     let migration = moment.migration;
     // With SQLite agents join and leave in the same way, and no step may write the configuration of the server.
-    let is_server = moment.step.action.machine().is_some_and(|name| migration.becomes_control_plane(name) || migration.source.is_control_plane(name));
+    let is_server =
+        moment.step.action.machine().is_some_and(|name| migration.becomes_control_plane(name) || migration.source.is_control_plane(name));
     if k3s.datastore == EtcdMode::External || k3s.datastore == EtcdMode::Sqlite && is_server {
         return None;
     }

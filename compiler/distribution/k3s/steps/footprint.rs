@@ -53,7 +53,8 @@ impl Footprint for K3sFootprint<'_> {
             HostAction::CleanUp { machine } => removal(machine, Part::Run, "cleaning up", &[], self.everything()),
             HostAction::Reinstall { machine, .. } => removal(machine, Part::Run, "reinstalling it", &[], vec![Item::path("/")]),
             HostAction::PrepareWorkstation
-            | HostAction::ChangeAddress { .. } | HostAction::TakeOverAddress { .. }
+            | HostAction::ChangeAddress { .. }
+            | HostAction::TakeOverAddress { .. }
             | HostAction::BackUpEtcd { .. }
             | HostAction::BackUpControlPlane { .. }
             | HostAction::RepointWorkstation { .. } => Vec::new(),

@@ -202,7 +202,9 @@ fn remove_node(moment: &Moment<'_>, k3s: &K3s, machine: &MachineName, cordoned: 
 /// The installation of a machine that keeps its disk is checked before the machine leaves.
 fn before_it_rejoins(moment: &Moment<'_>, machine: &MachineName) -> Sheet {
     let keeps_its_disk = moment.migration.rejoins(machine) && !moment.migration.is_reinstalled(machine);
-    let context = object(json!({ "needs_etcdctl": moment.migration.becomes_control_plane(machine) && !moment.migration.source.is_control_plane(machine) }));
+    let context = object(
+        json!({ "needs_etcdctl": moment.migration.becomes_control_plane(machine) && !moment.migration.source.is_control_plane(machine) }),
+    );
     if keeps_its_disk { Sheet::new("k3s/before-it-rejoins", context) } else { Sheet::default() }
 }
 

@@ -49,7 +49,8 @@ pub(super) fn profile(context: &Context<'_>) -> Option<WrittenEndpoint> {
 pub(super) fn moving<'a>(context: &Context<'a>) -> Option<&'a str> {
     let spec = &context.document.migration.spec;
     let kubeadm = spec.cluster.distribution.kubeadm.as_ref()?;
-    let has_front = kubeadm.target.is_some() || kubeadm.kube_vip.is_some() || spec.cluster.virtual_ip.is_some() || spec.cluster.load_balancer.is_some();
+    let has_front =
+        kubeadm.target.is_some() || kubeadm.kube_vip.is_some() || spec.cluster.virtual_ip.is_some() || spec.cluster.load_balancer.is_some();
     if has_front || !super::stacked::is_written(context) || Release::parse(&kubeadm.version.0).ok()?.minor < 17 {
         return None;
     }

@@ -38,7 +38,9 @@ pub fn prove(moment: &Moment<'_>, kubeadm: &Kubeadm) -> Sheet {
 
 pub fn issue_certificate(moment: &Moment<'_>, kubeadm: &Kubeadm, machine: &MachineName) -> Option<Sheet> {
     let (names, dropped): (IndexSet<String>, Vec<String>) = match &kubeadm.change {
-        Some(change) => (kubeadm.endpoint.iter().map(|endpoint| &endpoint.host).chain(&change.names).cloned().collect(), change.dropped.clone()),
+        Some(change) => {
+            (kubeadm.endpoint.iter().map(|endpoint| &endpoint.host).chain(&change.names).cloned().collect(), change.dropped.clone())
+        }
         None => (moment.join_host(&moment.join_address()).into_iter().collect(), former_endpoints(moment, kubeadm, machine)),
     };
     // As `openssl x509 -text` prints it.
@@ -55,12 +57,16 @@ pub fn issue_certificate(moment: &Moment<'_>, kubeadm: &Kubeadm, machine: &Machi
 
 /// The hosts at which a moving endpoint may have been when the machine joined, and that its new certificate lacks.
 fn former_endpoints(moment: &Moment<'_>, kubeadm: &Kubeadm, machine: &MachineName) -> Vec<String> {
-    let moved_to = moment.before.iter().filter_map(|step| if let Action::Config(ConfigAction::MoveEndpoint { to }) = &step.action { Some(to) } else { None });
+    let moved_to = moment
+        .before
+        .iter()
+        .filter_map(|step| if let Action::Config(ConfigAction::MoveEndpoint { to }) = &step.action { Some(to) } else { None });
     let servers = moment.migration.moving_endpoint().into_iter().chain(moved_to).filter_map(|name| moment.migration.machines.get(name));
     let addresses = servers.flat_map(|server| [server.address, server.target_address()]).map(|address| address.to_string());
     let written = kubeadm.configuration.get("controlPlaneEndpoint").and_then(Value::as_str);
     let written = written.and_then(|text| Endpoint::parse(text, kubeadm.api_server_port)).map(|endpoint| endpoint.host);
-    let own = [Some(machine.to_string()), moment.address(machine).map(|address| address.to_string()), moment.join_host(&moment.join_address())];
+    let own =
+        [Some(machine.to_string()), moment.address(machine).map(|address| address.to_string()), moment.join_host(&moment.join_address())];
     let listed = kubeadm.configuration.pointer("/apiServer/certSANs").and_then(Value::as_array).into_iter().flatten();
     let kept: Vec<&str> = listed.filter_map(Value::as_str).chain(own.iter().flatten().map(String::as_str)).collect();
     addresses.chain(written).filter(|host| !kept.contains(&host.as_str())).collect::<IndexSet<_>>().into_iter().collect()

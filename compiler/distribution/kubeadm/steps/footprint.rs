@@ -49,7 +49,8 @@ impl Footprint for KubeadmFootprint<'_> {
             // A kubelet that lies there stops the step.
             HostAction::PrepareMachine { machine } => shared::older_member(self.migration, machine),
             HostAction::PrepareWorkstation
-            | HostAction::ChangeAddress { .. } | HostAction::TakeOverAddress { .. }
+            | HostAction::ChangeAddress { .. }
+            | HostAction::TakeOverAddress { .. }
             | HostAction::BackUpEtcd { .. }
             | HostAction::BackUpControlPlane { .. }
             | HostAction::RepointWorkstation { .. } => Vec::new(),

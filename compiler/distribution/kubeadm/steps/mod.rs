@@ -70,7 +70,7 @@ fn host_step(moment: &Moment<'_>, kubeadm: &Kubeadm, action: &HostAction) -> Opt
         HostAction::BackUpEtcd { member } => shared::etcd::back_up(moment, member),
         HostAction::PrepareWorkstation => prepare::workstation(moment, kubeadm),
         HostAction::Reinstall { machine, os } => reinstall(moment, machine, os),
-HostAction::ChangeAddress { .. } | HostAction::TakeOverAddress { .. } => return None,
+        HostAction::ChangeAddress { .. } | HostAction::TakeOverAddress { .. } => return None,
         HostAction::RepointWorkstation { join } => {
             shared::workstation::repoint(moment, join).join(endpoint::other_clients(moment, kubeadm))
         }

@@ -103,8 +103,7 @@ pub fn machine(moment: &Moment<'_>, kubeadm: &Kubeadm, machine: &MachineName) ->
         let flags = kubeadm.join.kubelet_flags(serves).iter().flat_map(|(name, value)| [name.as_str(), value]);
         sheet.context.insert("kubelet_flags".into(), flags.collect());
         let servers = moment.step.standing.api.iter().filter_map(|name| moment.address(name)).map(|address| address.to_string());
-        let hosts =
-            moment.join_host(&moment.join_address()).into_iter().chain(kubeadm.endpoint.iter().map(|at| at.host.clone()));
+        let hosts = moment.join_host(&moment.join_address()).into_iter().chain(kubeadm.endpoint.iter().map(|at| at.host.clone()));
         sheet.context.insert("direct_hosts".into(), json!(hosts.last().into_iter().chain(servers.filter(|_| serves)).collect::<Vec<_>>()));
     }
     // Only an older etcd is removed; an older node stops the step.

@@ -9,8 +9,8 @@ use indexmap::IndexMap;
 
 use super::installation::{EtcdDeployment, Installation, LoadBalancer};
 use crate::diag::{Code, Diagnostic};
-use crate::model::resolve::context::{Context, Machines};
 use crate::model::resolve::addresses::{check_usable, parse_address};
+use crate::model::resolve::context::{Context, Machines};
 use crate::model::resolve::rules::{Profile, WrittenEndpoint};
 use crate::model::resolve::{ports, stacked_etcd};
 use crate::model::{AbsolutePath, EtcdApi, EtcdJoin, EtcdProcess, EtcdSettings, EtcdTls, MachinePath, Port, TlsFiles, Token, UserName};

@@ -72,7 +72,7 @@ pub fn host_step(moment: &Moment<'_>, runner: &dyn Runner, action: &HostAction) 
         HostAction::BackUpEtcd { .. } => Sheet::new("playbooks/back-up-etcd", context(moment)),
         HostAction::BackUpControlPlane { .. } => back_up_control_plane(moment),
         HostAction::Reinstall { machine, os } => reinstall(moment, machine, os),
-HostAction::ChangeAddress { .. } | HostAction::TakeOverAddress { .. } => return None,
+        HostAction::ChangeAddress { .. } | HostAction::TakeOverAddress { .. } => return None,
         HostAction::CleanUp { machine } => clean_up(moment, runner, machine),
         HostAction::RepointWorkstation { join } => shared::workstation::repoint(moment, join),
     })

@@ -206,7 +206,7 @@ k3s_assert_external_etcd() {
   case $1 in
     http://* | https://*) ;;
     '') fail "a datastore-endpoint on $THIS_HOST" 'none, so SQLite or embedded etcd' 'the spec has datastore: external' ;;
-    *) fail "etcd as the datastore of $THIS_HOST" "${1%%:*}" 'plans support only etcd' ;;
+    *) fail "etcd as the datastore of $THIS_HOST" "${1%%:*}" 'plans support only etcd and SQLite' ;;
   esac
 }
 
@@ -249,6 +249,7 @@ k3s_compare_settings() {
   if [ "$1" = k3s ] && grep -qx 'datastore external' <<< "$expected"; then
     k3s_assert_external_etcd "$(sed -n 's/^datastore-endpoint=//p' <<< "$settings" | tail -n 1)"
   fi
+  if [ "$1" = k3s ] && grep -qx 'datastore sqlite' <<< "$expected"; then k3s_assert_sqlite; fi
   planned=$(awk -v role="$role" -v name="$THIS_HOST" '
     $1 == "machine" && $2 == name { sub(/^[^ ]* [^ ]* /, ""); print; sub(/=.*/, ""); replaced[$0] = 1; next }
     $1 == role { sub(/^[^ ]* /, ""); key = $0; sub(/=.*/, "", key); if (!(key in replaced)) print }' <<< "$expected" | k3s_canonical "${2:-}")

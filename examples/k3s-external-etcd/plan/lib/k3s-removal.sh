@@ -127,9 +127,13 @@ k3s_uninstall() {
   k3s_empty /var/lib/rancher/k3s
 }
 
-# k3s_clean_up
+# k3s_clean_up [FILE]...: keeps these files, which the machine needs when it joins again.
 k3s_clean_up() {
+  local kept archive=/var/lib/replank-kept.tar
+  mapfile -t kept < <(existing_paths "$@")
+  if [ "${#kept[@]}" -gt 0 ] && [ ! -e "$archive" ]; then (umask 077; tar -cPf "$archive.new" "${kept[@]}"; mv "$archive.new" "$archive"); fi
   k3s_uninstall
+  if [ -e "$archive" ]; then tar -xPf "$archive"; rm "$archive"; fi
   rm -f -- "$PLAN_K3S_TOKEN_FILE"
   if [ -n "$PLAN_K3S_DOCKER" ]; then k3s_remove_docker_containers; fi
 }

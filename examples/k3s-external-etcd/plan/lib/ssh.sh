@@ -58,14 +58,14 @@ ssh_options_for() {
   case ${given##*=} in *,*) echo "${given%,*}" ;; *) echo "${given%=*}=none" ;; esac
 }
 
-# ssh_to NAME COMMAND: never prompts, and never waits indefinitely. All connections to a machine share one socket in the directory that run.sh
-# provides (ssh_config(5), ControlMaster).
+# ssh_to NAME COMMAND: never prompts, and never waits indefinitely. All connections to a machine at one address share a socket in the directory
+# that run.sh provides (ssh_config(5), ControlMaster).
 ssh_to() {
   local login port options
   read -r _ login port <<< "${PLAN_MACHINES[$1]}"
   read -r -a options <<< "-o BatchMode=yes -o ConnectTimeout=10 -o ServerAliveInterval=15 ${PLAN_SSH_OPTIONS:+$(ssh_options_for "${login#*@}")}"
   if [ -n "${REPLANK_SSH_SOCKETS:-}" ]; then
-    options+=(-o ControlMaster=auto -o ControlPersist=600 -o "ControlPath=$REPLANK_SSH_SOCKETS/$(cksum <<< "$1" | cut -d ' ' -f 1)")
+    options+=(-o ControlMaster=auto -o ControlPersist=600 -o "ControlPath=$REPLANK_SSH_SOCKETS/$(cksum <<< "$1" | cut -d ' ' -f 1)-$(cksum <<< "$login" | cut -d ' ' -f 1)")
   fi
   ssh "${options[@]}" -p "$port" "$login" "$2"
 }

@@ -208,7 +208,7 @@ keepalived_resume() {
   rm -f /run/replank-let-go
 }
 
-# keepalived_clean_up: deletes a configuration with the address of the cluster, after a backup. Files that another keepalived may read stay.
+# keepalived_clean_up [keep-password]: deletes a configuration with the address of the cluster, after a backup. Files that another keepalived may read stay.
 keepalived_clean_up() {
   if grep -rqswF "$PLAN_VIP" /etc/keepalived; then
     if systemctl is-active --quiet keepalived; then fail 'keepalived to be stopped' 'it running'; fi
@@ -216,5 +216,5 @@ keepalived_clean_up() {
     keepalived_backup
     rm -f /etc/keepalived/{keepalived.conf,auth.conf,check_apiserver.sh}
   fi
-  if [ -n "$PLAN_KEEPALIVED_PASSWORD_FILE" ] && ! keepalived_runs_anywhere; then rm -f -- "$PLAN_KEEPALIVED_PASSWORD_FILE"; fi
+  if [ -z "${1:-}" ] && [ -n "$PLAN_KEEPALIVED_PASSWORD_FILE" ] && ! keepalived_runs_anywhere; then rm -f -- "$PLAN_KEEPALIVED_PASSWORD_FILE"; fi
 }

@@ -21,7 +21,8 @@ references_check() {
     BEGIN {
       while ((getline line < file) > 0) {
         split(line, field, "|")
-        if (field[1] == "leaves") { add(field[2], "the machine " field[2], "note"); add(field[3], field[3] ", the address of " field[2], "problem") }
+        if (field[1] == "leaves") add(field[2], "the machine " field[2], "note")
+        if (field[1] ~ /^(leaves|moves)$/ && field[3] != "") add(field[3], field[3] ", the address of " field[2], "problem")
         if (field[1] == "endpoint") add(field[2], field[2] ", the former endpoint of the API", "note")
         if (field[1] == "updated") updated[field[2]] = 1
       }

@@ -48,11 +48,13 @@ kubeadm_assert_no_clients() {
   for_each_machine "steps/$PLAN_STEP/machines" on_machine kubeadm_assert_route "$1" "$2"
 }
 
-# kubeadm_assert_unused NAME GONE LEAVING: on the workstation, right before a control plane stops. LEAVING are the nodes that are not checked.
+# kubeadm_assert_unused NAME GONE LEAVING: on the workstation, right before a control plane stops. LEAVING are the nodes that are not checked. The
+# step lists the machines whose address has changed since the first step.
 kubeadm_assert_unused() {
-  local rows
+  local rows lists
+  mapfile -t lists < <(existing_paths "steps/$PLAN_STEP/machines" steps/10-prepare/workstation/machines)
   rows=$(kube get nodes --no-headers | awk -v leaving=",$1,$3," '
     list == "" { if ($2 ~ /^Ready/ && !index(leaving, "," $1 ",")) stays[$1] = 1; next }
-    $1 in stays' - list=machines steps/10-prepare/workstation/machines)
+    $1 in stays && !seen[$1]++' - list=machines "${lists[@]}")
   [ -z "$rows" ] || for_each_machine <(echo "$rows") on_machine kubeadm_assert_route "$1" "$2" now
 }

@@ -5,7 +5,8 @@
     cmd: "{{ replank_standalone.stdout | trim | quote }} {{ replank_command[1] }} {{ replank_step | basename }}"
     executable: bash
     chdir: "{{ replank_plan if replank_command[2] == 'workstation' else omit }}"
-  delegate_to: "{{ replank_command[2] }}"
+  # A machine that gets another address has a second host in the inventory.
+  delegate_to: "{{ replank_command[2] ~ ('.moved' if hostvars[replank_command[2]].replank_moved | default('') == replank_command[3] else '') }}"
   register: replank_outcome
   changed_when: replank_command[1].startswith('run.')
   failed_when: false

@@ -32,13 +32,22 @@ os_print_instructions() {
   if [ "$port" != 22 ]; then known="[$known]:$port"; fi
   echo "Install $2 on $1 now:"
   echo '  * its disk is erased: first copy what does not belong to the cluster'
-  echo "  * the same host name, $1, and the same address, $address"
+  echo "  * the host name $1, and the address $address"
   echo "  * the user ${login%@*}, with $3 in authorized_keys"
   if [ "${login%@*}" != root ]; then echo '  * sudo without a password for that user'; fi
   echo '  * python3, and the same time servers as on the other machines'
   for file in "${@:4}"; do echo "  * $file, the same as on the other machines"; done
   echo 'The host key changes. Compare the new one with the one that the console shows, then:'
   printf "  ssh-keygen -R '%s'\n  ssh %s-p %s %s\n" "$known" "${PLAN_SSH_OPTIONS:+$(ssh_options_for "${login#*@}") }" "$port" "$login"
+}
+
+# os_login_problem NAME: prints why a login fails.
+os_login_problem() {
+  case $(ssh_to "$1" true < /dev/null 2>&1 || true) in
+    *'REMOTE HOST IDENTIFICATION HAS CHANGED'* | *'Host key verification failed'*) echo 'another host key: follow the instructions above' ;;
+    *'Permission denied'*) echo 'an sshd that refuses your key' ;;
+    *) echo 'no response' ;;
+  esac
 }
 
 # os_wait_for_reinstallation NAME ID VERSION KEYS [FILE]...: on the workstation. It accepts no host key: that needs a look at the console.
@@ -54,11 +63,7 @@ os_wait_for_reinstallation() {
         state='the old installation, with the file /etc/replank-old-installation'
       fi
     else
-      case $(ssh_to "$1" true < /dev/null 2>&1 || true) in
-        *'REMOTE HOST IDENTIFICATION HAS CHANGED'* | *'Host key verification failed'*) state='another host key: follow the instructions above' ;;
-        *'Permission denied'*) state='an sshd that refuses your key' ;;
-        *) state='no response' ;;
-      esac
+      state=$(os_login_problem "$1")
     fi
     if [ "$state" != "$shown" ]; then echo "waiting for $1, found $state"; shown=$state; fi
     sleep 15

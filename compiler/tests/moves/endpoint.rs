@@ -1,0 +1,67 @@
+//! The endpoint of a kubeadm cluster is the address of a control plane that leaves.
+
+use super::{Spec, ids};
+
+fn replaced() -> Spec {
+    Spec::kubeadm(None, "a/w", "b/wx")
+}
+
+fn readdressed() -> Spec {
+    Spec::kubeadm(Some("10.40.0.11:6443"), "a/w", "a/w").moving("a").with_spare()
+}
+
+#[test]
+fn the_only_control_plane_moves_without_an_accepted_risk() {
+    for (spec, ends) in [(replaced(), "10.40.0.11:6443 → 10.40.0.12:6443"), (readdressed(), "10.40.0.11:6443 → 10.41.0.11:6443")] {
+        assert!(spec.plan().file("REVIEW.md").contains(ends), "{ends}");
+    }
+}
+
+#[test]
+fn a_cluster_without_an_endpoint_gets_the_address_that_it_uses() {
+    let plan = replaced().plan();
+    assert_eq!(plan.documents("steps/22-change-endpoint/cluster/kubeadm.yaml")[0]["controlPlaneEndpoint"], "10.40.0.11:6443");
+    assert_eq!(plan.documents("steps/75-swap-control-plane/m-a.aside/cluster/kubeadm.yaml")[0]["controlPlaneEndpoint"], "10.40.0.12:6443");
+    assert!(!ids(&readdressed().plan()).contains(&"22-change-endpoint/cluster"));
+}
+
+#[test]
+fn each_machine_joins_at_the_endpoint_of_its_step() {
+    let (replaced, readdressed) = (replaced().plan(), readdressed().plan());
+    for (plan, step, endpoint) in [
+        (&replaced, "40-add-control-plane/m-b", "10.40.0.11"),
+        (&replaced, "60-add-workers/m-x", "10.40.0.11"),
+        (&readdressed, "68-rebuild-control-plane/m-a/add", "10.40.0.30"),
+    ] {
+        assert!(plan.part(step, "run").contains(&format!("PLAN_KUBEADM_ENDPOINT=https://{endpoint}:6443")), "{step}");
+    }
+    assert!(
+        readdressed
+            .file("steps/68-rebuild-control-plane/m-a/add/step.sh")
+            .contains("setting PLAN_KUBEADM_ENDPOINT https://10.40.0.30:6443")
+    );
+}
+
+#[test]
+fn the_last_certificate_drops_every_former_endpoint() {
+    let calls = readdressed().plan().calls("85-settle-control-plane/m-a.certificate", "run");
+    assert!(calls.contains("control_plane_issue_certificate 10.40.0.11 10.40.0.30\n"), "{calls}");
+}
+
+#[test]
+fn the_verifier_misses_every_step_of_a_move() {
+    for spec in [replaced(), readdressed()] {
+        let plan = spec.plan();
+        let moves = ids(&plan).into_iter().filter(|id| id.contains(".aside/") || id.ends_with(".certificate") || id.starts_with("22-"));
+        let moves: Vec<&str> = moves.filter(|id| !id.ends_with("m-a.aside/m-a")).collect();
+        assert!(moves.len() >= 8);
+        for id in moves {
+            assert_ne!(spec.codes_after(|steps| steps.retain(|step| step.id.as_str() != id)), [""; 0], "{id}");
+        }
+    }
+}
+
+#[test]
+fn several_control_planes_still_need_an_endpoint_of_their_own() {
+    assert_eq!(Spec::kubeadm(None, "a/w", "bcd/w").codes(), "M703");
+}

@@ -1,0 +1,107 @@
+//! Machines that leave and join again changed, an endpoint that moves with the control planes, and k3s on SQLite.
+
+mod addresses;
+mod endpoint;
+mod library;
+mod random;
+mod sqlite;
+
+use replank::ir::{Plan, Step};
+use replank::pipeline::judge;
+use replank::source::SourceFile;
+use serde_json::{Value, json};
+
+use crate::kubeadm::compiled::{Compiled, of};
+
+/// A spec in which each machine is one letter. `a` has the address 10.40.0.11.
+#[derive(Debug, Clone)]
+pub struct Spec(pub Value);
+
+fn address(letter: char, subnet: u8) -> String {
+    format!("10.{subnet}.0.{}", letter as u8 - b'a' + 11)
+}
+
+impl Spec {
+    /// Each end is its control planes and its workers, as in `abc/vw`.
+    fn new(distribution: &Value, ends: [&str; 2]) -> Self {
+        let mut spec = json!({"cluster": {"name": "shop", "distribution": distribution}, "machines": {}});
+        for (end, letters) in ["source", "target"].into_iter().zip(ends) {
+            for (role, letters) in ["controlPlane", "workers"].into_iter().zip(letters.split('/')) {
+                spec[end][role] = letters.chars().map(|letter| format!("m-{letter}")).collect();
+                letters.chars().for_each(|letter| spec["machines"][format!("m-{letter}")] = json!({"address": address(letter, 40)}));
+            }
+        }
+        Self(json!({"apiVersion": "replank/v1", "kind": "Migration", "metadata": {"name": "move"}, "spec": spec}))
+    }
+
+    pub fn k3s(datastore: &str, source: &str, target: &str) -> Self {
+        Self::new(
+            &json!({"k3s": {"version": "v1.33.4+k3s1", "datastore": datastore, "token": {"file": "/etc/k3s-token"}}}),
+            [source, target],
+        )
+    }
+
+    pub fn kubeadm(endpoint: Option<&str>, source: &str, target: &str) -> Self {
+        let mut configuration = json!({"apiVersion": "kubeadm.k8s.io/v1beta4", "kind": "ClusterConfiguration", "kubernetesVersion": "v1.34.4", "etcd": {"local": {}}});
+        endpoint.into_iter().for_each(|endpoint| configuration["controlPlaneEndpoint"] = json!(endpoint));
+        Self::new(&json!({"kubeadm": {"version": "v1.34.4", "clusterConfiguration": configuration}}), [source, target])
+    }
+
+    /// `pointer` is below `spec`.
+    pub fn with(mut self, pointer: &str, value: Value) -> Self {
+        *pointer.split('/').fold(&mut self.0["spec"], |holder, key| &mut holder[key]) = value;
+        self
+    }
+
+    /// These machines move to 10.41.0.0/24.
+    pub fn moving(self, letters: &str) -> Self {
+        let both = |letter| json!({"source": address(letter, 40), "target": address(letter, 41)});
+        letters.chars().fold(self, |spec, letter| spec.with(&format!("machines/m-{letter}/address"), both(letter)))
+    }
+
+    pub fn succeeding(self, new: char, old: char) -> Self {
+        self.with(&format!("machines/m-{new}/address"), json!(address(old, 40)))
+    }
+
+    pub fn with_spare(self) -> Self {
+        self.with("machines/m-t", json!({"address": address('t', 40)})).with("temporary", json!({"controlPlane": ["m-t"]}))
+    }
+
+    pub fn text(&self) -> String {
+        serde_yaml::to_string(&self.0).unwrap()
+    }
+
+    /// With every risk accepted that it has.
+    pub fn accepting(mut self) -> Self {
+        crate::removals::judged(&mut self.0);
+        self
+    }
+
+    pub fn plan(&self) -> Compiled {
+        of(&self.text())
+    }
+
+    pub fn codes(&self) -> String {
+        crate::kubeadm::workers::codes(&self.text())
+    }
+
+    /// The codes that the verifier reports for the plan after an edit of its steps.
+    pub fn codes_after(&self, edit: impl Fn(&mut Vec<Step>)) -> Vec<&'static str> {
+        let judged = judge(&SourceFile::new("migration.yaml", self.text())).unwrap();
+        let mut steps = judged.plan.steps;
+        edit(&mut steps);
+        steps.iter_mut().for_each(|step| step.needs.clear());
+        replank::verify::judge(&judged.migration, &Plan { steps }).1.iter().map(|finding| finding.code.name()).collect()
+    }
+
+    /// The same for the plan without the steps whose ids contain this text.
+    pub fn codes_without(&self, part: &str) -> Vec<&'static str> {
+        self.codes_after(|steps| steps.retain(|step| !step.id.as_str().contains(part)))
+    }
+}
+
+const BALANCER: Option<&str> = Some("api.example.org:6443");
+
+fn ids(plan: &Compiled) -> Vec<&str> {
+    plan.steps().map(|step| step["id"].as_str().unwrap()).collect()
+}

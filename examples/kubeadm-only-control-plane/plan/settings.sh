@@ -1,0 +1,54 @@
+# Made by replank 0.2.0. Change the spec, not this file.
+# The values that the functions in lib/ read. `yes` and the empty string are true and false.
+# shellcheck shell=bash disable=SC2034,SC2088,SC2209
+
+LIBRARY='backup.sh core.sh cri.sh etcd-process.sh etcd.sh findings.sh home.sh host.sh kubeadm-clients.sh kubeadm-cluster.sh kubeadm-control-plane.sh '\
+'kubeadm-endpoint.sh kubeadm-recipe.sh kubeadm-route.sh kubeadm-stacked.sh kubeadm.sh kubeconfig.sh kubectl.sh network.sh node.sh recipe.sh references.sh '\
+'ssh.sh step.sh workload-health.sh workloads.sh workstation.sh'
+
+PLAN_MIGRATION=new-control-plane
+PLAN_CLUSTER=shop
+PLAN_API_PORT=6443
+PLAN_API_REFUSES_ANONYMOUS=''
+PLAN_CERTIFICATES=/etc/kubernetes/pki
+PLAN_ACCEPTED_FINDINGS=''
+PLAN_FAILED_MACHINES=''
+PLAN_SSH_OPTIONS=''
+PLAN_KUBECONFIG=''
+PLAN_KUBE_CONTEXT=''
+PLAN_KUBECTL_IS_OLD=''
+PLAN_ETCD_BIN=/opt/replank/bin
+PLAN_ETCD_DATA_DIR=/var/lib/etcd
+PLAN_ETCD_SCHEME=https
+PLAN_ETCD_CLIENT_PORT=2379
+PLAN_ETCD_PEER_PORT=2380
+PLAN_ETCD_CA=/etc/kubernetes/pki/etcd/ca.crt
+PLAN_ETCD_CLIENT_CERT=/etc/kubernetes/pki/etcd/healthcheck-client.crt
+PLAN_ETCD_CLIENT_KEY=/etc/kubernetes/pki/etcd/healthcheck-client.key
+PLAN_ETCD_CLIENT=etcd
+PLAN_ETCD_OWN_FLAGS='name data-dir listen-peer-urls listen-client-urls initial-advertise-peer-urls advertise-client-urls initial-cluster '\
+'initial-cluster-state initial-cluster-token cert-file key-file trusted-ca-file client-cert-auth peer-cert-file peer-key-file peer-trusted-ca-file '\
+'peer-client-cert-auth config-file debug discovery discovery-fallback discovery-proxy discovery-srv discovery-srv-name enable-log-rotation '\
+'experimental-initial-corrupt-check log-level log-output log-outputs log-package-levels log-rotation-config-json logger strict-reconfig-check wal-dir'
+PLAN_VIP=''
+PLAN_KUBEADM_VERSION=v1.34.4
+PLAN_KUBEADM_CLUSTER_NAME=kubernetes
+PLAN_KUBEADM_ENDPOINT=https://10.40.0.11:6443
+PLAN_KUBEADM_CRI_SOCKET=''
+PLAN_KUBEADM_KNOWS_DOCKER=''
+PLAN_KUBEADM_PKI=/etc/kubernetes/pki
+PLAN_KUBEADM_NODE_FILES='ca.crt ca.key sa.key sa.pub front-proxy-ca.crt front-proxy-ca.key apiserver.crt apiserver.key apiserver-kubelet-client.crt '\
+'apiserver-kubelet-client.key front-proxy-client.crt front-proxy-client.key'
+PLAN_KUBEADM_PATCHES=''
+PLAN_KUBEADM_IGNORED_ERRORS=''
+PLAN_RECIPE_CONTROL_PLANE=''
+PLAN_RECIPE_WORKER=''
+PLAN_RECIPE_GENERATED=''
+
+# Address, ssh login and ssh port of each machine.
+declare -A PLAN_MACHINES=(
+  [control-1]='10.40.0.11 root@10.40.0.11 22'
+  [control-2]='10.40.0.12 root@10.40.0.12 22'
+  [worker-1]='10.40.0.21 root@10.40.0.21 22'
+  [worker-2]='10.40.0.22 root@10.40.0.22 22'
+)

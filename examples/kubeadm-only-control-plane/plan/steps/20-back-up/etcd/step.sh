@@ -1,0 +1,31 @@
+#!/usr/bin/env bash
+# Made by replank 0.2.0 from /spec/source. Change the spec, not this file.
+# shellcheck disable=SC2016
+commands() {
+step 20-back-up/etcd
+title 'Back up etcd'
+
+precondition on=control-1 within=120 every=5 note='All members are voters and healthy' \
+  -- etcd_assert_healthy control-1
+precondition on=control-1 within=120 every=5 note='This release of etcd can change members safely' \
+  -- etcd_assert_safe_version control-1
+precondition on=control-1 within=120 every=5 note='All members hold the same data' \
+  -- etcd_assert_same_data control-1
+precondition on=control-1 within=120 every=5 note='The members are registered with the names and addresses from the spec' \
+  -- etcd_assert_registered control-1 control-1=https://10.40.0.11:2380
+precondition on=control-1 within=120 note='This machine has a program that can check a snapshot' \
+  -- etcd_assert_snapshot_tool
+
+run on=control-1 within=600 note='Take a snapshot and check it' \
+  -- etcd_back_up
+run on=workstation within=600 note='Copy the backup to the workstation' \
+  -- etcd_fetch_snapshot control-1
+
+verify on=workstation within=300 note='The backup on the workstation has the same checksum as the original' \
+  -- etcd_assert_snapshot_fetched control-1
+
+rollback on=workstation within=120 note='Nothing in the cluster was changed; the backups are kept' \
+  -- nothing_to_undo
+}
+# shellcheck source=/dev/null
+source "$(dirname "$0")/../../../lib/load.sh" || ! echo 'expected the plan around this file; elsewhere, use: bash step.sh standalone > FILE' >&2

@@ -1,0 +1,20 @@
+# Made by replank 0.2.0 for step 40-add-control-plane/control-2.
+# Caused by /spec/target/controlPlane/0 of the spec. Change the spec, not this file.
+apiVersion: kubeadm.k8s.io/v1beta4
+kind: JoinConfiguration
+caCertPath: /etc/kubernetes/pki/ca.crt
+discovery:
+  file:
+    kubeConfigPath: /etc/kubernetes/replank/discovery.conf
+nodeRegistration:
+  name: control-2
+  taints:
+  - key: node-role.kubernetes.io/control-plane
+    effect: NoSchedule
+  kubeletExtraArgs:
+  - name: node-ip
+    value: 10.40.0.12
+controlPlane:
+  localAPIEndpoint:
+    advertiseAddress: 10.40.0.12
+    bindPort: 6443
