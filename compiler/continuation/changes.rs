@@ -80,12 +80,12 @@ fn address(address: &JoinAddress) -> Option<&str> {
     }
 }
 
-/// A machine has one address again, and a predecessor has none.
+/// A machine has its new address at both ends, and a predecessor has none.
 fn addresses(original: &Migration, reached: &Reached<'_>) -> Vec<Change> {
     let machines = reached.readdressed().filter_map(|name| original.machines.get(name));
     let change = |machine: &Machine| match &machine.predecessor {
         Some(predecessor) => Change::remove(format!("/spec/machines/{predecessor}")),
-        None => Change::set(format!("/spec/machines/{}/address", machine.name), machine.target_address().to_string()),
+        None => Change::set(format!("/spec/machines/{}/address/source", machine.name), machine.target_address().to_string()),
     };
     machines.map(change).collect()
 }

@@ -74,7 +74,8 @@ address_wait_for_successor() {
 # address_assert_forgotten OLD_ADDRESS: the name of this machine and the flags of its kubelet do not have the old address.
 address_assert_forgotten() {
   local files
-  if ! holds_address "$1" && awk -v old="$1" -v name="$THIS_HOST" '$1 == old { for (i = 2; i <= NF; i++) if ($i == name) found = 1 } END { exit !found }' /etc/hosts; then
+  if ! holds_address "$1" &&
+    awk -v old="$1" -v name="$THIS_HOST" '$1 == old { for (i = 2; i <= NF; i++) if ($i == name) found = 1 } END { exit !found }' /etc/hosts; then
     soft fail "no line for $THIS_HOST with $1 in /etc/hosts" 'one' 'write the new address there'
   fi
   files=$(grep -lswF -e "$1" /etc/{default,sysconfig}/kubelet /etc/systemd/system/kubelet.service.d/*.conf || true)

@@ -5,6 +5,7 @@ use crate::ir::Phase;
 use crate::model::Order;
 use crate::plan::change::Change;
 use crate::plan::draft::Draft;
+use crate::plan::rule::rebuild_machines_one_by_one_and_the_first_last::workers_wait;
 use crate::plan::together::{Next, join, leave};
 
 pub fn apply(change: &Change<'_>, draft: &mut Draft) {
@@ -17,7 +18,7 @@ pub fn apply(change: &Change<'_>, draft: &mut Draft) {
             }
         }
     }
-    for role in change.only_workers(&change.workers.joining) {
+    for role in change.only_workers(&change.workers.joining).into_iter().filter(|_| !workers_wait(change)) {
         join(change, draft, Phase::AddWorkers, role);
     }
 }

@@ -5,7 +5,7 @@ use crate::ir::Phase;
 use crate::model::{JoinAddress, MachineName};
 use crate::plan::change::Change;
 use crate::plan::draft::Draft;
-use crate::plan::together::rejoin;
+use crate::plan::together::{join, rejoin};
 use crate::source::Located;
 
 pub fn apply(change: &Change<'_>, draft: &mut Draft) {
@@ -21,7 +21,7 @@ pub fn workers(change: &Change<'_>, draft: &mut Draft) {
 }
 
 /// Workers cannot join at a successor before it has taken over.
-fn workers_wait(change: &Change<'_>) -> bool {
+pub fn workers_wait(change: &Change<'_>) -> bool {
     let migration = change.migration;
     !migration.architecture().endpoint_moves()
         && matches!(&migration.target.join_address.value, JoinAddress::Machine(server) if migration.predecessor(server).is_some())
@@ -38,9 +38,12 @@ pub fn control_planes(change: &Change<'_>, draft: &mut Draft) {
     let only_members = change.etcd.rebuilt.iter().copied().filter(|role| !source.is_control_plane(&role.value)).collect();
     let (first_member, members) = apart(only_members, source.etcd.first());
     let (first, control_planes) = apart(change.control_plane.rebuilt.clone(), source.control_plane.first());
-    let workers = only_workers.iter().copied().filter(|_| workers_wait(change));
-    for role in members.into_iter().chain(first_member).chain(control_planes).chain(first).chain(workers) {
+    for role in members.into_iter().chain(first_member).chain(control_planes).chain(first) {
         one(change, draft, Phase::RebuildControlPlane, role);
+    }
+    if workers_wait(change) {
+        change.only_workers(&change.workers.joining).into_iter().for_each(|role| join(change, draft, Phase::RebuildControlPlane, role));
+        only_workers.into_iter().for_each(|role| one(change, draft, Phase::RebuildControlPlane, role));
     }
 }
 

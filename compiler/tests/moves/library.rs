@@ -40,7 +40,7 @@ k3s_request_conversion() {{ touch cluster-init; }}
 k3s_allow_restart() {{ rm -f no-restart cluster-init; }}
 systemctl() {{
   if [ "$1" != start ]; then return; fi
-  if [ ! -e cluster-init ]; then ls "$db" "$db/etcd" 2> /dev/null | grep -x 'member\|state.db' | paste -s > started-with; return; fi
+  if [ ! -e cluster-init ]; then ls "$db" "$db/etcd" 2> /dev/null | grep -x 'member\|state.db' | paste -s > started-with || true; return; fi
   [ -e no-restart ]
   mkdir -p "$db/etcd/member"; echo checkpointed > "$db/state.db"; rm "$db/state.db-wal"
   {copy}

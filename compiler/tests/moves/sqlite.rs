@@ -29,6 +29,7 @@ fn the_conversion_is_the_first_change_and_its_outage_must_be_accepted() {
     assert_eq!(grown().codes(), "V102");
     let plan = grown().accepting().plan();
     assert_eq!(ids(&plan).into_iter().find(|id| !id.starts_with("10-")), Some(CONVERSION));
+    assert!(!plan.calls("10-prepare/m-b", "preconditions").contains("k3s_assert_not_member"));
     assert_eq!(plan.step(CONVERSION)["during"]["apiServers"], 0);
     assert!(plan.calls(CONVERSION, "rollback").contains("k3s_restore_sqlite"));
     assert!(plan.file("REVIEW.md").contains("datastore SQLite → embedded etcd"));

@@ -85,7 +85,8 @@ impl State {
             network: Network::of(migration),
             dns: Dns::of(migration),
             writers: Writers::of(migration),
-            service_proxies: (architecture.publishes_control_plane() || former.is_some()).then(|| source.join_address.value.clone()),
+            service_proxies: (architecture.publishes_control_plane() || former.is_some() || architecture.endpoint_moves())
+                .then(|| source.join_address.value.clone()),
             published: Published::of(migration),
             workstation: source.join_address.value.clone(),
             endpoint_machine: at_endpoint.map(|machine| machine.name.clone()),

@@ -8,7 +8,7 @@ use serde_json::{Map, Value, json};
 use super::{Role, add_worker, config, context, install_env, node, serving};
 use crate::distribution::k3s::model::{EtcdMode, K3s};
 use crate::distribution::k3s::releases::{SERVERS_ARE_ASKED, SERVERS_ARE_ASKED_WELL};
-use crate::ir::{Action, HostAction, MachineRole, NodeAction};
+use crate::ir::{Action, HostAction, MachineRole, NodeAction, Phase};
 use crate::lower::moment::Moment;
 use crate::lower::shared;
 use crate::lower::sheet::Sheet;
@@ -74,6 +74,8 @@ fn prepare_machine(moment: &Moment<'_>, k3s: &K3s, machine: &MachineName) -> She
     let is_there = migration.source.is_node(machine) && !shared::machine::has_left(moment, machine);
     let becomes_server = migration.becomes_control_plane(machine) && !is_there;
     let is_asked_about = becomes_server || sheet.removes_leftovers() && !is_there && k3s.datastore == EtcdMode::Embedded;
+    // Before the conversion of SQLite there are no members.
+    let is_asked_about = is_asked_about && !(k3s.converts_sqlite && moment.step.phase == Phase::Prepare);
     let sheet = if is_asked_about { sheet.join(Sheet::new("k3s/embedded/not-a-member", Map::new())) } else { sheet };
     if becomes_server { sheet.join(Sheet::new("k3s/embedded/prepare-machine", Map::new())) } else { sheet }
 }
