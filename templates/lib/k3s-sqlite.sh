@@ -48,7 +48,8 @@ k3s_convert_sqlite() {
     if [ -e "$(backup_file sqlite.tar.gz)" ]; then k3s_restore_sqlite; fi
     k3s_prevent_restart
     systemctl stop "$unit"
-    if ! backup_paths sqlite.tar.gz "$PLAN_K3S_DATA_DIR"/server/{db/,token,tls,cred} || ! tar -tzf "$(backup_file sqlite.tar.gz)" | grep '/state[.]db$' > /dev/null; then
+    if ! backup_paths sqlite.tar.gz "$PLAN_K3S_DATA_DIR"/server/{db/,token,tls,cred} ||
+      ! tar -tzf "$(backup_file sqlite.tar.gz)" | grep '/state[.]db$' > /dev/null; then
       rm -f "$(backup_file sqlite.tar.gz)"
       k3s_start_as_usual
       fail 'a backup of the database' 'the error above' 'k3s runs on SQLite again'

@@ -20,7 +20,7 @@ const PACKAGES: &[(&str, Kind, &str)] = &[
     (
         "coreutils",
         Kind::Basic,
-        "base64 basename cat chmod chown cksum comm cp cut date df dirname env head id install ln ls mkdir mktemp mv nproc paste readlink rm rmdir \
+        "base64 basename cat chmod chown cksum comm cp cut date df dirname du env head id install ln ls mkdir mktemp mv nproc paste readlink rm rmdir \
          seq sha256sum sleep sort stat sync tail tee timeout touch tr uname uniq wc",
     ),
     ("findutils", Kind::Basic, "find xargs"),

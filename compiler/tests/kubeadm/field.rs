@@ -47,12 +47,13 @@ fn the_address_of_a_running_kube_vip_is_not_changed_under_its_clients() {
 
 /// kubernetes/kubeadm#338.
 #[test]
-fn the_only_control_plane_moves_only_behind_an_endpoint() {
+fn the_only_control_plane_moves_behind_a_new_endpoint_or_takes_its_clients_along() {
     let mut spec = cluster(Front::Unmanaged, "a", "b").new_endpoint().spec();
     let plan = of(&spec.to_string());
     assert!(plan.place("22-change-endpoint/workstation") < plan.place("40-add-control-plane/m-b"));
     spec["spec"]["cluster"]["distribution"]["kubeadm"].as_object_mut().unwrap().remove("target");
-    assert_eq!(codes(&spec.to_string()), "M703");
+    let plan = of(&spec.to_string());
+    assert!(plan.place("75-swap-control-plane/m-a.aside/workstation") < plan.place("75-swap-control-plane/m-a"));
 }
 
 /// kubernetes/kubeadm#1447: the name must also be in the cluster's configuration, or the next control plane lacks it.

@@ -65,7 +65,8 @@ ssh_to() {
   read -r _ login port <<< "${PLAN_MACHINES[$1]}"
   read -r -a options <<< "-o BatchMode=yes -o ConnectTimeout=10 -o ServerAliveInterval=15 ${PLAN_SSH_OPTIONS:+$(ssh_options_for "${login#*@}")}"
   if [ -n "${REPLANK_SSH_SOCKETS:-}" ]; then
-    options+=(-o ControlMaster=auto -o ControlPersist=600 -o "ControlPath=$REPLANK_SSH_SOCKETS/$(cksum <<< "$1" | cut -d ' ' -f 1)-$(cksum <<< "$login" | cut -d ' ' -f 1)")
+    options+=(-o ControlMaster=auto -o ControlPersist=600)
+    options+=(-o "ControlPath=$REPLANK_SSH_SOCKETS/$(cksum <<< "$1" | cut -d ' ' -f 1)-$(cksum <<< "$login" | cut -d ' ' -f 1)")
   fi
   ssh "${options[@]}" -p "$port" "$login" "$2"
 }
