@@ -45,7 +45,10 @@ pub fn apply(change: &Change<'_>, draft: &mut Draft) {
             &target.place,
         );
     }
-    for role in change.workers.staying.iter().copied().chain(servers_to_tell(change)) {
+    // A worker that becomes a control plane later may outlive its server too.
+    let waits = |role: &&Located<MachineName>| change.migration.rejoins_in_another_role(&role.value) && !draft.has_joined(&role.value);
+    let promoted_later: Vec<_> = change.promoted().filter(waits).collect();
+    for role in change.workers.staying.iter().copied().chain(promoted_later).chain(servers_to_tell(change)) {
         let action = Action::Node(NodeAction::RepointWorker { machine: role.value.clone(), join: join.clone() });
         draft.then(Phase::RepointClients, role.value.as_str(), action, &target.place);
     }

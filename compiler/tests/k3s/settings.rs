@@ -208,5 +208,8 @@ fn everybody_whose_settings_are_written_is_compared_first() {
 fn a_server_with_another_kind_of_datastore_stops_the_plan_and_its_password_is_not_shown() {
     let node = Node::new();
     node.unit("k3s", &[&EACH[..], &["--datastore-endpoint=mysql://k3s:s3cret@tcp(db:3306)/k3s"]].concat());
-    assert_eq!(compare(&node, "k3s"), Err("expected etcd as the datastore of node-1, found mysql; plans support only etcd and SQLite\n".to_owned()));
+    assert_eq!(
+        compare(&node, "k3s"),
+        Err("expected etcd as the datastore of node-1, found mysql; plans support only etcd and SQLite\n".to_owned())
+    );
 }

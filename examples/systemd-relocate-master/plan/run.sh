@@ -263,7 +263,8 @@ begin_command() {
   there="file=\$(mktemp) && trap \"rm -f \$file\" EXIT && head -c $(wc -c < "$work/standalone") > \"\$file\" && bash \"\$file\" \"\$@\""
   there="bash -c '$there' bash $1 $id ${step##*/}"
   case $login in root@*) ;; *) there="sudo -n -H $there" ;; esac
-  options+=(-o ControlMaster=auto -o ControlPersist=600 -o "ControlPath=$REPLANK_SSH_SOCKETS/$(cksum <<< "$on" | cut -d ' ' -f 1)-$(cksum <<< "$login" | cut -d ' ' -f 1)")
+  options+=(-o ControlMaster=auto -o ControlPersist=600)
+  options+=(-o "ControlPath=$REPLANK_SSH_SOCKETS/$(cksum <<< "$on" | cut -d ' ' -f 1)-$(cksum <<< "$login" | cut -d ' ' -f 1)")
   exec ssh "${options[@]}" -p "$port" "$login" "$there"
 }
 
