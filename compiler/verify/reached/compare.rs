@@ -201,7 +201,8 @@ impl Reached<'_> {
     /// Whether a server that starts finds somebody who is there: one that joined, or was told, since others came.
     fn finds_others(&self, server: &MachineName) -> bool {
         let installs_all = self.migration.architecture().servers_find_each_other();
-        installs_all || !self.migration.loses_an_api_address() || self.state.records.servers_described.contains(server)
+        let is_alone = self.migration.target.control_plane.len() == 1;
+        installs_all || is_alone || !self.migration.loses_an_api_address() || self.state.records.servers_described.contains(server)
     }
 }
 
