@@ -67,8 +67,11 @@ impl Spec {
         self.with("machines/m-t", json!({"address": address('t', 40)})).with("temporary", json!({"controlPlane": ["m-t"]}))
     }
 
+    /// With one line for each machine, as people write it.
     pub fn text(&self) -> String {
-        serde_yaml::to_string(&self.0).unwrap()
+        let machines = self.0["spec"]["machines"].as_object().unwrap();
+        let lines: String = machines.iter().map(|(name, machine)| format!("\n    {name}: {machine}")).collect();
+        serde_yaml::to_string(&self.clone().with("machines", json!("MACHINES")).0).unwrap().replace(" MACHINES", &lines)
     }
 
     /// With every risk accepted that it has.

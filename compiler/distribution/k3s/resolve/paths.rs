@@ -31,6 +31,12 @@ pub(super) fn check(context: &mut Context<'_>, k3s: &K3s, etcd: &EtcdSettings, m
     let is_cleaned = |machine: &&Machine| is_cleaned(machine, source, target) || helps.contains(&machine.name.as_str());
     let cleaned: Vec<&Machine> = machines.values().filter(|machine| machine.leftovers == Leftovers::Remove).filter(is_cleaned).collect();
     check_removed(context, &media(k3s), &removed, cleaned.first().copied());
+    let serves = |end: &Roles, machine: &Machine| end.control_plane.iter().any(|role| role.value == machine.name);
+    let changes = |machine: &Machine| machine.new_address.is_some() || serves(source, machine) != serves(target, machine);
+    let keeps_its_disk = |machine: &&Machine| source.has(&machine.name) && target.has(&machine.name) && !machine.is_installed_anew();
+    if cleaned.is_empty() && k3s.datastore != EtcdMode::External {
+        check_removed(context, &media(k3s), &removed, machines.values().filter(keeps_its_disk).find(|machine| changes(machine)));
+    }
     let uses_certificates = |machine: &&&Machine| {
         let lists = [&target.control_plane, &source.etcd, &target.etcd];
         lists.into_iter().flatten().any(|role| role.value == machine.name)

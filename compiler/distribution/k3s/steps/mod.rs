@@ -225,7 +225,7 @@ fn clean_up(moment: &Moment<'_>, k3s: &K3s, machine: &MachineName) -> Sheet {
 /// The files that the machine needs for its next join, and that uninstalling k3s would delete.
 fn needed_again(moment: &Moment<'_>, k3s: &K3s, machine: &MachineName) -> Vec<String> {
     let registries = node::registries(k3s, moment.migration.becomes_control_plane(machine));
-    let files = [&k3s.binary, &k3s.install_script].into_iter().chain(&k3s.images).chain(&registries).map(ToString::to_string);
+    let files = registries.iter().map(ToString::to_string);
     let removed = scripts::uninstall(&k3s.data_dirs);
     files.chain(recipe::own_files(k3s, machine)).filter(|path| removed.iter().any(|item| item.touches(&Item::path(path)))).collect()
 }
