@@ -7,6 +7,7 @@ temporary: {en: "temporary {}", zh: "临时：{}"}
 reinstalled: {en: "reinstalled with {}", zh: "重装为 {}"}
 address: {en: "address {} → {}", zh: "地址 {} → {}"}
 predecessor: {en: "takes over the address of {}", zh: "接管 {} 的地址"}
+runtime: {en: "container runtime {}", zh: "容器运行时 {}"}
 restarted: {en: "restarted: {}", zh: "重启：{}"}
 endpoint: {en: "API endpoint {} → {}", zh: "API 地址 {} → {}"}
 datastore: {en: "datastore SQLite → embedded etcd (pods of kube-system restarted)", zh: "数据存储 SQLite → 内嵌 etcd（重启 kube-system 的 Pod）"}

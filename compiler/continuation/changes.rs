@@ -6,7 +6,7 @@ use std::collections::BTreeSet;
 
 use serde_json::{Value, json};
 
-use crate::model::{JoinAddress, Machine, MachineName, Migration};
+use crate::model::{JoinAddress, Machine, MachineName, Migration, VirtualIp};
 use crate::spec::{Change, Document};
 use crate::verify::Reached;
 
@@ -36,6 +36,8 @@ pub fn roles(document: &Document, original: &Migration, reached: &Reached<'_>) -
     let reinstalled = reached.reinstalled().map(|machine| format!("/spec/machines/{machine}/reinstall"));
     changes.extend(reinstalled.filter(|pointer| document.has(pointer)).map(Change::remove));
     changes.extend(addresses(original, reached));
+    changes.extend(runtimes(original, reached));
+    changes.extend(reached.moved_virtual_ip().into_iter().flat_map(virtual_ip));
     changes.extend(helpers(document, original, reached));
     changes.extend(priorities(document, reached, &roles.virtual_ip));
     changes.extend(volumes(document, reached));
@@ -80,14 +82,34 @@ fn address(address: &JoinAddress) -> Option<&str> {
     }
 }
 
-/// A machine has its new address at both ends, and a predecessor has none.
+/// A machine has only its new address, and its predecessor is not declared any more.
 fn addresses(original: &Migration, reached: &Reached<'_>) -> Vec<Change> {
     let machines = reached.readdressed().filter_map(|name| original.machines.get(name));
     let change = |machine: &Machine| match &machine.predecessor {
         Some(predecessor) => Change::remove(format!("/spec/machines/{predecessor}")),
-        None => Change::set(format!("/spec/machines/{}/address/source", machine.name), machine.target_address().to_string()),
+        None => Change::set(format!("/spec/machines/{}/address", machine.name), machine.target_address().to_string()),
     };
     machines.map(change).collect()
+}
+
+/// A machine that has joined again uses its new container runtime.
+fn runtimes(original: &Migration, reached: &Reached<'_>) -> Vec<Change> {
+    let joined = original.machines.values().filter(|machine| reached.has_joined(&machine.name));
+    let change = |machine: &Machine| {
+        Some(Change::set(format!("/spec/machines/{}/criSocket", machine.name), machine.cri_socket.as_ref()?.target.as_str()))
+    };
+    joined.filter_map(change).collect()
+}
+
+/// The target of a virtual IP that has moved is the virtual IP of today.
+fn virtual_ip(moved: &VirtualIp) -> [Change; 4] {
+    let at = |key: &str| format!("/spec/cluster/virtualIp/{key}");
+    [
+        Change::set(at("address"), moved.address.value.to_string()),
+        Change::set(at("interface"), moved.interface.to_string()),
+        Change::set(at("routerId"), moved.router_id.get()),
+        Change::remove(at("target")),
+    ]
 }
 
 /// A machine that helps out and has joined is part of the cluster, and leaves it like any other; one that has left does not join again.

@@ -137,6 +137,7 @@ codes! {
     M410 Error "join-address-without-holder" "the join address is a virtual IP without candidates",
     M411 Error "join-address-not-control-plane" "the join address is not a control plane",
     M412 Warning "password-without-use" "a VRRP password is given that cannot be used",
+    M413 Error "virtual-ip-cannot-move" "the virtual IP cannot move to this address",
     // The team's own steps, and free text.
     M501 Error "hook-id-twice" "two hooks have the same id",
     M502 Error "hook-anchor" "a hook's place is not a phase or a step",

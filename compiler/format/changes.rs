@@ -51,6 +51,9 @@ pub struct MachineChange {
     /// The machine whose address this one takes over. Since 1.17.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub predecessor: Option<String>,
+    /// The socket of its new container runtime. Since 1.17.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub cri_socket: Option<String>,
     /// Components that are restarted on a machine that stays in the cluster. The machine is not rebooted.
     #[serde(default, skip_serializing_if = "BTreeSet::is_empty")]
     pub restarts: BTreeSet<Component>,

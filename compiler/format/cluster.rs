@@ -206,6 +206,9 @@ pub struct TlsDocument {
 pub struct VirtualIpDocument {
     /// The address with the prefix length of its network, such as `10.20.0.100/24`.
     pub address: String,
+    /// The same for the source, if the virtual IP moves to another network. Since 1.17.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub former_address: Option<String>,
     /// The DNS name by which clients of the target know it. Since 1.10.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub name: Option<String>,

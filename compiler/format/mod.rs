@@ -49,7 +49,7 @@ pub use systemd::{ComponentDocument, DnsDocument, FlannelDocument, SettingDocume
 /// and who answers at the endpoint; 1.11 the `manifest` of keepalived and of the load balancer; 1.12 `changes`, `specVersion`,
 /// the `settings` of the plan and of a step, and the `call` of a command; 1.13 `requirements`, `acceptedFindings`, the `checks` of a
 /// step, and `inAdvance` of a command; 1.14 `acceptedEntries`; 1.15 the cluster's `architecture`; 1.16 the distribution `kubespray`; 1.17 a
-/// machine's `newAddress` and `predecessor`, and k3s with SQLite.
+/// machine's `newAddress`, `predecessor` and `newCriSocket`, the `formerAddress` of the virtual IP, and k3s with SQLite.
 pub const FORMAT_VERSION: &str = "1.17";
 
 /// A compiled migration plan.
@@ -212,6 +212,9 @@ pub struct MachineDocument {
     /// The machine that has `address` until this one takes it over. Since 1.17.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub predecessor: Option<String>,
+    /// The socket of the container runtime with which the machine joins again, if that is another one. Since 1.17.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub new_cri_socket: Option<String>,
     pub ssh: SshDocument,
     /// Since 1.1.
     pub leftovers: LeftoversDocument,

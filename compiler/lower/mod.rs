@@ -40,13 +40,16 @@ pub fn lower<'a>(migration: &'a Migration, distribution: &'a dyn Lowering, plan:
     let rows = ledger.rows.iter().zip(ledger.rows.iter().skip(1));
     let moves = Arc::new(Moves::of(migration, plan));
     let mut endpoint = migration.moving_endpoint();
+    let mut uses_former_virtual_ip = migration.moves_virtual_ip() && migration.architecture().former_endpoint().is_some();
     let moments = plan.steps.iter().zip(rows).enumerate().map(|(index, (step, (row_before, row)))| {
         let before = plan.steps.get(..index).unwrap_or_default();
         let later = plan.steps.get(index + 1..).unwrap_or_default();
         if let Action::Config(ConfigAction::MoveEndpoint { to }) = &step.action {
             endpoint = Some(to);
         }
-        Moment { migration, step, row_before, row, before, later, endpoint, moved: Moved { all: Arc::clone(&moves), step: index } }
+        uses_former_virtual_ip &= step.action != Action::Config(ConfigAction::PublishEndpoint);
+        let moved = Moved { all: Arc::clone(&moves), step: index };
+        Moment { migration, step, row_before, row, before, later, endpoint, uses_former_virtual_ip, moved }
     });
     let moments: Vec<Moment<'a>> = moments.collect();
     let mut of_each = Vec::with_capacity(moments.len());
@@ -79,7 +82,7 @@ impl Lowered<'_> {
         Some(Sheet {
             surroundings: Arc::clone(surroundings),
             moved: moment.moved.clone(),
-            settings: self.distribution.step_settings(moment),
+            settings: [settings::of_the_step(moment), self.distribution.step_settings(moment)].concat(),
             ..lowering::step(moment, self.distribution)?
         })
     }

@@ -23,6 +23,8 @@ pub struct Moment<'a> {
     pub later: &'a [Step],
     /// The control plane at which a moving endpoint is after this step.
     pub endpoint: Option<&'a MachineName>,
+    /// Whether clients still use the old address of a virtual IP that moves to another network.
+    pub uses_former_virtual_ip: bool,
     pub moved: Moved,
 }
 
@@ -52,7 +54,8 @@ impl Moment<'_> {
             moment.step.action.machine().is_some_and(|machine| standing.api.contains(machine) || standing.etcd.contains(machine))
         };
         let (own, others) = (&self.step.standing, &other.step.standing);
-        self.endpoint == other.endpoint && own.api == others.api && own.etcd == others.etcd && !acts_upon_one(self) && !acts_upon_one(other)
+        let has_same_endpoint = self.endpoint == other.endpoint && self.uses_former_virtual_ip == other.uses_former_virtual_ip;
+        has_same_endpoint && own.api == others.api && own.etcd == others.etcd && !acts_upon_one(self) && !acts_upon_one(other)
     }
 
     /// The machine with the address that it has in this step.
@@ -93,7 +96,11 @@ impl Moment<'_> {
 
     /// Where a machine joins in this step.
     pub fn join_address(&self) -> JoinAddress {
-        self.endpoint.map_or_else(|| self.migration.target.join_address.value.clone(), |server| JoinAddress::Machine(server.clone()))
+        match self.endpoint {
+            Some(server) => JoinAddress::Machine(server.clone()),
+            None if self.uses_former_virtual_ip => JoinAddress::FormerEndpoint,
+            None => self.migration.target.join_address.value.clone(),
+        }
     }
 
     /// `https://host:port` of the address that clients are given.

@@ -39,6 +39,11 @@ pub fn of(moment: &Moment<'_>, own: Settings) -> IndexMap<String, String> {
     all.into_iter().flatten().map(|(name, value)| (name.to_owned(), value)).collect()
 }
 
+/// The shared variables that change in the course of the plan.
+pub fn of_the_step(moment: &Moment<'_>) -> Settings {
+    if moment.migration.moves_virtual_ip() { keepalived(moment) } else { Settings::new() }
+}
+
 fn etcd(moment: &Moment<'_>) -> Settings {
     let etcd = &moment.migration.cluster.etcd;
     // `etcd_file` replaces the placeholder on each machine.
@@ -73,7 +78,7 @@ fn etcd(moment: &Moment<'_>) -> Settings {
 }
 
 fn keepalived(moment: &Moment<'_>) -> Settings {
-    let vip = moment.migration.cluster.virtual_ip.as_ref();
+    let vip = shared::virtual_ip::virtual_ip(moment);
     let (password, manifest) = (vip.and_then(|vip| vip.password.as_ref()), vip.and_then(|vip| vip.manifest.as_ref()));
     let variable = password.and_then(|password| match password {
         SecretReference::Environment(name) => Some(name),

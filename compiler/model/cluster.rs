@@ -127,5 +127,7 @@ pub struct VirtualIp {
     pub source_priorities: IndexMap<MachineName, u8>,
     /// Where keepalived runs as a static pod.
     pub manifest: Option<AbsolutePath>,
+    /// The virtual IP of the source, if that is in another network. Candidates in that network have this one.
+    pub former: Option<Box<VirtualIp>>,
     pub place: Place,
 }

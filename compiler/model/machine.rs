@@ -6,7 +6,7 @@ use std::collections::BTreeMap;
 use std::fmt;
 use std::net::IpAddr;
 
-use super::{HostName, MachineName, NameError, OperatingSystem, Port, UserName};
+use super::{AbsolutePath, HostName, MachineName, NameError, OperatingSystem, Port, UserName};
 use crate::source::{Located, Place};
 
 #[derive(Debug, Clone)]
@@ -28,7 +28,16 @@ pub struct Machine {
     pub os: OperatingSystems,
     /// Whether the spec asks for a reinstallation with the same operating system.
     pub reinstall: bool,
+    pub cri_socket: Option<CriSocket>,
     pub node: NodeMetadata,
+    pub place: Place,
+}
+
+/// The socket of the container runtime before the first step, and the one with which the machine joins.
+#[derive(Debug, Clone)]
+pub struct CriSocket {
+    pub source: AbsolutePath,
+    pub target: AbsolutePath,
     pub place: Place,
 }
 
@@ -63,9 +72,14 @@ impl Machine {
         Some(Self { address, new_address: None, ssh: Ssh { address: reached, ..self.ssh.clone() }, ..self.clone() })
     }
 
-    /// Whether it must leave and join again for a new installation or a new address, if it has a role at both ends.
+    /// Whether it must leave and join again for a new installation, address or container runtime, if it has a role at both ends.
     pub fn is_rebuilt(&self) -> bool {
-        self.is_installed_anew() || self.new_address.is_some()
+        self.is_installed_anew() || self.new_address.is_some() || self.new_runtime().is_some()
+    }
+
+    /// Both sockets, if they differ.
+    pub fn new_runtime(&self) -> Option<&CriSocket> {
+        self.cri_socket.as_ref().filter(|sockets| sockets.source != sockets.target)
     }
 
     /// Whether somebody installs it anew in the course of the migration, if it has a role at both ends.

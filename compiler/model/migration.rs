@@ -127,9 +127,36 @@ impl Migration {
         self.source.is_control_plane(machine) && !self.architecture().tainted.contains(machine)
     }
 
-    /// Whether the machine has a role at both ends, and is reinstalled or gets another address in between.
+    /// Whether the machine has a role at both ends, and is reinstalled or gets another address or runtime in between. With an installer,
+    /// a node also gets another role in this way.
     pub fn is_rebuilt(&self, machine: &MachineName) -> bool {
-        self.machines.get(machine).is_some_and(Machine::is_rebuilt) && self.source.has_role(machine) && self.target.has_role(machine)
+        let stays = || self.source.has_role(machine) && self.target.has_role(machine);
+        self.machines.get(machine).is_some_and(Machine::is_rebuilt) && stays()
+            || self.architecture().has_inventory() && self.changes_node_role(machine)
+    }
+
+    /// Whether a worker becomes a control plane, or the reverse.
+    fn changes_node_role(&self, machine: &MachineName) -> bool {
+        let (source, target) = (&self.source, &self.target);
+        source.is_control_plane(machine) != target.is_control_plane(machine) && source.is_node(machine) && target.is_node(machine)
+    }
+
+    /// Whether the machine only gets a new operating system while it is out of the cluster. An installer goes on listing it then.
+    pub fn is_reinstalled_in_place(&self, machine: &MachineName) -> bool {
+        self.is_reinstalled(machine) && !self.changes_address(machine)
+    }
+
+    /// Whether the virtual IP has another address in the target.
+    pub fn moves_virtual_ip(&self) -> bool {
+        self.cluster.virtual_ip.as_ref().is_some_and(|virtual_ip| virtual_ip.former.is_some())
+    }
+
+    /// Whether keepalived on the machine has the old address of a virtual IP that moves, before or after the machine gets its new address.
+    pub fn has_former_virtual_ip(&self, machine: &MachineName, has_moved: bool) -> bool {
+        let former = self.cluster.virtual_ip.as_ref().and_then(|virtual_ip| virtual_ip.former.as_ref());
+        former.zip(self.machines.get(machine)).is_some_and(|(former, machine)| {
+            former.address.value.contains(if has_moved { machine.target_address() } else { machine.address })
+        })
     }
 
     /// Whether the machine has a role at both ends, and is reinstalled in between.
@@ -163,9 +190,7 @@ impl Migration {
 
     /// Whether the machine leaves as a worker and joins as a control plane, or the reverse. With other memberships, roles change in other ways.
     pub fn rejoins_in_another_role(&self, machine: &MachineName) -> bool {
-        let (source, target) = (&self.source, &self.target);
-        let stays = self.architecture().membership() == Membership::Stacked && source.is_node(machine) && target.is_node(machine);
-        stays && source.is_control_plane(machine) != target.is_control_plane(machine)
+        self.architecture().membership() == Membership::Stacked && self.changes_node_role(machine)
     }
 
     /// Whether the machine leaves the cluster and joins it again.

@@ -37,7 +37,7 @@ pub use etcd_process::{EtcdProcess, StaticPod};
 pub use expression::Expression;
 pub use host_name::HostName;
 pub use image::Image;
-pub use machine::{Leftovers, Machine, MachineState, NodeMetadata, OperatingSystems, Pods, Ssh, SshAddress};
+pub use machine::{CriSocket, Leftovers, Machine, MachineState, NodeMetadata, OperatingSystems, Pods, Ssh, SshAddress};
 pub use migration::{Acceptance, AcceptanceScope, Hook, HookAnchor, HookCommand, HookMoment, HookPlace, Migration, SpecVersion, Temporary};
 pub use name::{
     AbsolutePath, ClusterName, EnvironmentName, FlagName, FlagValue, HookId, InterfaceName, Label, MachineName, MachinePath, MemberName,

@@ -65,6 +65,7 @@ fn machines(plan: &PlanDocument, step: &StepDocument) -> Vec<String> {
         | "dns.roll"
         | "load-balancer.await"
         | "control-plane.publish"
+        | "endpoint.move"
         | "bootstrap.repoint"
         | "inventory.reorder" => Vec::new(),
         "volume.recover" => {

@@ -160,6 +160,7 @@ impl<'m> Change<'m> {
         let same = roles.iter().all(|role| role.is_nothing() && role.rebuilt.is_empty());
         same && !self.migration.unsettled
             && self.migration.architecture().endpoint_change.is_none()
+            && !self.migration.moves_virtual_ip()
             && !self.virtual_ip_is_reordered()
             && !self.inventory_is_reordered()
             && !self.migration.names_another_join_address()

@@ -112,6 +112,7 @@ impl Draft {
         let standing = Arc::clone(&self.standing);
         self.count_nodes(&action);
         self.follow_balancers(&action);
+        self.told.retain(|name| action.readdressed() != Some(name));
         self.advance(&action);
         self.steps.push(Step { id: id.clone(), phase, action, because: because.clone(), needs, standing });
         id
@@ -322,9 +323,9 @@ impl Draft {
         self.is_applied
     }
 
-    /// Whether a control plane has come of which only those know that were configured with it.
-    pub fn has_untold(&self) -> bool {
-        self.standing.inventory.control_plane.iter().any(|name| !self.told.contains(name))
+    /// The control planes that the proxies of the workers do not list yet.
+    pub fn untold(&self) -> impl Iterator<Item = &MachineName> {
+        self.standing.inventory.control_plane.iter().filter(|name| !self.told.contains(name))
     }
 
     /// Machines that have left and are still listed.

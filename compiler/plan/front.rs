@@ -6,6 +6,7 @@ use crate::ir::{Action, EndpointAction, Phase};
 use crate::model::MachineName;
 use crate::plan::change::Change;
 use crate::plan::draft::Draft;
+use crate::plan::rule::move_the_virtual_ip_to_another_network as other_network;
 use crate::plan::rule::move_the_virtual_ip_to_those_who_serve as virtual_ip;
 use crate::source::{Located, Place};
 
@@ -77,7 +78,7 @@ fn lead_clients(change: &Change<'_>, draft: &mut Draft, folder: &Folder<'_>, lea
         }
     }
     for machine in migration.target.virtual_ip.iter().map(|role| &role.value).filter(is_ready) {
-        if !draft.standing().virtual_ip.contains(machine) {
+        if !draft.standing().virtual_ip.contains(machine) && !other_network::is_former(change, draft, machine) {
             virtual_ip::give_priorities(change, draft, folder.phase);
             let action = Action::Endpoint(EndpointAction::StartVirtualIp {
                 machine: machine.clone(),
@@ -105,8 +106,12 @@ fn route(change: &Change<'_>, draft: &mut Draft, folder: &Folder<'_>, leaving: &
 }
 
 fn hand_over(change: &Change<'_>, draft: &mut Draft, folder: &Folder<'_>, leaving: Vec<MachineName>) {
-    if !leaving.is_empty() {
+    let (old, new): (Vec<_>, Vec<_>) = leaving.into_iter().partition(|name| other_network::is_former(change, draft, name));
+    if !old.is_empty() {
+        other_network::before_they_stop(change, draft, folder, &old);
+    }
+    for (step, leaving) in [("hand-over", new), ("old-virtual-ip", old)].into_iter().filter(|(_, leaving)| !leaving.is_empty()) {
         virtual_ip::give_priorities(change, draft, folder.phase);
-        folder.then(draft, "hand-over", Action::Endpoint(EndpointAction::HandOverVirtualIp { leaving }));
+        folder.then(draft, step, Action::Endpoint(EndpointAction::HandOverVirtualIp { leaving }));
     }
 }

@@ -113,6 +113,7 @@ const WHERE_SERVERS_ARE_MEMBERS: &[Rule] = &[
     front::settle,
     rule::describe_servers_by_those_who_stay::when_others_have_joined,
     rule::move_the_endpoint_before_its_server_leaves::settle,
+    rule::move_the_virtual_ip_to_another_network::settle,
     rule::publish_the_control_plane_that_is_there::apply,
     rule::settle_the_inventory_as_the_target_lists_it::apply,
     rule::clean_up_what_plays_no_role::apply,

@@ -59,7 +59,7 @@ pub fn leave(change: &Change<'_>, draft: &mut Draft, phase: Phase, role: &Locate
 /// What comes after a machine has left.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub enum Next {
-    /// It comes back. It stays listed: installers want an odd number of etcd members in their list.
+    /// It comes back. If it is only reinstalled, it stays listed: installers want an odd number of etcd members in their list.
     SameMachine,
     /// Another etcd member leaves. Where one member fewer would make their number even, both are taken out of the list then.
     AnotherMemberLeaves,
@@ -90,8 +90,8 @@ pub fn come_back(change: &Change<'_>, draft: &mut Draft, phase: Phase, left: &Lo
             &role.place,
         );
     }
-    // An installer looks at a machine by itself when it joins.
-    if !change.migration.architecture().has_inventory() {
+    // With an installer, the step that waits for the new operating system has these checks.
+    if !change.migration.architecture().has_inventory() || !change.migration.is_reinstalled_in_place(machine) {
         draft.then(
             phase,
             &format!("{machine}/prepare"),
@@ -133,9 +133,9 @@ fn remove(change: &Change<'_>, draft: &mut Draft, phase: Phase, step: &str, role
     let rest = inventory.etcd.iter().filter(|name| !gone.contains(name)).count();
     let unlisted = match next {
         _ if !change.migration.architecture().has_inventory() => Vec::new(),
-        Next::SameMachine => Vec::new(),
+        Next::SameMachine if change.migration.is_reinstalled_in_place(machine) => Vec::new(),
         Next::AnotherMemberLeaves if rest % 2 == 0 && is_member => Vec::new(),
-        Next::AnotherMemberLeaves | Next::SomethingElse => gone,
+        Next::SameMachine | Next::AnotherMemberLeaves | Next::SomethingElse => gone,
     };
     let action = Action::Node(NodeAction::Leave {
         machine: machine.clone(),
@@ -182,8 +182,9 @@ fn has_come_back(draft: &Draft, machine: &MachineName) -> bool {
 pub fn step_aside(change: &Change<'_>, draft: &mut Draft, phase: Phase, role: &Located<MachineName>) {
     let inventory = &draft.standing().inventory;
     let leads = |group: &[MachineName]| group.first() == Some(&role.value);
-    // Who is rebuilt joins again, and the first of the list is then asked about it.
-    let joins_again = change.migration.is_rebuilt(&role.value) && inventory.control_plane.contains(&role.value);
+    // The machine or its successor joins again, through the first control plane of the list.
+    let comes_back = change.migration.is_rebuilt(&role.value) || change.migration.successor(&role.value).is_some();
+    let joins_again = comes_back && inventory.control_plane.contains(&role.value);
     let asked = if joins_again {
         first_by_name(draft, &role.value)
     } else if leads(&inventory.control_plane) {
@@ -194,7 +195,19 @@ pub fn step_aside(change: &Change<'_>, draft: &mut Draft, phase: Phase, role: &L
     if asked.is_some() || leads(&inventory.etcd) {
         lead_with(change, draft, phase, &role.value, asked, &role.place);
     }
+    update_proxies(change, draft, phase, role);
     step_aside_from_clients(change, draft, phase, role);
+}
+
+/// Before another control plane leaves, the proxies of the workers get those that have joined at a new address or in a new role.
+fn update_proxies(change: &Change<'_>, draft: &mut Draft, phase: Phase, role: &Located<MachineName>) {
+    let migration = change.migration;
+    let has_rejoined =
+        |name| migration.is_rebuilt(name) && !migration.is_reinstalled_in_place(name) || migration.predecessor(name).is_some();
+    let has_proxies = migration.architecture().worker_access() == WorkerAccess::OwnProxy;
+    if has_proxies && draft.standing().api.contains(&role.value) && draft.untold().any(has_rejoined) {
+        draft.then(phase, &format!("{}.aside/proxies", role.value), Action::Inventory(InventoryAction::Apply), &role.place);
+    }
 }
 
 /// Whoever reaches the API at this machine is given another control plane meanwhile.

@@ -38,6 +38,12 @@ fn sqlite(plan: &PlanDocument) -> Option<String> {
 }
 
 fn changed_address(plan: &PlanDocument) -> Option<String> {
+    if plan.cluster.virtual_ip.as_ref().is_some_and(|virtual_ip| virtual_ip.former_address.is_some()) {
+        return Some("the virtual IP moves to another network, and a rehearsal has only one; try this plan on a test cluster".to_owned());
+    }
+    if let Some((name, _)) = plan.machines.iter().find(|(_, machine)| machine.new_cri_socket.is_some()) {
+        return Some(format!("{name} gets another container runtime, and a rehearsal has none; try this plan on a test cluster"));
+    }
     let (name, _) = plan.machines.iter().find(|(_, machine)| machine.new_address.is_some() || machine.predecessor.is_some())?;
     Some(format!("{name} gets its address during the plan, and the hosts of a rehearsal keep theirs; try this plan on a test cluster"))
 }

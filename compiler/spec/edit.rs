@@ -180,7 +180,9 @@ fn set(text: &str, key: Span, node: &Node, value: &Value) -> Option<Vec<Edit>> {
             let parts: Vec<Part<'_>> = entries.keys().zip(&old).map(|(name, (_, span, _))| Part { name, span: *span }).collect();
             (parts, wanted)
         }
-        (Content::List(_) | Content::Map(_), _) if !old.starts_with(['[', '{']) => return None,
+        (Content::List(_) | Content::Map(_), _) if !old.starts_with(['[', '{']) => {
+            return Some(vec![(after_colon(text, key)?.end..node.extent.end, format!(" {}", flow(value)))]);
+        }
         (_, _) if old.is_empty() => return Some(vec![(after_colon(text, key)?, format!(" {}", flow(value)))]),
         (_, _) => return Some(vec![(range(node.extent), flow(value))]),
     };

@@ -19,6 +19,7 @@ SCENARIOS: dict[str, Scenario] = {
     "kubeadm-rollback-and-continue": kubeadm.rollback_and_continue,
     "kubeadm-roles-and-reinstall": kubeadm.roles_and_reinstall,
     "kubeadm-new-subnet": addresses.new_subnet,
+    "kubeadm-virtual-ip-and-runtime": addresses.virtual_ip_and_runtime,
     "kubeadm-only-control-plane": addresses.only_control_plane,
     "kubeadm-old-release": kubeadm.old_release,
     "kubeadm-hardened": hardened.kubeadm_with_faults,
@@ -29,7 +30,9 @@ SCENARIOS: dict[str, Scenario] = {
     "k3s-own-units": own_units.replace_nodes,
     "k3s-hardened": hardened.k3s_by_its_guide,
     "kubean-first-in-place": kubean.first_in_place,
+    "kubean-new-address": kubean.new_address,
     "kubean-replace-nodes": kubean.replace_nodes,
     "kubespray-worker-and-first": kubespray.worker_and_first_in_place,
+    "kubespray-new-address": kubespray.new_address,
     "kubespray-dead-first": kubespray.dead_first,
 }

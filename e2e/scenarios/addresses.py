@@ -8,7 +8,7 @@ from functools import partial
 from .. import checks
 from ..clusters import endpoint, kubeadm
 from ..clusters.kubeadm_image import release
-from ..lab.machines import Lab, require
+from ..lab.machines import Lab, Machine, require
 from ..migration import Figures, Migration, Plan
 from .kubeadm import NEWEST
 
@@ -68,3 +68,43 @@ def only_control_plane(lab: Lab) -> Figures:
         plan.carry_out_with_ansible()
     checks.check_is_forgotten(lab, checks.Topology.of(spec, "target"), ["10.40.0.11", "10.40.0.12"])
     return migration.check_end(spec, removed=["control-1"])
+
+
+SECOND_RUNTIME = "/run/other/containerd.sock"
+
+
+def _change_runtime(machine: Machine) -> None:
+    """A second containerd, with a socket and directories of its own, replaces the first."""
+    options = f"--address {SECOND_RUNTIME} --root /var/lib/other --state /run/other"
+    machine.run(f"sed 's|^ExecStart=.*|& {options}|' /usr/lib/systemd/system/containerd.service > /etc/systemd/system/other.service")
+    machine.run("systemctl disable -q --now containerd; rm -f /run/containerd/containerd.sock; systemctl daemon-reload; systemctl enable -q --now other")
+
+
+def _change_name(lab: Lab, old: str, new: str) -> None:
+    for machine in lab.machines.values():
+        machine.run(f"sed -i 's/^{old} /{new} /' /etc/hosts")
+
+
+def virtual_ip_and_runtime(lab: Lab) -> Figures:
+    """The control planes move to another subnet, with HAProxy and the virtual IP, whose name stays. The worker and one control plane get
+    another container runtime."""
+    migration = Migration(kubeadm.stacked(lab, release(NEWEST), ["worker-1", "worker-2"]))
+    old = {name: lab[name].address for name in ["control-1", "control-2", "control-3"]}
+    spec = migration.imported(" ".join(f"--replace {name}={name}:{address.replace('.40.', '.41.')}" for name, address in old.items()))
+    cluster, changed = spec["spec"]["cluster"], {"62-rebuild-workers": "worker-1", "68-rebuild-control-plane": "control-2"}
+    cluster["virtualIp"]["target"] = {"address": "10.41.0.100/24", "routerId": 52}
+    cluster["distribution"]["kubeadm"]["target"] = {"controlPlaneEndpoint": f"{kubeadm.API_NAME}:8443"}
+    for name in changed.values():
+        spec["spec"]["machines"][name]["criSocket"] = {"source": "/run/containerd/containerd.sock", "target": SECOND_RUNTIME}
+    risks = ["etcd-no-tolerance", "virtual-ip-no-candidate"]
+    spec["spec"]["accept"] = [{"risk": risk, "at": "68-rebuild-control-plane", "reason": "There is no spare machine."} for risk in risks]
+    plan = migration.compile(spec)
+    others: dict[str, Callable[[], None]] = {f"{phase}/{name}/prepare": partial(_change_runtime, lab[name]) for phase, name in changed.items()}
+    others["68-rebuild-control-plane/control-1.withdraw/endpoint/cluster"] = partial(_change_name, lab, kubeadm.VIRTUAL_IP, "10.41.0.100")
+    with plan.operator(chores(lab, plan) | others):
+        plan.carry_out()
+    checks.check_is_forgotten(lab, checks.Topology.of(spec, "target"), [*old.values(), kubeadm.VIRTUAL_IP])
+    for name in changed.values():
+        require("kube-proxy" in lab[name].run(f"ctr --address {SECOND_RUNTIME} -n k8s.io containers list"), f"the new runtime of {name} has no pods")
+    cluster["virtualIp"].update(cluster["virtualIp"].pop("target"))
+    return migration.check_end(spec, removed=[])

@@ -2,10 +2,11 @@
 
 from __future__ import annotations
 
-from ..checks import Topology
+from ..checks import Topology, check_is_forgotten
 from ..clusters import kubean, kubean_image
 from ..lab.machines import Lab, require
 from ..migration import Figures, Migration
+from .addresses import chores
 
 MANAGEMENT = "--management-kubeconfig /root/.kube/management.yaml"
 NETWORKS = {"master": "10.8.0.1", "etcd": "10.8.0.2", "worker": "10.8.0.3"}
@@ -38,6 +39,17 @@ def first_in_place(lab: Lab) -> Figures:
     lab.workstation.run(f"ssh-keygen -R {machine.address}")
     plan.run_until(plan.steps[-1])
     require("trixie" in lab.kubectl("get node master-1 -o jsonpath='{.status.nodeInfo.osImage}'"), "the node master-1 does not run Debian 13")
+    return migration.check_end(spec, removed=[])
+
+
+def new_address(lab: Lab) -> Figures:
+    """One of two workers moves to another subnet."""
+    migration = _installed(lab, Topology(["master-3"], ["worker-1", "worker-2"], ["master-3"], [], None), [])
+    spec = migration.imported("--replace worker-1=worker-1:10.8.1.31", MANAGEMENT)
+    plan = migration.compile(spec)
+    with plan.operator(chores(lab, plan)):
+        plan.carry_out()
+    check_is_forgotten(lab, Topology.of(spec, "target"), [_address("worker-1")])
     return migration.check_end(spec, removed=[])
 
 

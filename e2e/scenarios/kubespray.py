@@ -4,19 +4,21 @@ from __future__ import annotations
 
 from pathlib import Path
 
+from .. import checks
 from ..checks import Topology
 from ..clusters import kubean_image, kubespray
 from ..lab.machines import Lab, eventually, execute, require, require_equal
 from ..migration import REPLANK, Figures, Migration, Plan, Spec, load
+from .addresses import chores
 
 MASTERS = ["master-1", "master-2", "master-3"]
 ADDRESSES = {f"master-{number}": f"10.8.0.1{number}" for number in range(1, 5)} | {"worker-1": "10.8.0.31", "worker-2": "10.8.0.32"}
 
 
-def _installed(lab: Lab, workers: list[str], new: str) -> tuple[Migration, Path]:
+def _installed(lab: Lab, workers: list[str], *new: str) -> tuple[Migration, Path]:
     """All machines have Debian 12. The client that writes uses the API server of master-3. Also returns the Python environment."""
     station = kubespray.workstation(lab)
-    lab.add(kubean_image.system("bookworm"), {name: ADDRESSES[name] for name in [*MASTERS, *workers, new]})
+    lab.add(kubean_image.system("bookworm"), {name: ADDRESSES[name] for name in [*MASTERS, *workers, *new]})
     return Migration(kubespray.install(lab, station, Topology(MASTERS, workers, MASTERS, [], None), lab["master-3"])), station.python
 
 
@@ -75,4 +77,20 @@ def dead_first(lab: Lab) -> Figures:
     plan = migration.compile(spec)
     plan.confirm_power_off("master-1")
     plan.carry_out()
+    return migration.check_end(spec, removed=[])
+
+
+def new_address(lab: Lab) -> Figures:
+    """A control plane with its etcd member moves to another subnet."""
+    migration, python = _installed(lab, ["worker-1"])
+    inventory, old, new = lab.results / kubespray.INVENTORY, ADDRESSES["master-2"], "10.8.1.12"
+    before = inventory.read_text()
+    spec = _imported(lab, python, f"--replace master-2=master-2:{new}")
+    spec["spec"]["accept"] = [{"risk": "etcd-no-tolerance", "at": "68-rebuild-control-plane", "reason": "There is no spare machine."}]
+    plan = migration.compile(spec)
+    with plan.operator(chores(lab, plan)):
+        plan.carry_out()
+    require_equal("the inventory", inventory.read_text(), before.replace(old, new))
+    require_equal("the old address in the proxy of the worker", lab["worker-1"].run(f"grep -cwF {old} /etc/nginx/nginx.conf || true").strip(), "0")
+    checks.check_is_forgotten(lab, Topology.of(spec, "target"), [old])
     return migration.check_end(spec, removed=[])

@@ -67,5 +67,7 @@ def to_three_servers(lab: Lab) -> Figures:
     _fail_and_roll_back(lab, plan)
     with plan.operator(chores(lab, plan)):
         plan.run_until(plan.steps[-1])
+    figures = migration.check_end(spec, removed=[OLD_AGENT])
+    # After the power cut: the annotation k3s.io/node-args has the arguments of the last start, and the plan restarts no server for a new `server`.
     eventually(lambda: checks.check_is_forgotten(lab, checks.Topology.of(spec, "target"), ["10.0.0.11"]), seconds=60)
-    return migration.check_end(spec, removed=[OLD_AGENT])
+    return figures

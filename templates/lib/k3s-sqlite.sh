@@ -45,7 +45,7 @@ k3s_convert_sqlite() {
   local unit
   unit=$(k3s_unit)
   if ! k3s_sqlite_is_copied; then
-    if [ -e "$(backup_file sqlite.tar.gz)" ]; then k3s_restore_sqlite; fi
+    if [ -e "$(backup_file sqlite.tar.gz)" ]; then k3s_discard_copy; fi
     k3s_prevent_restart
     systemctl stop "$unit"
     if ! backup_paths sqlite.tar.gz "$PLAN_K3S_DATA_DIR"/server/{db/,token,tls,cred} ||
@@ -58,7 +58,7 @@ k3s_convert_sqlite() {
     systemctl start --no-block "$unit"
     if ! wait_until 1500 1 k3s_conversion_has_ended "$unit" || ! k3s_sqlite_is_copied; then
       journalctl --no-pager -u "$unit" -n 40 >&2 || true
-      k3s_restore_sqlite
+      k3s_discard_copy
       fail 'k3s to copy SQLite into etcd' 'the log above' 'k3s runs on SQLite again, with all its data'
     fi
   fi
@@ -73,18 +73,24 @@ k3s_start_as_usual() {
   k3s_wait k3s 300
 }
 
-# k3s_restore_sqlite: the write-ahead log of SQLite is in files of its own, so all files of the database come from the backup.
-k3s_restore_sqlite() {
+# k3s_discard_copy: a copy only reads state.db. k3s may have served from it since the backup, so it is restored only where it is gone.
+k3s_discard_copy() {
   local db=$PLAN_K3S_DATA_DIR/server/db
-  if has_backup sqlite.tar.gz; then
-    k3s_prevent_restart
-    systemctl stop "$(k3s_unit)"
-    k3s_empty "$db/etcd"
-    rm -f "$db"/state.db{,-wal,-shm,.migrated}
+  k3s_prevent_restart
+  systemctl stop "$(k3s_unit)"
+  k3s_empty "$db/etcd"
+  if [ ! -e "$db/state.db" ]; then
+    # The write-ahead log is in files of its own, so all files of the database come from the backup.
+    rm -f "$db"/state.db{-wal,-shm,.migrated}
     restore_paths sqlite.tar.gz --keep-directory-symlink
-    mark_restored "$(backup_file sqlite.tar.gz)"
   fi
+  mark_restored "$(backup_file sqlite.tar.gz)"
   k3s_start_as_usual
+}
+
+# k3s_restore_sqlite: the rollback, also of a complete copy.
+k3s_restore_sqlite() {
+  if has_backup sqlite.tar.gz; then k3s_discard_copy; else k3s_start_as_usual; fi
 }
 
 # k3s_fetch_sqlite NAME: on the workstation, as all that follow.

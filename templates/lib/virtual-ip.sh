@@ -17,3 +17,10 @@ vip_assert_holder() {
   if [ "$(wc -w <<< "$holders")" != 1 ] || [[ ,${2:-$1}, != *",$holders,"* ]]; then fail "one holder of $PLAN_VIP among ${2:-$1}" "${holders:-none}"; fi
   echo "$holders"
 }
+
+# vip_assert_released NAMES
+vip_assert_released() {
+  local holders
+  holders=$(vip_holders "$1")
+  [ -z "$holders" ] || fail "no holder of $PLAN_VIP" "$holders"
+}

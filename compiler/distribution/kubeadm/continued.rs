@@ -43,11 +43,16 @@ fn published(original: &Migration, reached: &Reached<'_>) -> Option<Change> {
 
 /// What was the target has become the cluster's own configuration.
 fn endpoint(kubeadm: &Kubeadm, document: &Document, reached: &Reached<'_>) -> Vec<Change> {
-    let Some(change) = kubeadm.change.as_ref().filter(|_| reached.endpoint_is_changed()) else { return Vec::new() };
+    let change = kubeadm.change.as_ref().filter(|_| reached.endpoint_is_changed());
+    let given_up = reached.moved_virtual_ip().and_then(|virtual_ip| virtual_ip.former.as_deref());
+    if change.is_none() && given_up.is_none() {
+        return Vec::new();
+    }
     let outdated = ["target", "controlPlaneEndpoint"].map(|key| format!("{KUBEADM}/{key}"));
-    let mut changes: Vec<_> = outdated.into_iter().filter(|pointer| document.has(pointer)).map(Change::remove).collect();
-    let configuration = kubeadm.configuration_of_the_target();
-    for key in change.former.iter().map(|_| "controlPlaneEndpoint").chain(["apiServer"]) {
+    let outdated = outdated.into_iter().filter(|pointer| change.is_some() && document.has(pointer));
+    let mut changes: Vec<_> = outdated.map(Change::remove).collect();
+    let configuration = kubeadm.configuration_of_the_target(given_up);
+    for key in change.iter().flat_map(|change| &change.former).map(|_| "controlPlaneEndpoint").chain(["apiServer"]) {
         changes.extend(configuration.get(key).map(|value| Change::set(format!("{KUBEADM}/clusterConfiguration/{key}"), value.clone())));
     }
     changes

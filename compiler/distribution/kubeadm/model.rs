@@ -6,7 +6,7 @@ use serde_json::Value;
 
 use crate::model::{
     AbsolutePath, ApiAccess, Architecture, Datastore, Endpoint, EndpointChange, EndpointProvider, EtcdClients, Installer, Label,
-    MachineName, PodsOnControlPlanes, Port, Release,
+    MachineName, PodsOnControlPlanes, Port, Release, VirtualIp,
 };
 use crate::source::Located;
 
@@ -157,8 +157,16 @@ impl Kubeadm {
         self.version.value.minor < 24
     }
 
-    /// With the endpoint and the names of the target.
-    pub fn configuration_of_the_target(&self) -> Value {
+    /// With the endpoint and the names of the target, and without the address of a virtual IP that is given up.
+    pub fn configuration_of_the_target(&self, given_up: Option<&VirtualIp>) -> Value {
+        let mut configuration = self.changed_configuration();
+        if let (Some(former), Some(Value::Array(names))) = (given_up, configuration.pointer_mut("/apiServer/certSANs")) {
+            names.retain(|name| name.as_str().and_then(|text| text.parse().ok()) != Some(former.address.value.address));
+        }
+        configuration
+    }
+
+    fn changed_configuration(&self) -> Value {
         let mut configuration = self.configuration.clone();
         let (Some(change), Some(map)) = (&self.change, configuration.as_object_mut()) else { return configuration };
         if let (Some(_), Some(endpoint)) = (&change.former, &self.endpoint) {

@@ -95,8 +95,8 @@ fn is_candidate_again(moment: &Moment<'_>, machine: &MachineName) -> bool {
     moment.migration.target.is_virtual_ip_candidate(moment.migration.successor(machine).unwrap_or(machine))
 }
 
-/// Who serves at either end, and the machine itself, as a block of `/etc/hosts`. A list of thousands of workers on each of
-/// thousands would serve nobody, and nor would one that has failed for good, or whose address changes later.
+/// The block of `/etc/hosts`: the machine itself, and the control planes and etcd members of both ends that run and keep their address.
+/// Workers are left out, because they may be thousands.
 fn hosts(moment: &Moment<'_>, machine: &MachineName) -> Artifact {
     let machines = &moment.migration.machines;
     let ends = [&moment.migration.source, &moment.migration.target];

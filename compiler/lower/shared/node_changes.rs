@@ -31,7 +31,7 @@ pub fn check(moment: &Moment<'_>, given: impl Fn(&MachineName) -> NodeMetadata, 
     lines.extend(migration.machines.values().filter(leaves).map(|machine| format!("leaves|{}|{}", machine.name, freed(machine))));
     let moving = migration.machines.values().filter(|machine| machine.new_address.is_some());
     lines.extend(moving.map(|machine| format!("moves|{}|{}", machine.name, machine.address)));
-    lines.extend(migration.architecture().former_endpoint().map(|endpoint| format!("endpoint|{}", endpoint.host)));
+    lines.extend(former_hosts(migration).into_iter().map(|host| format!("endpoint|{host}")));
     let context = json!({ "changes_nodes": !lines.is_empty(), "certified": moment.machines(&moment.step.standing.api) });
     let sheet = Sheet::new("workstation/check-cluster", object(context));
     if lines.is_empty() {
@@ -93,4 +93,13 @@ fn metadata(machine: &Machine, given: &NodeMetadata) -> String {
     let keys: Vec<String> = machine.node.annotations.keys().cloned().collect();
     let (labels, taints) = (list(&machine.node.labels, &given.labels), list(&machine.node.taints, &given.taints));
     format!("{labels}|{taints}|{}", list(&keys, &[]))
+}
+
+/// The names and addresses at which the API does not respond after the plan.
+fn former_hosts(migration: &Migration) -> BTreeSet<String> {
+    let architecture = migration.architecture();
+    let address = migration.cluster.virtual_ip.as_ref().and_then(|virtual_ip| virtual_ip.former.as_ref());
+    let endpoint = architecture.former_endpoint().map(|endpoint| endpoint.host.clone());
+    let endpoint = endpoint.filter(|host| address.is_none() || architecture.virtual_ip_name() != Some(host));
+    endpoint.into_iter().chain(address.map(|former| former.address.value.address.to_string())).collect()
 }

@@ -30,7 +30,8 @@ pub fn prove(moment: &Moment<'_>, candidates: &[MachineName], below: u8) -> Shee
         let is_reconfigured = reconfigured.iter().any(|(machine, _)| *machine == name);
         json!({ "machine": moment.machine(name), "priority": declared(name), "is_reconfigured": is_reconfigured })
     };
-    context.insert("candidates".into(), candidates.iter().map(candidate).collect());
+    let candidates = group(moment, candidates);
+    context.insert("candidates".into(), candidates.iter().copied().map(candidate).collect());
     context.insert("machines".into(), moment.machines(candidates));
     // Then another one could take the address from who holds it.
     context.insert("lowers".into(), json!(reconfigured.iter().any(|(_, priority)| *priority < below)));
@@ -56,8 +57,10 @@ pub fn hand_over(moment: &Moment<'_>, leaving: &[MachineName], api_server: Optio
     let service = moment.migration.cluster.balancer.as_ref().map(super::load_balancer::daemon);
     let service = service.or(api_server.map(|name| Daemon { name, pod: None }));
     let mut context = context(moment);
-    let staying = moment.step.standing.virtual_ip.iter().filter(|name| !leaving.contains(name));
-    context.insert("everyone".into(), moment.machines(&moment.step.standing.virtual_ip));
+    let everyone = group(moment, &moment.step.standing.virtual_ip);
+    let staying: Vec<_> = everyone.iter().copied().filter(|name| !leaving.contains(name)).collect();
+    let is_given_up = staying.is_empty() && moment.migration.moves_virtual_ip();
+    context.insert("everyone".into(), moment.machines(everyone));
     // Whose load balancer nobody comes to afterwards.
     let retires = |name: &MachineName| !moment.migration.is_balancer(&moment.migration.target, name);
     let leaver = |name: &MachineName| {
@@ -72,13 +75,14 @@ pub fn hand_over(moment: &Moment<'_>, leaving: &[MachineName], api_server: Optio
     context.insert("balancer".into(), super::load_balancer::value(moment));
     let gap = moment.row.after.virtual_ip.as_ref().and_then(|frame| frame.predicted_gap_milliseconds);
     context.insert("gap".into(), json!(gap));
-    Sheet::new("virtual-ip/hand-over", context)
+    Sheet::new(if is_given_up { "virtual-ip/give-up" } else { "virtual-ip/hand-over" }, context)
 }
 
 /// What a machine needs before it can become a candidate.
 pub fn prepare(moment: &Moment<'_>, machine: &MachineName) -> Sheet {
     let mut context = Map::new();
-    let advertiser = moment.step.standing.virtual_ip.iter().find(|name| *name != machine && !moment.migration.is_failed(name));
+    let advertiser =
+        group(moment, &moment.step.standing.virtual_ip).into_iter().find(|name| *name != machine && !moment.migration.is_failed(name));
     context.insert("advertiser".into(), advertiser.map_or(Value::Null, |name| moment.machine(name)));
     context.insert("virtual_ip".into(), value(moment));
     let sheet = Sheet::new("virtual-ip/prepare", context);
@@ -94,7 +98,7 @@ fn with_password(moment: &Moment<'_>, sheet: Sheet) -> Sheet {
 
 fn configured(words: &'static str, moment: &Moment<'_>, machine: &MachineName, priority: u8) -> Sheet {
     let mut context = context(moment);
-    let others: Vec<&MachineName> = moment.step.standing.virtual_ip.iter().filter(|name| *name != machine).collect();
+    let others: Vec<&MachineName> = group(moment, &moment.step.standing.virtual_ip).into_iter().filter(|name| *name != machine).collect();
     context.insert("everyone".into(), moment.machines(others.iter().copied().chain([machine])));
     context.insert("others".into(), moment.machines(others));
     context.insert("priority".into(), json!(priority));
@@ -107,15 +111,38 @@ fn context(moment: &Moment<'_>) -> Map<String, Value> {
     context
 }
 
-fn virtual_ip<'m>(moment: &Moment<'m>) -> Option<&'m VirtualIp> {
-    moment.migration.cluster.virtual_ip.as_ref()
+/// Where the virtual IP moves: the one in the network of the step's machine. Without a machine, the old one while it has candidates.
+pub fn virtual_ip<'m>(moment: &Moment<'m>) -> Option<&'m VirtualIp> {
+    let target = moment.migration.cluster.virtual_ip.as_ref()?;
+    let Some(former) = target.former.as_deref() else { return Some(target) };
+    let action = &moment.step.action;
+    let machine =
+        if let Action::Endpoint(EndpointAction::HandOverVirtualIp { leaving }) = action { leaving.first() } else { action.machine() };
+    let is_former = machine.map_or_else(|| given_up(moment).is_none(), |name| is_in(moment, former, name));
+    Some(if is_former { former } else { target })
+}
+
+/// The old virtual IP, if it has no candidate any more.
+pub fn given_up<'m>(moment: &Moment<'m>) -> Option<&'m VirtualIp> {
+    let former = moment.migration.cluster.virtual_ip.as_ref()?.former.as_deref()?;
+    (!moment.step.standing.virtual_ip.iter().any(|name| is_in(moment, former, name))).then_some(former)
+}
+
+fn is_in(moment: &Moment<'_>, virtual_ip: &VirtualIp, machine: &MachineName) -> bool {
+    moment.address(machine).is_some_and(|address| virtual_ip.address.value.contains(address))
+}
+
+/// Those of the machines that are in the network of the step's virtual IP.
+fn group<'n>(moment: &Moment<'_>, machines: &'n [MachineName]) -> Vec<&'n MachineName> {
+    let own = virtual_ip(moment);
+    machines.iter().filter(|name| own.is_none_or(|virtual_ip| is_in(moment, virtual_ip, name))).collect()
 }
 
 fn value(moment: &Moment<'_>) -> Value {
     let Some(vip) = virtual_ip(moment) else { return Value::Null };
     // Until the plan has started a first one, a new address has no candidate that knows the password.
     let source = moment.step.standing.virtual_ip.first().map_or(Value::Null, |name| moment.machine(name));
-    let architecture = moment.migration.architecture();
+    let (architecture, moves) = (moment.migration.architecture(), moment.migration.moves_virtual_ip());
     let file = vip.password.as_ref().map_or("", password_file);
     let variable = match &vip.password {
         Some(SecretReference::Environment(name)) => Some(name.as_str()),
@@ -125,8 +152,9 @@ fn value(moment: &Moment<'_>) -> Value {
         "address": vip.address.value.address.to_string(),
         "host": bracketed(vip.address.value.address),
         "cidr": assigned(vip),
-        "name": architecture.virtual_ip_name(),
-        "is_certified": architecture.former_endpoint().is_none(),
+        // Every API server has a certificate for `kubernetes`. Which one it has for an address that moves depends on the step.
+        "name": if moves { Some("kubernetes") } else { architecture.virtual_ip_name() },
+        "is_certified": architecture.former_endpoint().is_none() && !moves,
         "interface": vip.interface, "router_id": vip.router_id,
         "instance": vip.instance,
         "is_ipv6": vip.address.value.address.is_ipv6(),

@@ -136,7 +136,7 @@ pub(super) fn check_stays(context: &mut Context<'_>, machine: &Machine, [source,
 /// A machine can leave and join at another address, or at that of its predecessor, where it does so with all its roles.
 pub(super) fn check_supported(context: &mut Context<'_>, resolved: &Resolved<'_>) {
     let architecture = &resolved.cluster.architecture;
-    let is_supported = architecture.membership() == Membership::Stacked && !architecture.virtual_ip_comes_with_servers();
+    let is_supported = architecture.membership() != Membership::Separate && !architecture.virtual_ip_comes_with_servers();
     let ends = [resolved.source, resolved.target];
     let nodes: BTreeSet<&MachineName> =
         ends.iter().flat_map(|end| end.control_plane.iter().chain(&end.workers)).map(|role| &role.value).collect();
@@ -152,7 +152,7 @@ pub(super) fn check_supported(context: &mut Context<'_>, resolved: &Resolved<'_>
             }
             (None, None) => continue,
         };
-        let why = "addresses change in one plan only for nodes, and only where the plan itself joins control planes with their etcd.";
+        let why = "addresses change in one plan only for nodes, and only with kubean, kubespray, or etcd on the control planes.";
         context.find(
             Diagnostic::at(code, &place, label).why(why).help("use two plans: the first removes the machine, and the second adds one"),
         );

@@ -76,6 +76,7 @@ fn check_leftovers(context: &mut Context<'_>, machines: &Machines) {
 pub fn check_supported(context: &mut Context<'_>, distribution: &impl Rules, resolved: &Resolved<'_>) {
     let Resolved { cluster, machines, source, target, temporary } = *resolved;
     super::addresses::check_supported(context, resolved);
+    check_only_for_kubeadm(context, resolved);
     match cluster.architecture.membership() {
         Membership::Inventory => return check_leftovers(context, machines),
         Membership::Stacked => return check_stacked(context, distribution, resolved),
@@ -103,6 +104,24 @@ pub fn check_supported(context: &mut Context<'_>, distribution: &impl Rules, res
     let mut reported: BTreeSet<Span> = BTreeSet::new();
     for (place, label) in found.into_iter().filter(|(place, _)| reported.insert(place.span)) {
         context.find(Diagnostic::at(Code::M213, &place, label).help("add another machine, and let this one leave"));
+    }
+}
+
+/// Another network for the virtual IP, and another container runtime, need a plan that configures each kubelet itself.
+fn check_only_for_kubeadm(context: &mut Context<'_>, resolved: &Resolved<'_>) {
+    let architecture = &resolved.cluster.architecture;
+    if architecture.membership() == Membership::Stacked && architecture.control_planes_use_endpoint() {
+        return;
+    }
+    let why = "this needs `kubeadm` with stacked etcd.";
+    if let Some(virtual_ip) = resolved.cluster.virtual_ip.as_ref().filter(|virtual_ip| virtual_ip.former.is_some()) {
+        let diagnostic =
+            Diagnostic::at(Code::M213, &virtual_ip.address.place, "expected the virtual IP to keep its address, found another");
+        context.find(diagnostic.why(why).help("keep its candidates in their network, or put a load balancer of your own in front"));
+    }
+    if let Some(sockets) = resolved.machines.values().find_map(|machine| machine.cri_socket.as_ref()) {
+        let diagnostic = Diagnostic::at(Code::M213, &sockets.place, "expected no `criSocket` for a machine, found one");
+        context.find(diagnostic.why(why).help("replace or reinstall the machines, and configure the runtime as for new ones"));
     }
 }
 

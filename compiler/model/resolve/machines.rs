@@ -7,7 +7,9 @@ use std::collections::BTreeMap;
 use super::addresses;
 use super::context::{Context, Machines};
 use crate::diag::{Code, Diagnostic};
-use crate::model::{Leftovers, Machine, MachineName, MachineState, OperatingSystems, Pods, Port, Ssh, SshAddress, UserName};
+use crate::model::{
+    AbsolutePath, CriSocket, Leftovers, Machine, MachineName, MachineState, OperatingSystems, Pods, Port, Ssh, SshAddress, UserName,
+};
 use crate::spec::v1alpha1 as spec;
 
 /// What steps have for names of their own, and what `on` calls the workstation.
@@ -60,9 +62,19 @@ fn machine(context: &mut Context<'_>, name: &str, written: &spec::Machine) -> Op
         },
         os: OperatingSystems::default(),
         reinstall: written.reinstall,
+        cri_socket: written.cri_socket.as_ref().and_then(|written| cri_socket(context, &format!("{pointer}/criSocket"), written)),
         node: super::node_metadata::resolve(context, &format!("{pointer}/node"), &written.node),
         place: context.key(&pointer),
     })
+}
+
+fn cri_socket(context: &mut Context<'_>, pointer: &str, written: &spec::MachineSocket) -> Option<CriSocket> {
+    let mut read = |key: &str, text: &str| context.parse(&format!("{pointer}{key}"), text, AbsolutePath::parse);
+    let (source, target) = match written {
+        spec::MachineSocket::Same(path) => read("", &path.0).map(|path| (path.clone(), path))?,
+        spec::MachineSocket::Changed(both) => read("/source", &both.source.0).zip(read("/target", &both.target.0))?,
+    };
+    Some(CriSocket { source, target, place: context.key(pointer) })
 }
 
 /// Further steps of a machine are called `NAME.something`.

@@ -13,7 +13,7 @@ use super::context::{Context, Machines};
 use super::topology::{End, Roles};
 use crate::diag::{Code, Diagnostic};
 use crate::model::{Cidr, InterfaceName, MachineName, RouterId, Token, VirtualIp};
-use crate::source::Located;
+use crate::source::{Located, Place};
 use crate::spec::v1alpha1 as spec;
 
 const VIRTUAL_IP: &str = "/spec/cluster/virtualIp";
@@ -22,6 +22,40 @@ const VIRTUAL_IP: &str = "/spec/cluster/virtualIp";
 const MOST_CANDIDATES: usize = 7;
 
 pub fn resolve(context: &mut Context<'_>, written: &spec::VirtualIp, machines: &Machines) -> Option<VirtualIp> {
+    let today = of_today(context, written, machines)?;
+    match &written.target {
+        None => Some(today),
+        Some(target) => in_another_network(context, today, target),
+    }
+}
+
+fn in_another_network(context: &mut Context<'_>, today: VirtualIp, written: &spec::NewVirtualIp) -> Option<VirtualIp> {
+    let [at, interface_at, router_at] = ["address", "interface", "routerId"].map(|key| format!("{VIRTUAL_IP}/target/{key}"));
+    let address = Located::new(context.parse_address(&at, &written.address.0, Cidr::parse)?, context.place(&at));
+    check_usable(context, &address.place, address.value.address);
+    check_host_address(context, address.value, &address.place);
+    let (old, new) = (today.address.value, address.value);
+    if old.contains(new.address) || new.contains(old.address) {
+        let diagnostic = Diagnostic::at(Code::M413, &address.place, format!("expected an address outside of `{old}`, found `{new}`"))
+            .why("each candidate has the virtual IP of its own network.");
+        context.find(diagnostic.help("for another address in the same network, see \"A new endpoint, or new names\" in docs/kubeadm.md"));
+        return None;
+    }
+    if written.router_id == today.router_id.get() {
+        let label = format!("expected another router id than that of today, found {}", written.router_id);
+        let diagnostic = Diagnostic::at(Code::M413, &context.place(&router_at), label)
+            .why("both addresses are announced during the plan. On one segment, keepalived takes equal router ids for one group.");
+        context.find(diagnostic.help("choose a number that no keepalived in the new network uses"));
+    }
+    let interface = match &written.interface {
+        None => today.interface.clone(),
+        Some(name) => context.parse(&interface_at, &name.0, InterfaceName::parse)?,
+    };
+    let router_id = RouterId::new(u64::from(written.router_id)).ok()?;
+    Some(VirtualIp { address, interface, router_id, former: Some(Box::new(today.clone())), ..today })
+}
+
+fn of_today(context: &mut Context<'_>, written: &spec::VirtualIp, machines: &Machines) -> Option<VirtualIp> {
     let at = format!("{VIRTUAL_IP}/address");
     let address = context.parse_address(&at, &written.address.0, Cidr::parse);
     let interface = context.parse(&format!("{VIRTUAL_IP}/interface"), &written.interface.0, InterfaceName::parse);
@@ -46,7 +80,7 @@ pub fn resolve(context: &mut Context<'_>, written: &spec::VirtualIp, machines: &
     }
     if let Some(address) = address {
         check_usable(context, &place, address.address);
-        check_host_address(context, address);
+        check_host_address(context, address, &place);
     }
     Some(VirtualIp {
         address: Located::new(address?, place),
@@ -59,6 +93,7 @@ pub fn resolve(context: &mut Context<'_>, written: &spec::VirtualIp, machines: &
         },
         source_priorities,
         manifest,
+        former: None,
         place: context.key(VIRTUAL_IP),
     })
 }
@@ -84,7 +119,7 @@ fn check_no_password(context: &mut Context<'_>) {
 }
 
 /// The first and the last address of an IPv4 network belong to nobody.
-fn check_host_address(context: &mut Context<'_>, cidr: Cidr) {
+fn check_host_address(context: &mut Context<'_>, cidr: Cidr, place: &Place) {
     let IpAddr::V4(address) = cidr.address else { return };
     if cidr.prefix >= 31 {
         return;
@@ -93,7 +128,7 @@ fn check_host_address(context: &mut Context<'_>, cidr: Cidr) {
     let host = u32::from(address) & hosts;
     if host == 0 || host == hosts {
         let label = format!("expected the address of a host in its network, found `{cidr}`");
-        context.find(Diagnostic::at(Code::M108, &context.place(&format!("{VIRTUAL_IP}/address")), label));
+        context.find(Diagnostic::at(Code::M108, place, label));
     }
 }
 
@@ -104,7 +139,7 @@ pub fn compare(context: &mut Context<'_>, described: Option<&VirtualIp>, source:
     }
     match described {
         Some(described) => {
-            check_is_no_machine(context, described, machines);
+            described.former.as_deref().into_iter().chain([described]).for_each(|each| check_is_no_machine(context, each, machines));
             check_network(context, described, [source, target], machines);
             check_priorities(context, described, source);
             if source.virtual_ip.is_empty() && target.virtual_ip.is_empty() {
@@ -140,6 +175,8 @@ pub fn compare(context: &mut Context<'_>, described: Option<&VirtualIp>, source:
     }
 }
 
+const FOLLOW: &str = "with `kubeadm`, the virtual IP follows its candidates if you write its new address under `virtualIp`";
+
 const EXAMPLE: &str = "virtualIp:
   address: 10.20.0.100/24
   interface: eth0
@@ -174,10 +211,14 @@ fn check_is_no_machine(context: &mut Context<'_>, described: &VirtualIp, machine
 fn check_network(context: &mut Context<'_>, described: &VirtualIp, ends: [&Roles; 2], machines: &Machines) {
     let network = described.address.value;
     let mut reported = IndexSet::new();
-    for candidate in ends.into_iter().flat_map(|roles| &roles.virtual_ip) {
+    for (end, candidate) in ends.into_iter().flat_map(|roles| roles.virtual_ip.iter().map(|role| (roles.end, role))) {
         let Some(machine) = machines.get(&candidate.value) else { continue };
         let is_outside = |address: &IpAddr| !address.is_unspecified() && !network.contains(*address);
-        let outside = [machine.address, machine.target_address()].into_iter().find(is_outside);
+        let outside = match (&described.former, end) {
+            (None, _) => [machine.address, machine.target_address()].into_iter().find(is_outside),
+            (Some(former), End::Source) => Some(machine.address).filter(|at| is_outside(at) && !former.address.value.contains(*at)),
+            (Some(_), End::Target) => Some(machine.target_address()).filter(is_outside),
+        };
         let Some(address) = outside.filter(|_| reported.insert(&machine.name)) else { continue };
         let there = context.place(&format!("/spec/machines/{}/address", machine.name));
         let label = format!("expected a machine in the network of `{network}`, found `{}` at `{address}`", machine.name);
@@ -185,7 +226,12 @@ fn check_network(context: &mut Context<'_>, described: &VirtualIp, ends: [&Roles
             .related(described.address.place.span, "the virtual IP is here")
             .related(there.span, format!("the address of `{}` is here", machine.name))
             .why("keepalived announces the address only on its own network segment.");
-        context.find(diagnostic);
+        let may_follow = described.former.is_none() && machine.new_address.is_some();
+        context.find(if may_follow {
+            diagnostic.help_copy(FOLLOW, "target: {address: ADDRESS/PREFIX, routerId: NUMBER}")
+        } else {
+            diagnostic
+        });
     }
 }
 

@@ -15,6 +15,7 @@ pub mod grow_the_control_plane_before_it_shrinks;
 pub mod hand_over_to_one_api_server_at_a_time;
 pub mod lead_load_balancers_to_those_who_stay;
 pub mod move_the_endpoint_before_its_server_leaves;
+pub mod move_the_virtual_ip_to_another_network;
 pub mod move_the_virtual_ip_to_those_who_serve;
 pub mod prepare_machines_before_they_join;
 pub mod prepare_the_installer_and_its_packages;

@@ -20,7 +20,7 @@ pub fn apply(change: &Change<'_>, draft: &mut Draft) {
     }
     let members_change = change.others_serve() || change.migration.unsettled;
     // One that failed and has come back is the same machine, and was unknown to the workers' proxies meanwhile.
-    let has_untold = change.migration.architecture().worker_access() == WorkerAccess::OwnProxy && draft.has_untold();
+    let has_untold = change.migration.architecture().worker_access() == WorkerAccess::OwnProxy && draft.untold().next().is_some();
     if has_inventory && (members_change || has_untold) {
         draft.then(PHASE, "inventory", Action::Inventory(InventoryAction::Apply), &target.place);
     }

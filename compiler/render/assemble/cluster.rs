@@ -115,11 +115,12 @@ fn certificates(files: &TlsFiles<MachinePath>) -> TlsDocument {
 }
 
 fn virtual_ip(migration: &Migration, virtual_ip: &VirtualIp) -> VirtualIpDocument {
-    let VirtualIp { address, interface, instance, router_id, password, source_priorities, manifest, place: _ } = virtual_ip;
+    let VirtualIp { address, interface, instance, router_id, password, source_priorities, manifest, former, place: _ } = virtual_ip;
     // In the machines' order: that of the spec's keys has no meaning, and must change no byte.
     let priorities = migration.machines.keys().filter_map(|machine| Some((machine.to_string(), *source_priorities.get(machine)?)));
     VirtualIpDocument {
         address: address.value.to_string(),
+        former_address: former.as_ref().map(|former| former.address.value.to_string()),
         name: migration.architecture().virtual_ip_name().map(str::to_owned),
         interface: interface.to_string(),
         router_id: router_id.get(),

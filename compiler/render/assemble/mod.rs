@@ -171,6 +171,7 @@ fn machine(machine: &Machine) -> MachineDocument {
         address: machine.address.to_string(),
         new_address: machine.new_address.as_ref().map(|address| address.value.to_string()),
         predecessor: machine.predecessor.as_ref().map(ToString::to_string),
+        new_cri_socket: machine.new_runtime().map(|sockets| sockets.target.to_string()),
         ssh: SshDocument { user: machine.ssh.user.to_string(), port: machine.ssh.port.get(), address: machine.login_elsewhere() },
         leftovers: match machine.leftovers {
             Leftovers::Refuse => LeftoversDocument::Refuse,

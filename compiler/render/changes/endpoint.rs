@@ -7,7 +7,13 @@ use crate::format::{EndpointChange, MachineDocument};
 pub(super) fn change(cluster: Cluster<'_>) -> Option<EndpointChange> {
     let from = endpoint(cluster, &cluster.topology.source.api, |machine| &machine.address)?;
     let to = endpoint(cluster, &cluster.topology.target.api, |machine| machine.new_address.as_ref().unwrap_or(&machine.address))?;
-    (from != to).then_some(EndpointChange { from, to })
+    // The name stays, and its address changes.
+    let moved =
+        cluster.settings.virtual_ip.as_ref().and_then(|virtual_ip| Some([virtual_ip.former_address.as_ref()?, &virtual_ip.address]));
+    match moved.filter(|_| from == to).map(|both| both.map(|network| network.split('/').next().unwrap_or_default())) {
+        Some([old, new]) => Some(EndpointChange { from: format!("{from} ({old})"), to: format!("{to} ({new})") }),
+        None => (from != to).then_some(EndpointChange { from, to }),
+    }
 }
 
 /// `api` is the field of a topology: a keyword, or the name of a control plane.

@@ -107,7 +107,8 @@ impl Words {
     }
 
     fn details(self, change: &MachineChange) -> String {
-        let MachineChange { kind, roles_before, roles_after, effects, reinstalled_with, address, predecessor, restarts } = change;
+        let MachineChange { kind, roles_before, roles_after, effects, reinstalled_with, address, predecessor, cri_socket, restarts } =
+            change;
         let list = |roles: &BTreeSet<Role>| self.list(roles);
         let roles = match kind {
             ChangeKind::Added => Some(list(roles_after)),
@@ -118,6 +119,7 @@ impl Words {
         let reinstalled = reinstalled_with.iter().map(|os| self.fill("reinstalled", &[os]));
         let address = address.iter().map(|address| self.fill("address", &[&address.from, &address.to]));
         let address = address.chain(predecessor.iter().map(|name| self.fill("predecessor", &[name])));
+        let address = address.chain(cri_socket.iter().map(|socket| self.fill("runtime", &[socket])));
         let restarted = (!restarts.is_empty()).then(|| self.fill("restarted", &[&self.list(restarts)]));
         let details =
             roles.into_iter().chain(effects.iter().map(|effect| self.name(effect))).chain(reinstalled).chain(address).chain(restarted);

@@ -162,6 +162,7 @@ impl<'a> Cluster<'a> {
             reinstalled_with,
             address,
             predecessor: machine.predecessor.clone(),
+            cri_socket: machine.new_cri_socket.clone().filter(|_| kind == ChangeKind::Changed),
             restarts,
         })
     }

@@ -238,6 +238,22 @@ pub struct VirtualIp {
     pub source_priorities: IndexMap<word::MachineName, u8>,
     /// What runs keepalived. Default: `keepalived.service` of systemd.
     pub runs: Option<Runs>,
+    /// The virtual IP in the network to which its candidates move. Only with `kubeadm` and stacked etcd; write the new endpoint as
+    /// `target.controlPlaneEndpoint` there.
+    pub target: Option<NewVirtualIp>,
+}
+
+/// A virtual IP in another network. Both addresses respond until the last candidate has left the old network.
+#[derive(Debug, Clone, Serialize, Deserialize, JsonSchema)]
+#[serde(deny_unknown_fields, rename_all = "camelCase")]
+pub struct NewVirtualIp {
+    /// The new address with the prefix length of its network, such as `10.21.0.100/24`.
+    pub address: word::Network,
+    /// The network interface that carries it. Default: that of today.
+    pub interface: Option<word::InterfaceName>,
+    /// Another `virtual_router_id` than that of today: both networks may be on one segment.
+    #[schemars(range(min = 1, max = 255))]
+    pub router_id: u8,
 }
 
 /// What runs keepalived or a load balancer instead of systemd.

@@ -22,7 +22,7 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 pub use access::{Kubeconfig, SshDefaults};
-pub use cluster::{Cluster, CopiedPod, Distribution, Etcd, EtcdApi, EtcdRuns, NoTls, Runs, Secret, Tls, TlsFiles, VirtualIp};
+pub use cluster::{Cluster, CopiedPod, Distribution, Etcd, EtcdApi, EtcdRuns, NewVirtualIp, NoTls, Runs, Secret, Tls, TlsFiles, VirtualIp};
 pub use flag::FlagValue;
 pub use k3s::{ConfigKeys, Datastore, K3s, K3sLoadBalancer, Media, Runtime};
 pub use kubeadm::{
@@ -35,7 +35,9 @@ pub use policy::{Accept, AcceptFinding, Command, EtcdJoin, EtcdPolicy, Hook, Hoo
 pub use schedule::{ChangeWindow, Schedule};
 pub use storage::{Application, Data, Operated, Operator, Owner, Volume};
 pub use systemd::{Component, Dns, Flannel, Setting, Systemd};
-pub use topology::{End, Leftovers, Machine, MachineAddress, MachineOs, Node, Pods, Rebuilt, Ssh, State, Temporary};
+pub use topology::{
+    ChangedSocket, End, Leftovers, Machine, MachineAddress, MachineOs, MachineSocket, Node, Pods, Rebuilt, Ssh, State, Temporary,
+};
 
 /// The version of this format. Both have the same keys. With `replank/v1` the steps of the plan call a shared library; with `replank/v1alpha1` each
 /// `step.sh` contains the functions that it calls, and runs when it is copied to a machine alone.

@@ -36,6 +36,9 @@ pub struct Machine {
     /// joins again. It needs `os`.
     #[serde(default)]
     pub reinstall: bool,
+    /// The socket of its container runtime, where it differs from `criSocket` of `kubeadm`: one path, or a mapping with `source` and
+    /// `target`. Only with `kubeadm` and stacked etcd.
+    pub cri_socket: Option<MachineSocket>,
     /// What its Node object gets when the machine joins. A node that stays is not changed.
     #[serde(default)]
     pub node: Node,
@@ -84,6 +87,24 @@ impl MachineAddress {
     pub fn changes(&self) -> bool {
         matches!(self, Self::Changed(both) if both.source.0 != both.target.0)
     }
+}
+
+/// One container runtime for the whole migration, or one before and one after.
+#[derive(Debug, Clone, Serialize, Deserialize, JsonSchema)]
+#[serde(untagged)]
+pub enum MachineSocket {
+    Same(word::AbsolutePath),
+    Changed(ChangedSocket),
+}
+
+/// The socket before and after the migration. Where they differ, the machine leaves, gets the new runtime, and joins again.
+#[derive(Debug, Clone, Serialize, Deserialize, JsonSchema)]
+#[serde(deny_unknown_fields, rename_all = "camelCase")]
+pub struct ChangedSocket {
+    /// The socket today. That of Docker up to Kubernetes v1.23 is `/var/run/dockershim.sock`.
+    pub source: word::AbsolutePath,
+    /// The socket with which it joins again, such as `/run/containerd/containerd.sock`.
+    pub target: word::AbsolutePath,
 }
 
 /// One operating system for the whole migration, or one before and one after.
@@ -220,7 +241,11 @@ impl Machine {
 impl super::Spec {
     /// Whether a control plane of the source leaves, for good or to join again.
     pub fn control_plane_leaves(&self, name: &word::MachineName) -> bool {
-        let is_rebuilt = |machine: &Machine| machine.address.changes() || machine.is_reinstalled([&self.source, &self.target]);
+        let changes_runtime =
+            |machine: &Machine| matches!(&machine.cri_socket, Some(MachineSocket::Changed(both)) if both.source.0 != both.target.0);
+        let is_rebuilt = |machine: &Machine| {
+            machine.address.changes() || changes_runtime(machine) || machine.is_reinstalled([&self.source, &self.target])
+        };
         !self.target.control_plane.contains(name) || self.machines.get(name).is_some_and(is_rebuilt)
     }
 }

@@ -79,7 +79,7 @@ fn files_that_files_name_are_listed_and_logs_are_not() {
 
 #[test]
 fn flags_of_a_running_kubelet_must_be_in_the_spec_unless_kubeadm_sets_them() {
-    let shell = Shell::new("PLAN_ACCEPTED_FINDINGS=''\nkubelet_flags() { echo root-dir=/data; }\nswapon() { echo /dev/sda2; }");
+    let shell = Shell::new("PLAN_ACCEPTED_FINDINGS=''\nkubelet_flags_with() { echo root-dir=/data; }\nswapon() { echo /dev/sda2; }");
     let theirs = "cloud-provider=external\nmax-pods=50\nnode-ip=10.0.0.1\nroot-dir=/data\npod-infra-container-image=pause\nserving";
     let ran = shell.run_with("kubelet_compare_flags b workers max-pods 50 <<< \"$1\"", &[theirs]);
     assert_eq!(names(&ran.says(97, &["expected no swap"]).err), ["note serving-certificate/a", "problem kubelet-flag/cloud-provider"]);

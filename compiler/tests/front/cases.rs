@@ -222,6 +222,14 @@ fn etcd_and_virtual_ip() -> Vec<Case> {
         edit("M410", &[(VIRTUAL_IP, ""), (SOURCE_CANDIDATES, ""), (TARGET_CANDIDATES, "    joinAddress: virtualIp\n")]),
         edit("M411", &[(TARGET_CANDIDATES, "    virtualIp: [new-1, new-2]\n    joinAddress: work-1\n")]),
         raw("M412", edited(&[("10.20.0.100/24", "fd00:20::100/64")]).replace("10.20.0.", "fd00:20::")),
+        raw(
+            "M413",
+            Spec::kubeadm(Some("10.40.0.100:6443"), "abc/w", "abc/w")
+                .moving("abc")
+                .with_moving_virtual_ip("10.41.0.100:6443")
+                .with("cluster/virtualIp/target/routerId", 51.into())
+                .text(),
+        ),
     ]
 }
 

@@ -220,6 +220,7 @@ fn declared(book: &mut Book, name: &MachineName) -> Machine {
     let ssh = Ssh { user: UserName::parse("root").unwrap(), port: Port::new(22).unwrap(), address: SshAddress::Address(address) };
     let place = book.place(&format!("/spec/machines/{name}"), "{}");
     Machine {
+        cri_socket: None,
         node: replank::model::NodeMetadata::default(),
         name: name.clone(),
         address,
@@ -273,6 +274,7 @@ fn cluster(book: &mut Book) -> Cluster {
         place: book.place("/spec/cluster/etcd", "{…}"),
     };
     let virtual_ip = VirtualIp {
+        former: None,
         manifest: None,
         address: book.located("/spec/cluster/virtualIp/address", "10.0.0.100/24", Cidr::parse("10.0.0.100/24").unwrap()),
         instance: Token::parse("VI_1").unwrap(),

@@ -122,3 +122,23 @@ fn an_inventory_that_was_edited_by_hand_stops_the_step_and_stays_as_it_is() {
     }
     assert_eq!(site.read("hosts"), changed);
 }
+
+fn moved(inventory: &str) -> String {
+    let both = |spec: String, old: &str| spec.replace(&format!("address: {old}"), &format!("address: {{source: {old}, target: 1{old}}}"));
+    let spec = ["10.0.1.1", "10.0.2.1"].into_iter().fold(spec(MASTERS, "w1 w2"), both);
+    String::from_utf8(Site::new(&spec, inventory.as_bytes()).edited()).unwrap()
+}
+
+#[test]
+fn a_host_with_a_new_address_keeps_its_lines_and_its_place() {
+    for inventory in [INVENTORY, YAML] {
+        assert_eq!(moved(inventory), inventory.replace("10.0.1.1", "110.0.1.1").replace("10.0.2.1", "110.0.2.1"));
+    }
+}
+
+#[test]
+fn only_the_whole_old_address_on_the_lines_of_its_host_is_replaced() {
+    let with = |own: &str| INVENTORY.replace("ip=10.0.2.2", "ip=10.0.2.2 nfs=10.0.2.1").replace("=10.0.2.1 ip=10.0.2.1", own);
+    let found = moved(&with("=10.0.2.1 proxy=http://10.0.2.1:3128 gateway=10.0.2.10"));
+    assert_eq!(found, with("=110.0.2.1 proxy=http://110.0.2.1:3128 gateway=10.0.2.10").replace("10.0.1.1", "110.0.1.1"));
+}

@@ -132,3 +132,9 @@ fn addresses_that_cannot_work_are_refused() {
     }
     assert_eq!(to("10.40.0.33").plan().steps().count(), 0);
 }
+
+#[test]
+fn a_spec_with_one_key_on_each_line_can_be_continued() {
+    let spec = Spec::k3s("embedded", "abc/vw", "abc/vx").succeeding('x', 'w').moving("v").accepting();
+    super::assert_can_be_continued(&serde_yaml::to_string(&spec.0).unwrap());
+}

@@ -42,7 +42,7 @@ systemctl() {{
   if [ "$1" != start ]; then return; fi
   if [ ! -e cluster-init ]; then ls "$db" "$db/etcd" 2> /dev/null | grep -x 'member\|state.db' | paste -s > started-with || true; return; fi
   [ -e no-restart ]
-  mkdir -p "$db/etcd/member"; echo checkpointed > "$db/state.db"; rm "$db/state.db-wal"
+  mkdir -p "$db/etcd/member"; echo checkpointed > "$db/state.db"; rm -f "$db/state.db-wal"
   {copy}
 }}"#
     );
@@ -61,15 +61,16 @@ fn assert_runs_on_sqlite(shell: &Shell) {
 }
 
 #[test]
-fn a_copy_that_fails_never_leaves_etcd_data_for_the_next_start() {
-    let shell = server(":");
+fn a_copy_that_fails_keeps_later_writes_and_leaves_no_etcd_data() {
+    let shell = server(r#"echo later >> "$db/state.db""#);
     let ran = shell.run("k3s_convert_sqlite");
     assert!(ran.status != 0 && ran.err.contains("k3s runs on SQLite again"), "{}", ran.err);
-    assert_runs_on_sqlite(&shell);
+    let files = ["started-with", "k3s/server/db/state.db"].map(|name| fs::read_to_string(shell.path(name)).unwrap());
+    assert_eq!(files, ["state.db\n", "checkpointed\nlater\n"]);
 }
 
 #[test]
-fn an_interrupted_copy_is_repeated_from_the_backup_and_a_complete_one_is_not() {
+fn an_interrupted_copy_is_repeated_and_a_complete_one_is_not() {
     let shell = server(
         r#"if [ ! -e interrupted ]; then touch interrupted; exit 1; fi; echo copy >> copies; mv "$db/state.db" "$db/state.db.migrated""#,
     );
@@ -77,7 +78,8 @@ fn an_interrupted_copy_is_repeated_from_the_backup_and_a_complete_one_is_not() {
     let ran = shell.run("k3s_convert_sqlite; k3s_convert_sqlite");
     assert_eq!((ran.status, fs::read_to_string(shell.path("copies")).unwrap().as_str()), (0, "copy\n"), "{}", ran.err);
     assert_eq!(shell.run("k3s_restore_sqlite").status, 0);
-    assert_runs_on_sqlite(&shell);
+    let files = ["started-with", "k3s/server/db/state.db"].map(|name| fs::read_to_string(shell.path(name)).unwrap());
+    assert_eq!(files, ["state.db\n", "checkpointed\n"]);
 }
 
 #[test]

@@ -2,15 +2,20 @@
 
 mod addresses;
 mod endpoint;
+mod installers;
 mod library;
 mod random;
+mod runtime;
 mod sqlite;
+mod virtual_ip;
 
+use replank::continuation::Interrupted;
 use replank::ir::{Plan, Step};
 use replank::pipeline::judge;
 use replank::source::SourceFile;
 use serde_json::{Value, json};
 
+use crate::continuation::{Example, steps::is_sayable};
 use crate::kubeadm::compiled::{Compiled, of};
 
 /// A spec in which each machine is one letter. `a` has the address 10.40.0.11.
@@ -45,6 +50,30 @@ impl Spec {
         let mut configuration = json!({"apiVersion": "kubeadm.k8s.io/v1beta4", "kind": "ClusterConfiguration", "kubernetesVersion": "v1.34.4", "etcd": {"local": {}}});
         endpoint.into_iter().for_each(|endpoint| configuration["controlPlaneEndpoint"] = json!(endpoint));
         Self::new(&json!({"kubeadm": {"version": "v1.34.4", "clusterConfiguration": configuration}}), [source, target])
+    }
+
+    /// The control planes have the etcd members.
+    pub fn kubean(deployment: &str, source: &str, target: &str) -> Self {
+        let section = json!({
+            "version": "v0.34.0", "image": "ghcr.io/kubean-io/spray-job:v0.34.0", "kubernetes": "v1.33.4", "etcdDeployment": deployment,
+            "managementKubeconfig": "/root/.kube/management.yaml",
+        });
+        Self::new(&json!({"kubean": section}), [source, target]).with_control_planes_as("etcd")
+    }
+
+    /// The control planes are the candidates, and the virtual IP moves to 10.41.0.0/24.
+    pub fn with_moving_virtual_ip(self, endpoint: &str) -> Self {
+        let target = json!({"address": "10.41.0.100/24", "routerId": 52});
+        self.with("cluster/virtualIp", json!({"address": "10.40.0.100/24", "interface": "eth0", "routerId": 51, "target": target}))
+            .with("cluster/distribution/kubeadm/target/controlPlaneEndpoint", json!(endpoint))
+            .with_control_planes_as("virtualIp")
+    }
+
+    fn with_control_planes_as(mut self, role: &str) -> Self {
+        for end in ["source", "target"] {
+            self.0["spec"][end][role] = self.0["spec"][end]["controlPlane"].clone();
+        }
+        self
     }
 
     /// `pointer` is below `spec`.
@@ -101,6 +130,17 @@ impl Spec {
     pub fn codes_without(&self, part: &str) -> Vec<&'static str> {
         self.codes_after(|steps| steps.retain(|step| !step.id.as_str().contains(part)))
     }
+}
+
+/// After every step there is a true spec or a reason, and after the last one nothing is left to do.
+fn assert_can_be_continued(text: &str) {
+    let example = Example::compiled("a move", text);
+    let Some(last) = example.plan.steps.len().checked_sub(1) else { return };
+    let interrupted = Interrupted::read(&example.spec, &example.plan, last).ok().unwrap();
+    let sayable: Vec<usize> = (0..=last).filter(|step| is_sayable(&example, &interrupted, *step)).collect();
+    assert!(sayable.contains(&last), "{text}");
+    let rest = interrupted.after(last).ok().unwrap().spec;
+    assert!(judge(&rest).is_ok_and(|judged| judged.plan.steps.is_empty()), "{}", rest.text());
 }
 
 const BALANCER: Option<&str> = Some("api.example.org:6443");

@@ -2,11 +2,9 @@
 
 use proptest::prelude::*;
 use proptest::sample::select;
-use replank::continuation::Interrupted;
 use serde_json::json;
 
 use super::{BALANCER, Spec};
-use crate::continuation::{Example, steps::is_sayable};
 
 #[derive(Debug, Clone, Copy, PartialEq)]
 enum Fate {
@@ -44,6 +42,8 @@ fn spec(kind: usize, servers: &str, fates: [Fate; 5]) -> Spec {
         0 => Spec::kubeadm(BALANCER, &source, &target),
         1 => Spec::kubeadm(Some("10.40.0.11:6443"), &source, &target),
         2 if servers.len() == 1 => Spec::k3s("sqlite", &source, &target),
+        // kubespray needs an odd number of etcd members.
+        3 | 4 if servers.len() == 3 && role(true).len() % 2 == 1 => Spec::kubean(["kubeadm", "host"][kind - 3], &source, &target),
         _ => Spec::k3s("embedded", &source, &target),
     };
     let spec = if servers.len() == 1 && !matches!(machines[0].1, Fate::Stays | Fate::IsReplaced) { spec.with_spare() } else { spec };
@@ -59,7 +59,7 @@ fn spec(kind: usize, servers: &str, fates: [Fate; 5]) -> Spec {
 
 fn random() -> impl Strategy<Value = Spec> {
     let fates = proptest::array::uniform5(select(&FATES[..]));
-    (0..4_usize, select(&["a", "abc"][..]), fates).prop_map(|(kind, servers, fates)| spec(kind, servers, fates))
+    (0..6_usize, select(&["a", "abc"][..]), fates).prop_map(|(kind, servers, fates)| spec(kind, servers, fates))
 }
 
 proptest! {
@@ -76,16 +76,6 @@ proptest! {
 
     #[test]
     fn every_mix_compiles_and_can_be_continued(spec in random()) {
-        let example = Example::compiled("a mix", &spec.accepting().text());
-        prop_assume!(!example.plan.steps.is_empty());
-        let last = example.plan.steps.len() - 1;
-        let interrupted = Interrupted::read(&example.spec, &example.plan, last).ok().unwrap();
-        let sayable: Vec<usize> = (0..=last).filter(|step| is_sayable(&example, &interrupted, *step)).collect();
-        prop_assert!(sayable.contains(&last), "{}", example.spec.text());
-        prop_assert!(has_nothing_left(&interrupted, last), "{}", example.spec.text());
+        super::assert_can_be_continued(&spec.accepting().text());
     }
-}
-
-fn has_nothing_left(interrupted: &Interrupted<'_>, last: usize) -> bool {
-    interrupted.after(last).is_ok_and(|rest| replank::pipeline::judge(&rest.spec).is_ok_and(|judged| judged.plan.steps.is_empty()))
 }

@@ -18,7 +18,9 @@ pub fn join_cluster(
     observe: &mut Observer<'_>,
 ) {
     let has = |role| roles.contains(&role);
-    let endpoint = state.moving_endpoint.clone().map(JoinAddress::Machine);
+    let is_former =
+        migration.architecture().former_endpoint().is_some() && migration.moves_virtual_ip() && !state.records.endpoint_published;
+    let endpoint = state.moving_endpoint.clone().map(JoinAddress::Machine).or(is_former.then_some(JoinAddress::FormerEndpoint));
     if migration.architecture().has_inventory() {
         state.installer.inventory.list(machine, roles);
     }

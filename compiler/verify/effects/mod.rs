@@ -56,7 +56,10 @@ fn apply_endpoint(action: &EndpointAction, state: &mut State, migration: &Migrat
             state.balancers.set(machine, upstreams);
         }
         EndpointAction::AwaitLoadBalancer { upstreams } => state.awaited = Some(upstreams.clone()),
-        EndpointAction::StartVirtualIp { machine, priority } => state.virtual_ip.start(machine, *priority),
+        EndpointAction::StartVirtualIp { machine, priority } => {
+            let is_former = migration.has_former_virtual_ip(machine, state.records.readdressed.contains(machine));
+            state.virtual_ip.start(machine, *priority, is_former);
+        }
         EndpointAction::ReconfigureVirtualIp { machine, priority } => state.virtual_ip.reconfigure(machine, *priority),
         EndpointAction::HandOverVirtualIp { leaving } => hand_over(state, leaving, migration, observe),
     }
@@ -112,7 +115,10 @@ fn apply_config(action: &ConfigAction, state: &mut State, observe: &mut Observer
             state.records.datastore_converted = true;
         }
         ConfigAction::IssueCertificate { machine } => control_plane::issue_certificate(state, machine),
-        ConfigAction::PublishEndpoint => state.records.endpoint_published = true,
+        ConfigAction::PublishEndpoint => {
+            state.records.endpoint_published = true;
+            state.records.former_virtual_ip_is_forgotten = state.virtual_ip.former.is_empty();
+        }
         ConfigAction::MoveEndpoint { to } => state.moving_endpoint = Some(to.clone()),
         ConfigAction::RepointKubeProxy { join } => repoint_service_proxies(state, join),
         ConfigAction::RepointNetwork { datastore } => state.network.repoint(datastore),
@@ -244,10 +250,16 @@ fn hand_over(state: &mut State, leaving: &[MachineName], migration: &Migration, 
     }
     // Nobody comes to their load balancers any more: they stop for good.
     leaving.iter().filter(|name| !migration.is_balancer(&migration.target, name)).for_each(|name| state.balancers.remove(name));
+    let is_former = leaving.iter().any(|name| before.former.contains(name));
     state.virtual_ip = before;
     state.virtual_ip.stop(leaving);
     if !holders.is_empty() {
-        state.virtual_ip.predicted_gap_milliseconds = state.virtual_ip.top().and_then(|(_, priority)| priority).map(skew_milliseconds);
+        let top = state.virtual_ip.top(is_former);
+        state.virtual_ip.predicted_gap_milliseconds = top.and_then(|(_, priority)| priority).map(skew_milliseconds);
+    }
+    // The certificates so far have the old address.
+    if is_former && state.virtual_ip.former.is_empty() {
+        state.records.certified.clear();
     }
 }
 
@@ -293,6 +305,7 @@ fn reinstall(state: &mut State, machine: &MachineName, os: &OperatingSystem, mig
 fn change_address(state: &mut State, machine: &MachineName, migration: &Migration) {
     state.records.readdressed.insert(machine.clone());
     state.records.prepared.remove(machine);
+    state.installer.proxies.iter_mut().for_each(|known| known.retain(|name| name != machine));
     state.published.servers.retain(|name| name != machine);
     state.published.datastore.retain(|name| name != machine);
     if migration.source.is_control_plane(machine) {

@@ -12,8 +12,10 @@ use crate::verify::state::{Candidate, Configuration};
 pub fn check(scene: &Scene<'_>, report: &mut Report) {
     let Action::Endpoint(EndpointAction::HandOverVirtualIp { leaving }) = &scene.step.action else { return };
     let virtual_ip = &scene.state.virtual_ip;
-    let (goes, stays): (Vec<_>, Vec<_>) = virtual_ip.candidates.iter().partition(|(name, _)| leaving.contains(name));
-    if stays.is_empty() && scene.migration.endpoint_follows_each_server() {
+    let is_former = leaving.iter().any(|name| virtual_ip.former.contains(name));
+    let group = virtual_ip.candidates.iter().filter(|(name, _)| virtual_ip.former.contains(*name) == is_former);
+    let (goes, stays): (Vec<_>, Vec<_>) = group.partition(|(name, _)| leaving.contains(name));
+    if stays.is_empty() && !is_former && scene.migration.endpoint_follows_each_server() {
         let finding = scene
             .finding(Code::V305, format!("expected another running candidate to take the virtual IP from {}; found none", listed(leaving)));
         let help = "List a control plane that stays, or the one that joins first, in `target.virtualIp`, and add machines before others are removed.";

@@ -243,7 +243,7 @@ fn not_a_candidate(state: &State, machines: &[MachineName]) -> Option<String> {
 /// A client must be able to reach the API at its new address from the start.
 fn unreachable(state: &State, join: &JoinAddress) -> Option<String> {
     match join {
-        JoinAddress::VirtualIp if state.virtual_ip.candidates.is_empty() => {
+        JoinAddress::VirtualIp if state.virtual_ip.group(false).next().is_none() => {
             Some("expected an address with a running API server; no machine holds the virtual IP".to_owned())
         }
         JoinAddress::Machine(machine) if !state.serves(machine) => {

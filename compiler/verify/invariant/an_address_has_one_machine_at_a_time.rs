@@ -7,13 +7,12 @@ use crate::diag::{Code, Diagnostic};
 use crate::ir::{Action, HostAction, NodeAction};
 use crate::model::{JoinAddress, MachineName};
 use crate::verify::scene::{Report, Scene, Whole};
-use crate::verify::state::State;
 
 pub fn check(scene: &Scene<'_>, report: &mut Report) {
     let (action, migration) = (&scene.step.action, scene.migration);
     let moved = action.readdressed().filter(|name| migration.changes_address(name));
     let replaced = if let Action::Host(HostAction::TakeOverAddress { machine }) = action { migration.predecessor(machine) } else { None };
-    if let Some((machine, user)) = moved.or(replaced).and_then(|machine| Some((machine, user_of(scene.state, machine)?))) {
+    if let Some((machine, user)) = moved.or(replaced).and_then(|machine| Some((machine, user_of(scene, machine)?))) {
         let text = format!("expected the address of {machine} to be unused before it changes; found it in {user}");
         report.at(scene, machine.as_str(), scene.finding(Code::V101, text));
     }
@@ -25,12 +24,18 @@ pub fn check(scene: &Scene<'_>, report: &mut Report) {
 }
 
 /// What still has the address of the machine.
-fn user_of(state: &State, machine: &MachineName) -> Option<&'static str> {
+fn user_of(scene: &Scene<'_>, machine: &MachineName) -> Option<&'static str> {
+    let state = scene.state;
+    // An installer rewrites the etcd endpoints when the machine joins. Until then no member responds at the old address.
+    let are_rewritten = scene.migration.architecture().has_inventory();
+    let is_endpoint = !are_rewritten && state.api.iter().any(|(_, server)| server.datastore.contains(machine));
     let users = [
         (state.role_of(machine).is_some(), "the cluster, where the machine has a role"),
         (state.balancers.iter().any(|(name, upstreams)| name == machine || upstreams.contains(machine)), "a load balancer"),
         (state.awaited.iter().flatten().any(|name| name == machine), "the external load balancer"),
-        (state.api.iter().any(|(_, server)| server.datastore.contains(machine)), "the etcd endpoints of an API server"),
+        (is_endpoint, "the etcd endpoints of an API server"),
+        (state.installer.inventory.machines().any(|name| name == machine), "the inventory"),
+        (state.installer.bootstrap.as_ref() == Some(machine), "cluster-info"),
     ];
     // A client of a failed machine has found another server by itself.
     let is_joined = state.is_used(&JoinAddress::Machine(machine.clone())) && !state.records.fenced.contains(machine);

@@ -14,15 +14,13 @@ use crate::verify::state::Serving;
 
 pub fn check(scene: &Scene<'_>, report: &mut Report) {
     let state = scene.state;
-    if state.virtual_ip_is_published(scene.migration)
-        && !state.virtual_ip.candidates.keys().any(|name| state.answers(name, scene.migration))
-    {
-        let candidates = listed(state.virtual_ip.candidates.keys());
+    if let Some(silent) = state.virtual_ips(scene.migration).find(|group| !group.iter().any(|name| state.answers(name, scene.migration))) {
+        let candidates = listed(silent.iter().copied());
         let text = format!(
             "expected one of the candidates to serve the API{}; the candidates are {candidates}, and none of them serves it",
             scene.when()
         );
-        let names = listed_in_chinese(state.virtual_ip.candidates.keys());
+        let names = listed_in_chinese(silent);
         let chinese = format!("虚拟 IP 的候选节点中至少须有一个提供 API；候选节点为 {names}，均未提供{}", scene.aside_in_chinese());
         report.at(scene, "virtual IP", advise(scene, scene.finding(Code::V102, text).chinese(chinese)));
     }

@@ -1,10 +1,10 @@
 //! The endpoint changes in its order: certificates, then what answers there, then the cluster's own objects and every client. Only then do
-//! machines join and leave.
+//! machines join and leave, unless the new endpoint is a virtual IP in the network to which they move.
 
 use crate::diag::{Code, Diagnostic};
 use crate::ir::{Action, ConfigAction, HostAction, NodeAction};
-use crate::model::{JoinAddress, Migration};
-use crate::verify::scene::{Report, Role, Scene, Whole};
+use crate::model::{JoinAddress, MachineName, Migration};
+use crate::verify::scene::{Report, Scene, Whole};
 use crate::verify::state::State;
 
 pub fn check(scene: &Scene<'_>, report: &mut Report) {
@@ -16,10 +16,11 @@ pub fn check(scene: &Scene<'_>, report: &mut Report) {
             | Action::Config(ConfigAction::RepointKubeProxy { .. })
             | Action::Host(HostAction::RepointWorkstation { .. })
     );
-    let moves = matches!(
-        action,
-        Action::Node(NodeAction::Join { .. } | NodeAction::Leave { .. } | NodeAction::AddWorker { .. } | NodeAction::Remove { .. })
-    );
+    let moves = !scene.migration.moves_virtual_ip()
+        && matches!(
+            action,
+            Action::Node(NodeAction::Join { .. } | NodeAction::Leave { .. } | NodeAction::AddWorker { .. } | NodeAction::Remove { .. })
+        );
     if scene.migration.architecture().endpoint_change.is_none() || !(tells || moves) {
         return;
     }
@@ -29,18 +30,39 @@ pub fn check(scene: &Scene<'_>, report: &mut Report) {
 }
 
 pub fn check_the_end(whole: &Whole<'_>, report: &mut Report) {
+    check_old_address_is_gone(whole, report);
     let Some(change) = whole.migration.architecture().endpoint_change.as_ref() else { return };
     if let Some(text) = not_ready(whole.end, whole.migration).or_else(|| not_told(whole.end)) {
         report.whole(text.clone(), Diagnostic::new(Code::V107, change.place.span, text));
     }
 }
 
+/// Of a virtual IP that moves to another network.
+fn check_old_address_is_gone(whole: &Whole<'_>, report: &mut Report) {
+    let Some(former) = whole.migration.cluster.virtual_ip.as_ref().and_then(|virtual_ip| virtual_ip.former.as_ref()) else { return };
+    let (end, address) = (whole.end, &former.address);
+    let found = [
+        end.virtual_ip.former.first().map(|name| format!("keepalived on {name}")),
+        uncertified(end).map(|name| format!("the certificate of {name}")),
+        (!end.records.former_virtual_ip_is_forgotten).then(|| "the cluster's own configuration".to_owned()),
+    ];
+    if let Some(found) = found.into_iter().flatten().next() {
+        let text = format!("expected the old virtual IP {} to be unused; found it in {found}", address.value.address);
+        report.whole("old virtual IP", Diagnostic::new(Code::V107, address.place.span, text));
+    }
+}
+
+fn uncertified(state: &State) -> Option<&MachineName> {
+    state.api.serving().find(|name| !state.records.certified.contains(*name))
+}
+
 fn not_ready(state: &State, migration: &Migration) -> Option<String> {
-    if let Some(name) = Role::ControlPlane.names(&migration.source).find(|name| !state.records.certified.contains(*name)) {
+    // A control plane that joins later gets its certificate from the new configuration.
+    if let Some(name) = uncertified(state).filter(|_| !state.records.endpoint_published) {
         return Some(format!("expected a new certificate on every control plane; {name} has its old one"));
     }
     let is_silent = migration.architecture().load_balancer_is_awaited() && state.awaited.is_none()
-        || !migration.target.virtual_ip.is_empty() && !state.virtual_ip.exists;
+        || !migration.target.virtual_ip.is_empty() && state.virtual_ip.group(false).next().is_none();
     is_silent.then(|| "expected the new endpoint to respond; nothing has been started there".to_owned())
 }
 

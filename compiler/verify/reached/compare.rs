@@ -63,14 +63,19 @@ impl Reached<'_> {
         let purpose = |name: &MachineName| match migration.successor(name) {
             Some(successor) => (!records.readdressed.contains(successor))
                 .then(|| format!("to give its address to {successor}, which does not have it yet")),
+            // A new plan would not restore its labels, nor its variables in the inventory.
+            None if migration.architecture().has_inventory() && migration.is_rebuilt(name) && !migration.is_reinstalled(name) => {
+                Some("for a change, and has not joined again".to_owned())
+            }
             // An installer lists it meanwhile.
             None if migration.is_reinstalled(name) => (migration.architecture().has_inventory() || !records.reinstalled.contains_key(name))
                 .then(|| "to be reinstalled, and has not joined again".to_owned()),
             None if migration.changes_address(name) => {
                 (!records.readdressed.contains(name)).then(|| "to get another address, and does not have it yet".to_owned())
             }
-            None => (migration.rejoins(name) && !records.cleaned.contains(name))
-                .then(|| "to get another role, and is not cleaned up yet".to_owned()),
+            None => {
+                (migration.rejoins(name) && !records.cleaned.contains(name)).then(|| "to join again, and is not cleaned up yet".to_owned())
+            }
         };
         let mut away = migration.machines.keys().filter(|name| self.state.role_of(name).is_none());
         away.find_map(|name| Some(format!("{name} has left the cluster {}", purpose(name)?)))

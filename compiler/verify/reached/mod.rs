@@ -9,7 +9,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::net::IpAddr;
 
 use crate::ir::{Action, CutoverAction, Frame, NodeAction};
-use crate::model::{JoinAddress, Label, MachineName, Migration, ObjectName, OperatingSystem};
+use crate::model::{JoinAddress, Label, MachineName, Migration, ObjectName, OperatingSystem, VirtualIp};
 use crate::source::Located;
 use crate::verify::effects;
 use crate::verify::moments::{Exposed, frame};
@@ -177,6 +177,12 @@ impl Reached<'_> {
     /// Whether certificates, the cluster's own objects and all clients have the endpoint and the names of the target.
     pub fn endpoint_is_changed(&self) -> bool {
         self.state.records.endpoint_published && !self.state.is_used(&JoinAddress::FormerEndpoint)
+    }
+
+    /// The virtual IP of the target, if it has moved there and nothing has its old address any more.
+    pub fn moved_virtual_ip(&self) -> Option<&VirtualIp> {
+        let has_moved = self.migration.moves_virtual_ip() && self.state.records.former_virtual_ip_is_forgotten;
+        self.migration.cluster.virtual_ip.as_ref().filter(|_| has_moved)
     }
 
     /// The row of the ledger.

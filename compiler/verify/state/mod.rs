@@ -146,6 +146,17 @@ impl State {
         self.workstation == *address || self.service_proxies.as_ref() == Some(address) || self.nodes.addresses().any(|used| used == address)
     }
 
+    /// The candidates of each address of the virtual IP that clients depend on: two lists while they change to another network.
+    pub fn virtual_ips(&self, migration: &Migration) -> impl Iterator<Item = Vec<&MachineName>> {
+        let is_needed = if migration.moves_virtual_ip() {
+            [self.records.endpoint_published || self.is_used(&JoinAddress::VirtualIp), self.is_used(&JoinAddress::FormerEndpoint)]
+        } else {
+            [self.virtual_ip_is_published(migration), false]
+        };
+        let needed = [false, true].into_iter().zip(is_needed).filter(|(_, is_needed)| *is_needed);
+        needed.map(|(is_former, _)| self.virtual_ip.group(is_former).collect())
+    }
+
     /// The virtual IP counts from the first candidate on. When the target drops it, it counts until the last candidate has
     /// stopped and the last client has left.
     pub fn virtual_ip_is_published(&self, migration: &Migration) -> bool {

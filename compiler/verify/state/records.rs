@@ -22,6 +22,8 @@ pub struct Records {
     /// Control planes whose certificate has the names of the target.
     pub certified: BTreeSet<MachineName>,
     pub endpoint_published: bool,
+    /// Whether the cluster's configuration was written after the old address of the virtual IP had lost its last candidate.
+    pub former_virtual_ip_is_forgotten: bool,
     pub service_proxies_repointed: bool,
     /// Machines of which a person has made sure that they do not come up again.
     pub fenced: BTreeSet<MachineName>,

@@ -2,7 +2,7 @@
 //!
 //! The compiler cannot know who holds the address today. It therefore keeps everyone who may.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::net::IpAddr;
 
 use indexmap::{IndexMap, IndexSet};
@@ -46,6 +46,8 @@ pub struct VirtualIpState {
     pub planned: bool,
     /// Those that run, in the order in which they started.
     pub candidates: IndexMap<MachineName, Candidate>,
+    /// Those of them that have the old address of a virtual IP that moves. They elect a holder of their own.
+    pub former: BTreeSet<MachineName>,
     pub possible_holders: IndexSet<MachineName>,
     /// Candidates about which the plan has proved what it assumes, with the bound below which an undeclared priority lies.
     pub proved: BTreeMap<MachineName, u8>,
@@ -68,6 +70,7 @@ impl VirtualIpState {
         Self {
             exists: !candidates.is_empty(),
             planned: false,
+            former: candidates.keys().filter(|name| migration.has_former_virtual_ip(name, false)).cloned().collect(),
             possible_holders: candidates.keys().cloned().collect(),
             candidates,
             proved: BTreeMap::new(),
@@ -76,10 +79,11 @@ impl VirtualIpState {
     }
 
     /// The first candidate to run takes the address; a later one does not while another holds it.
-    pub fn start(&mut self, machine: &MachineName, priority: u8) {
-        if self.candidates.is_empty() {
-            self.possible_holders = std::iter::once(machine.clone()).collect();
+    pub fn start(&mut self, machine: &MachineName, priority: u8, is_former: bool) {
+        if self.group(is_former).next().is_none() {
+            self.possible_holders.insert(machine.clone());
         }
+        self.former.extend(is_former.then(|| machine.clone()));
         self.exists = true;
         self.reconfigure(machine, priority);
     }
@@ -100,7 +104,7 @@ impl VirtualIpState {
             let address = deciding_address(name, migration);
             self.candidates.insert(name.clone(), Candidate { priority: Some(priority), configuration: Configuration::Plan, address });
         }
-        if let Some((top, _)) = self.top() {
+        if let Some((top, _)) = self.top(false) {
             self.possible_holders = std::iter::once(top.clone()).collect();
         }
     }
@@ -108,15 +112,23 @@ impl VirtualIpState {
     /// Candidates stop. The address goes to the top of those that stay, if one of those that stopped may have held it.
     pub fn stop(&mut self, leaving: &[MachineName]) {
         self.candidates.retain(|name, _| !leaving.contains(name));
-        let before = self.possible_holders.len();
+        let holders = self.possible_holders.iter().filter(|name| leaving.contains(name));
+        let released: BTreeSet<bool> = holders.map(|name| self.former.contains(name)).collect();
         self.possible_holders.retain(|name| !leaving.contains(name));
-        if self.possible_holders.len() < before {
-            match self.top() {
-                Some((top, Some(_))) => drop(self.possible_holders.insert(top.clone())),
+        self.former.retain(|name| !leaving.contains(name));
+        for is_former in released {
+            let next: Vec<MachineName> = match self.top(is_former) {
+                Some((top, Some(_))) => vec![top.clone()],
                 // No priority is known: any of them may win.
-                Some((_, None)) | None => self.possible_holders.extend(self.candidates.keys().cloned()),
-            }
+                Some((_, None)) | None => self.group(is_former).cloned().collect(),
+            };
+            self.possible_holders.extend(next);
         }
+    }
+
+    /// The candidates for the old address, or for that of the target.
+    pub fn group(&self, is_former: bool) -> impl Iterator<Item = &MachineName> {
+        self.candidates.keys().filter(move |name| self.former.contains(*name) == is_former)
     }
 
     /// A candidate lets go of the address while its API server restarts: if it may hold it, the top of the others may from now on, and
@@ -133,8 +145,9 @@ impl VirtualIpState {
 
     /// The candidate that wins an election: highest priority; of equals the higher address where addresses decide, else the one that
     /// started first.
-    pub fn top(&self) -> Option<(&MachineName, Option<u8>)> {
-        self.candidates.iter().rev().max_by_key(|(_, candidate)| candidate.rank()).map(|(name, candidate)| (name, candidate.priority))
+    pub fn top(&self, is_former: bool) -> Option<(&MachineName, Option<u8>)> {
+        let group = self.candidates.iter().filter(|(name, _)| self.former.contains(*name) == is_former);
+        group.rev().max_by_key(|(_, candidate)| candidate.rank()).map(|(name, candidate)| (name, candidate.priority))
     }
 }
 

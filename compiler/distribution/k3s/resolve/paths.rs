@@ -104,11 +104,17 @@ fn check_archives(context: &mut Context<'_>, k3s: &K3s) {
 
 fn check_removed(context: &mut Context<'_>, files: &[Written<'_>], removed: &[&str], cleaned: Option<&Machine>) {
     let Some(machine) = cleaned else { return };
-    let leftovers = context.place(&format!("/spec/machines/{}/leftovers", machine.name));
+    let (cause, note) = match machine.leftovers {
+        Leftovers::Remove => (
+            context.place(&format!("/spec/machines/{}/leftovers", machine.name)),
+            format!("an older k3s is removed from `{}` before it joins", machine.name),
+        ),
+        Leftovers::Refuse => (machine.place.clone(), format!("k3s is removed from `{}` before it joins again", machine.name)),
+    };
     for (pointer, path) in files {
         let Some(directory) = above(path, removed) else { continue };
         let diagnostic = Diagnostic::at(Code::M211, &context.place(pointer), outside(directory, path))
-            .related(leftovers.span, format!("an older k3s is removed from `{}` before it joins", machine.name))
+            .related(cause.span, note.clone())
             .why("removing k3s deletes /var/lib/rancher/k3s, /etc/rancher/k3s, /run/k3s and /usr/local/bin/k3s with everything in them.")
             .help("move the file to another directory, and set the new path");
         context.find(diagnostic);

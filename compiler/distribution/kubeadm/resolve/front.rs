@@ -10,7 +10,7 @@ use crate::distribution::kubeadm::model::{Front, KubeVip, Kubeadm};
 use crate::model::resolve::context::{Context, Machines};
 use crate::model::resolve::etcd_pods::WORKERS_ONLY_HELP;
 use crate::model::resolve::topology::Roles;
-use crate::model::{Cluster, Endpoint, Host, MachineName, Port};
+use crate::model::{Cluster, Endpoint, Host, MachineName, Port, VirtualIp};
 use crate::source::Located;
 use crate::spec::v1alpha1 as spec;
 
@@ -68,6 +68,7 @@ pub(super) fn check(context: &mut Context<'_>, cluster: &Cluster, kubeadm: &Kube
             check_candidates(context, cluster, kubeadm, ends);
             if let Some(virtual_ip) = &cluster.virtual_ip {
                 check_leads_to(context, kubeadm, virtual_ip.address.value.address, cluster.endpoint_port());
+                check_clients_follow(context, kubeadm, virtual_ip, machines, ends);
             }
         }
     }
@@ -113,6 +114,25 @@ fn check_candidates(context: &mut Context<'_>, cluster: &Cluster, kubeadm: &Kube
         let label = "expected a control plane of today among the candidates of a new virtual IP, found none";
         let diagnostic = Diagnostic::at(Code::M716, &first.place, label).why("new control planes join through the virtual IP.");
         context.find(diagnostic.help("start the virtual IP on today's control planes with one plan, and replace them with a second"));
+    }
+}
+
+/// Clients that have a name of the virtual IP must be reconnected when that moves. They may be already, if it has a candidate in the new network.
+fn check_clients_follow(
+    context: &mut Context<'_>,
+    kubeadm: &Kubeadm,
+    virtual_ip: &VirtualIp,
+    machines: &Machines,
+    [source, _]: [&Roles; 2],
+) {
+    let mut candidates = source.virtual_ip.iter().filter_map(|role| machines.get(&role.value));
+    let has_begun = candidates.any(|machine| virtual_ip.address.value.contains(machine.address));
+    let is_forgotten = virtual_ip.former.is_some() && kubeadm.former_endpoint().is_none() && !has_begun;
+    if let Some(endpoint) = kubeadm.endpoint.as_ref().filter(|endpoint| is_forgotten && endpoint.name().is_some()) {
+        let label = "expected `target.controlPlaneEndpoint` for a virtual IP that moves, found none";
+        let help = "write it under `kubeadm`, also if the name stays: the plan then waits for DNS, and reconnects the clients";
+        let diagnostic = Diagnostic::at(Code::M413, &virtual_ip.address.place, label);
+        context.find(diagnostic.help_copy(help, format!("target: {{controlPlaneEndpoint: \"{endpoint}\"}}")));
     }
 }
 

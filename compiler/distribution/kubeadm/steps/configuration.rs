@@ -7,6 +7,7 @@ use serde_json::{Map, Value, json};
 use crate::distribution::kubeadm::model::Kubeadm;
 use crate::lower::moment::{Moment, bracketed};
 use crate::lower::shared::etcd::object;
+use crate::lower::shared::virtual_ip;
 use crate::model::{MachineName, PodsOnControlPlanes};
 
 /// The cluster's own, as the spec has it.
@@ -18,7 +19,7 @@ pub fn of_the_cluster(kubeadm: &Kubeadm) -> Value {
 pub fn of_the_step(moment: &Moment<'_>, kubeadm: &Kubeadm) -> Value {
     let endpoint = moment.endpoint.and_then(|server| moment.address(server));
     let endpoint = endpoint.map(|address| std::net::SocketAddr::new(address, kubeadm.api_server_port.get()).to_string());
-    let configuration = object(kubeadm.configuration_of_the_target()).into_iter();
+    let configuration = object(kubeadm.configuration_of_the_target(virtual_ip::given_up(moment))).into_iter();
     sorted_by_name(configuration.chain(endpoint.map(|text| ("controlPlaneEndpoint".to_owned(), json!(text)))).collect())
 }
 

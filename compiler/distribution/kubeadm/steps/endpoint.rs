@@ -13,6 +13,7 @@ use crate::ir::{Action, ConfigAction, NodeAction, Phase};
 use crate::lower::artifact::{Artifact, Body};
 use crate::lower::moment::Moment;
 use crate::lower::shared::etcd::object;
+use crate::lower::shared::virtual_ip;
 use crate::lower::sheet::Sheet;
 use crate::model::{Endpoint, Host, JoinAddress, MachineName};
 
@@ -37,12 +38,17 @@ pub fn prove(moment: &Moment<'_>, kubeadm: &Kubeadm) -> Sheet {
 }
 
 pub fn issue_certificate(moment: &Moment<'_>, kubeadm: &Kubeadm, machine: &MachineName) -> Option<Sheet> {
-    let (names, dropped): (IndexSet<String>, Vec<String>) = match &kubeadm.change {
+    let (mut names, mut dropped): (IndexSet<String>, Vec<String>) = match &kubeadm.change {
         Some(change) => {
             (kubeadm.endpoint.iter().map(|endpoint| &endpoint.host).chain(&change.names).cloned().collect(), change.dropped.clone())
         }
+        None if moment.endpoint.is_none() => (kubeadm.endpoint.iter().map(|endpoint| endpoint.host.clone()).collect(), Vec::new()),
         None => (moment.join_host(&moment.join_address()).into_iter().collect(), former_endpoints(moment, kubeadm, machine)),
     };
+    if let Some(address) = virtual_ip::given_up(moment).map(|former| former.address.value.address.to_string()) {
+        names.shift_remove(&address);
+        dropped.push(address);
+    }
     // As `openssl x509 -text` prints it.
     let printed = |name: &String| {
         name.parse::<Ipv6Addr>().map_or(name.clone(), |address| address.segments().map(|part| format!("{part:X}")).join(":"))
@@ -89,7 +95,15 @@ pub fn publish(moment: &Moment<'_>, kubeadm: &Kubeadm) -> Option<Sheet> {
     context.insert("here".into(), moment.machine(machine));
     context.insert("join_url".into(), json!(moment.join_url(&moment.join_address())));
     context.extend(["monitoring", "cluster_status", "lists_members"].map(|name| (name.to_owned(), json!([]))));
-    Some(Sheet::new("kubeadm/publish", context).with(given(moment, kubeadm, machine, configuration::of_the_step(moment, kubeadm))))
+    let sheet = Sheet::new("kubeadm/publish", context).with(given(moment, kubeadm, machine, configuration::of_the_step(moment, kubeadm)));
+    Some(after_dns(moment, sheet))
+}
+
+/// The operator points the name of a virtual IP that moves at the new address, before the step uses the name.
+fn after_dns(moment: &Moment<'_>, sheet: Sheet) -> Sheet {
+    let has_name = moment.migration.architecture().virtual_ip_name().is_some();
+    let changes = has_name && moment.migration.moves_virtual_ip() && virtual_ip::given_up(moment).is_none();
+    if changes { sheet.and_words_first("kubeadm/wait-for-dns") } else { sheet }
 }
 
 fn given(moment: &Moment<'_>, kubeadm: &Kubeadm, machine: &MachineName, cluster: Value) -> Artifact {
@@ -105,7 +119,7 @@ pub fn repoint_node(moment: &Moment<'_>, machine: &MachineName, join: &JoinAddre
     let mut context = context(moment);
     context.insert("join_url".into(), json!(moment.join_url(join)));
     context.insert("own_url".into(), json!(keeps_its_server.then(|| moment.api_url(machine))));
-    let sheet = Sheet::new("kubeadm/repoint-worker", context);
+    let sheet = after_dns(moment, Sheet::new("kubeadm/repoint-worker", context));
     if is_server && is_new { sheet.join(Sheet::new("kubeadm/repoint-kubeconfigs", Map::new())) } else { sheet }
 }
 
@@ -140,6 +154,7 @@ pub fn name_and_address<'k>(moment: &Moment<'_>, kubeadm: &'k Kubeadm) -> (Optio
     let name = kubeadm.endpoint.as_ref().and_then(|endpoint| endpoint.name());
     match &kubeadm.front {
         Front::KubeVip(kube_vip) => (name, Some(kube_vip.address.to_string())),
+        Front::Keepalived if moment.uses_former_virtual_ip => (None, moment.join_host(&JoinAddress::FormerEndpoint)),
         Front::Keepalived => (name, moment.join_host(&JoinAddress::VirtualIp)),
         Front::ApiServer | Front::Moving { .. } | Front::Unmanaged => (None, moment.join_host(&moment.join_address())),
     }

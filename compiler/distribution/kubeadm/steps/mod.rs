@@ -12,6 +12,7 @@ mod objects;
 mod prepare;
 mod recipe;
 mod reset;
+mod runtime;
 mod stacked;
 mod workers;
 
@@ -34,6 +35,7 @@ const JOIN: &str = "/etc/kubernetes/replank/join.yaml";
 const DISCOVERY: &str = "/etc/kubernetes/replank/discovery.conf";
 
 const ENDPOINT: &str = "PLAN_KUBEADM_ENDPOINT";
+const CRI_SOCKET: &str = "PLAN_KUBEADM_CRI_SOCKET";
 
 impl Lowering for Kubeadm {
     fn host(&self, moment: &Moment<'_>, action: &HostAction) -> Option<Sheet> {
@@ -57,7 +59,9 @@ impl Lowering for Kubeadm {
     }
 
     fn step_settings(&self, moment: &Moment<'_>) -> Settings {
-        moment.endpoint.iter().map(|server| (ENDPOINT, moment.api_url(server))).collect()
+        let moves = moment.endpoint.is_some() || moment.migration.moves_virtual_ip();
+        let endpoint = moves.then(|| (ENDPOINT, moment.join_url(&moment.join_address())));
+        endpoint.into_iter().chain(runtime::socket(moment).map(|path| (CRI_SOCKET, format!("unix://{path}")))).collect()
     }
 
     fn footprint<'a>(&'a self, migration: &'a Migration) -> Box<dyn Footprint + 'a> {
@@ -83,7 +87,9 @@ fn host_step(moment: &Moment<'_>, kubeadm: &Kubeadm, action: &HostAction) -> Opt
 
 fn node_step(moment: &Moment<'_>, kubeadm: &Kubeadm, action: &NodeAction) -> Option<Sheet> {
     Some(match action {
-        NodeAction::Join { machine, roles, .. } => stacked::join(moment, kubeadm, machine, roles),
+        NodeAction::Join { machine, roles, .. } => {
+            runtime::with_change(moment, machine, "kubeadm/runtime/new", stacked::join(moment, kubeadm, machine, roles))
+        }
         NodeAction::Leave { machine, leader_to, cordoned, .. } => stacked::leave(moment, kubeadm, machine, leader_to.as_ref(), cordoned),
         NodeAction::AddControlPlane { machine, datastore, cordoned } => add_control_plane(moment, kubeadm, machine, datastore, cordoned),
         NodeAction::RepointControlPlane { machine, datastore } => repoint_control_plane(moment, kubeadm, machine, datastore),
@@ -305,7 +311,7 @@ fn shared_context(moment: &Moment<'_>, kubeadm: &Kubeadm) -> Map<String, Value> 
         "endpoint_name": name, "endpoint_address": address,
         "kube_vip": endpoint::kube_vip(kubeadm),
         "endpoint": moment.join_url(&moment.join_address()),
-        "endpoint_moves": moment.endpoint.is_some(),
+        "endpoint_moves": moment.endpoint.is_some() || moment.uses_former_virtual_ip,
         "image_repository": kubeadm.configuration.get("imageRepository"),
     });
     [("kubeadm".to_owned(), value), ("recipe".to_owned(), recipe::of(kubeadm, &moment.migration.cluster.etcd).value())]
@@ -326,7 +332,7 @@ fn settings(moment: &Moment<'_>, kubeadm: &Kubeadm) -> Settings {
         ("PLAN_KUBEADM_VERSION", kubeadm.version.value.to_string()),
         ("PLAN_KUBEADM_CLUSTER_NAME", kubeadm.configuration.get("clusterName").and_then(Value::as_str).unwrap_or("kubernetes").to_owned()),
         (ENDPOINT, moment.join_url(&moment.join_address())),
-        ("PLAN_KUBEADM_CRI_SOCKET", optional(kubeadm.cri_socket.as_ref().map(|path| format!("unix://{path}")))),
+        (CRI_SOCKET, optional(kubeadm.cri_socket.as_ref().map(|path| format!("unix://{path}")))),
         ("PLAN_KUBEADM_KNOWS_DOCKER", flag(kubeadm.knows_docker())),
         ("PLAN_KUBEADM_PKI", files::directory(kubeadm).to_owned()),
         ("PLAN_KUBEADM_NODE_FILES", files::relative(kubeadm, &files::of_a_node(kubeadm, etcd)).join(" ")),

@@ -2,7 +2,7 @@
 
 use serde_json::{Value, json};
 
-use super::{configuration, context, endpoint, flags, objects, recipe, stacked, workers};
+use super::{configuration, context, endpoint, flags, objects, recipe, runtime, stacked, workers};
 use crate::distribution::kubeadm::model::{Front, Kubeadm};
 use crate::ir::{Action, ConfigAction, MachineRole, NodeAction, Step};
 use crate::lower::artifact::{Artifact, ArtifactKind, Body, Destination};
@@ -110,5 +110,5 @@ pub fn machine(moment: &Moment<'_>, kubeadm: &Kubeadm, machine: &MachineName) ->
     if source.is_etcd_member(machine) || !migration.target.is_etcd_member(machine) {
         sheet.context.insert("remove_leftovers".into(), json!(false));
     }
-    sheet
+    if is_anew { runtime::with_change(moment, machine, "kubeadm/runtime/wait", sheet) } else { sheet }
 }

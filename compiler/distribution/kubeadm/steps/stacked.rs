@@ -5,7 +5,7 @@
 
 use serde_json::{Map, Value, json};
 
-use super::{DISCOVERY, JOIN, configuration, context, endpoint, flags, objects, on_machine, serving_without};
+use super::{DISCOVERY, JOIN, configuration, context, endpoint, flags, objects, on_machine, runtime, serving_without};
 use crate::distribution::kubeadm::model::Kubeadm;
 use crate::ir::{Action, MachineRole, NodeAction};
 use crate::lower::artifact::Body;
@@ -13,6 +13,8 @@ use crate::lower::moment::Moment;
 use crate::lower::shared;
 use crate::lower::sheet::Sheet;
 use crate::model::MachineName;
+
+const OLD_RUNTIME: &str = "kubeadm/runtime/old";
 
 /// Members run as kubeadm would set new ones up, and get an etcdctl beside them.
 pub fn prove(kubeadm: &Kubeadm) -> Sheet {
@@ -47,7 +49,7 @@ pub fn leave(moment: &Moment<'_>, kubeadm: &Kubeadm, machine: &MachineName, heir
         return if migration.source.is_control_plane(machine) { changes_members(moment, kubeadm, machine, sheet) } else { sheet };
     }
     if !moment.step.standing.api.contains(machine) {
-        return super::remove_node(moment, kubeadm, machine, cordoned);
+        return runtime::with_change(moment, machine, OLD_RUNTIME, super::remove_node(moment, kubeadm, machine, cordoned));
     }
     let mut context = of_a_member(moment, machine, heir);
     context.insert("leaving".into(), json!(cordoned));
@@ -58,6 +60,7 @@ pub fn leave(moment: &Moment<'_>, kubeadm: &Kubeadm, machine: &MachineName, heir
     context.insert("has_balancer".into(), json!(has_balancer));
     let mut sheet = Sheet::new("kubeadm/stacked/remove-control-plane", context);
     sheet.artifacts.extend(shared::workstation::changed_machines(moment));
+    let sheet = runtime::with_change(moment, machine, OLD_RUNTIME, sheet);
     endpoint::with_kube_vip(moment, kubeadm, changes_members(moment, kubeadm, machine, sheet))
 }
 

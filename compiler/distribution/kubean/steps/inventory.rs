@@ -9,7 +9,8 @@ use crate::distribution::kubean::model::Kubean;
 use crate::distribution::playbooks::steps::arguments::nodes;
 use crate::ir::Inventory;
 use crate::lower::artifact::{Artifact, ArtifactKind, Body, Destination};
-use crate::model::{Machine, MachineName, Migration};
+use crate::lower::moment::Moment;
+use crate::model::{Machine, MachineName};
 
 pub const HOSTS_FILE: &str = "hosts-conf.yaml";
 pub const VARIABLES_FILE: &str = "vars-conf.yaml";
@@ -18,8 +19,8 @@ pub const VARIABLES_FILE: &str = "vars-conf.yaml";
 const SSH_PORT: u16 = 22;
 
 /// The ConfigMap with a list of machines.
-pub fn hosts_conf(migration: &Migration, kubean: &Kubean, inventory: &Inventory) -> Artifact {
-    let entries = vec![("hosts.yml", hosts(migration, kubean, inventory))];
+pub fn hosts_conf(moment: &Moment<'_>, kubean: &Kubean, inventory: &Inventory) -> Artifact {
+    let entries = vec![("hosts.yml", hosts(inventory.machines().filter_map(|name| moment.located(name)), kubean, inventory))];
     config_map(HOSTS_FILE, kubean.hosts_conf.as_str(), kubean, entries)
 }
 
@@ -38,13 +39,8 @@ pub fn config_map(file: &'static str, name: &str, kubean: &Kubean, entries: Vec<
     }
 }
 
-fn hosts(migration: &Migration, kubean: &Kubean, inventory: &Inventory) -> Value {
-    let mut hosts = Map::new();
-    for name in inventory.machines() {
-        if let Some(machine) = migration.machines.get(name) {
-            hosts.insert(name.to_string(), host(machine));
-        }
-    }
+fn hosts<'m>(machines: impl Iterator<Item = &'m Machine>, kubean: &Kubean, inventory: &Inventory) -> Value {
+    let hosts: Map<String, Value> = machines.map(|machine| (machine.name.to_string(), host(machine))).collect();
     json!({ "all": { "hosts": hosts, "children": {
         "kube_control_plane": group(&inventory.control_plane),
         "kube_node": group(nodes(&kubean.installation, inventory)),
@@ -98,7 +94,7 @@ mod tests {
         let (migration, section) = fixture::resolved(IN_PLACE);
         let list =
             Inventory { control_plane: names("master-2 master-3 master-1"), workers: names("worker"), etcd: names("master-3 master-1") };
-        let text = json!(hosts(&migration, &section, &list)).to_string();
+        let text = json!(hosts(list.machines().map(|name| &migration.machines[name]), &section, &list)).to_string();
         let groups = concat!(
             r#""children":{"kube_control_plane":{"hosts":{"master-2":null,"master-3":null,"master-1":null}},"#,
             r#""kube_node":{"hosts":{"master-2":null,"master-3":null,"master-1":null,"worker":null}},"#,

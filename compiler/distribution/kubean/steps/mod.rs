@@ -75,7 +75,7 @@ impl Runner for Kubean {
     }
 
     fn with_list(&self, sheet: Sheet, moment: &Moment<'_>, list: &Inventory) -> Sheet {
-        sheet.with(inventory::hosts_conf(moment.migration, self, list))
+        sheet.with(inventory::hosts_conf(moment, self, list))
     }
 
     fn reorder(&self, sheet: Sheet, moment: &Moment<'_>, list: &Inventory) -> Sheet {

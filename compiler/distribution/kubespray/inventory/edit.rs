@@ -7,6 +7,7 @@ use indexmap::{IndexMap, IndexSet};
 use super::new_host::NewHosts;
 use super::{Entry, InventoryFile, Role, Syntax, indentation, joined};
 use crate::ir::Inventory;
+use crate::lower::moves::Moved;
 use crate::model::{MachineName, Migration};
 use crate::source::digest::sha256;
 
@@ -61,15 +62,20 @@ pub struct Editor<'a> {
     pub(super) file: &'a InventoryFile,
     pub(super) declared: BTreeSet<&'a str>,
     pub(super) new_hosts: NewHosts<'a>,
+    pub(super) migration: &'a Migration,
+    /// The machines that are listed with their new address.
+    pub moved: Moved,
+    new_addresses: BTreeMap<usize, (&'a str, String)>,
     groups: IndexMap<&'a str, Vec<&'a Entry>>,
 }
 
 impl<'a> Editor<'a> {
-    pub fn new(file: &'a InventoryFile, migration: &'a Migration) -> Self {
+    pub fn new(file: &'a InventoryFile, migration: &'a Migration, moved: Moved) -> Self {
         let mut groups: IndexMap<&str, Vec<&Entry>> = file.headings.keys().map(|group| (group.as_str(), Vec::new())).collect();
         file.entries.iter().for_each(|entry| groups.entry(&entry.group).or_default().push(entry));
         let declared = migration.machines.keys().map(MachineName::as_str).collect();
-        Self { file, declared, new_hosts: NewHosts::new(file, migration), groups }
+        let new_addresses = super::new_address::lines(file, migration);
+        Self { file, declared, new_hosts: NewHosts::new(file, migration), migration, moved, new_addresses, groups }
     }
 
     /// A control plane stays in or out of `kube_node`. A new one is in it if all are.
@@ -110,10 +116,16 @@ impl<'a> Editor<'a> {
         let (mut rows, mut index) = (Vec::new(), 0);
         while index < self.file.lines.len() {
             let (end, new) = replaced.remove(&index).unwrap_or_else(|| (index + 1, vec![Row::Original(index)]));
-            rows.extend(new);
+            rows.extend(new.into_iter().map(|row| self.with_current_address(row)));
             index = end;
         }
         Version { file: self.file, rows }
+    }
+
+    fn with_current_address(&self, row: Row) -> Row {
+        let Row::Original(index) = row else { return row };
+        let new = self.new_addresses.get(&index).filter(|(name, _)| self.moved.get(name).is_some());
+        new.map_or(row, |(_, line)| Row::New(line.clone()))
     }
 
     fn fits(&self, wanted: &Wanted<'_>, group: &str, name: &str) -> bool {

@@ -5,6 +5,7 @@
 
 mod compare;
 mod edit;
+mod new_address;
 mod new_host;
 mod patch;
 mod reread;

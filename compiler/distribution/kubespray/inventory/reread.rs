@@ -1,9 +1,10 @@
 //! Reads an edited inventory again, and compares it with what the edit was to achieve.
 
 use indexmap::IndexSet;
+use serde_json::json;
 
 use super::edit::{Editor, Version};
-use super::{Content, Role, parse};
+use super::{Content, Role, Variables, new_address, parse};
 use crate::ir::Inventory;
 
 impl Editor<'_> {
@@ -11,7 +12,7 @@ impl Editor<'_> {
     pub fn check(&self, list: &Inventory) -> Option<String> {
         let version = self.version(list);
         if version.copies_secret() {
-            return Some("expected new lines without secrets, found that one would copy a secret from the line of another host".to_owned());
+            return Some("expected new lines without secrets, found that one would copy a secret from the line of a host".to_owned());
         }
         let Some(content) = content(&version) else {
             return Some("expected a valid inventory after the edit, found a syntax error".to_owned());
@@ -29,12 +30,18 @@ impl Editor<'_> {
         }
         let stays = |name: &str| !self.declared.contains(name) || wanted.values().any(|names| names.contains(name));
         let is_changed = |name: &&String| match (self.file.content.hosts.get(*name), content.hosts.get(*name)) {
-            (Some(before), Some(after)) => before != after || !stays(name),
+            (Some(before), Some(after)) => !self.are_kept(name, before, after) || !stays(name),
             (Some(_), None) => stays(name),
             (None, after) => after != Some(&self.new_hosts.variables(name)),
         };
         let name = self.file.content.hosts.keys().chain(content.hosts.keys()).find(is_changed)?;
         Some(format!("expected the edit to change only groups, found that it changes the host `{}` or its variables", name.escape_debug()))
+    }
+
+    /// Whether the variables of a host are the same, apart from an address that it has changed.
+    fn are_kept(&self, name: &str, before: &Variables, after: &Variables) -> bool {
+        let Some(machine) = self.moved.get(name).and_then(|moved| self.migration.machines.get(&moved.name)) else { return before == after };
+        new_address::replaced(&json!(before).to_string(), machine) == json!(after).to_string()
     }
 }
 

@@ -17,6 +17,7 @@ use crate::ir::{Action, HostAction, Inventory, InventoryAction, Ledger, NodeActi
 use crate::lower::Lowering;
 use crate::lower::artifact::{Artifact, ArtifactKind};
 use crate::lower::moment::Moment;
+use crate::lower::moves::{Moved, Moves};
 use crate::lower::removal::Footprint;
 use crate::lower::settings::{Settings, optional};
 use crate::lower::shared::workstation::list;
@@ -60,8 +61,9 @@ impl Lowering for Kubespray {
     }
 
     fn validate(&self, migration: &Migration, plan: &Plan, _ledger: &Ledger) -> Findings {
-        let editor = Editor::new(&self.inventory, migration);
-        let not_editable = plan.steps.iter().find_map(|step| {
+        let mut editor = Editor::new(&self.inventory, migration, Moved { all: Moves::of(migration, plan).into(), step: 0 });
+        let not_editable = plan.steps.iter().enumerate().find_map(|(index, step)| {
+            editor.moved.step = index;
             let problem = editor.check(&self.after(migration, step)?)?;
             Some(
                 Diagnostic::at(Code::L113, &self.inventory_path.place, problem)
@@ -83,7 +85,7 @@ impl Lowering for Kubespray {
 const NOT_EDITABLE: &str =
     "the plan adds, removes and moves whole lines, and reads the result again. With the layout of this file that fails.";
 const ONE_PER_LINE: &str =
-    "write each host on a line of its own, without anchors, and list the hosts of `etcd` and `kube_control_plane` directly";
+    "write each host on a line of its own, without anchors and secrets, and list the hosts of `etcd` and `kube_control_plane` directly";
 const IN_ADVANCE: &str = "add each new host to the inventory yourself, with its variables and groups: the plan takes it out until it joins";
 
 impl Runner for Kubespray {
@@ -96,13 +98,14 @@ impl Runner for Kubespray {
     }
 
     fn prepare_installer(&self, moment: &Moment<'_>, context: Map<String, Value>) -> Sheet {
-        let (editor, source) = (Editor::new(&self.inventory, moment.migration), &moment.step.standing.inventory);
+        let (editor, source) = (self.editor(moment), &moment.step.standing.inventory);
+        let at_the_end = Editor::new(&self.inventory, moment.migration, Moved { step: usize::MAX, ..moment.moved.clone() });
         let last = moment.later.iter().rev().find_map(|step| self.after(moment.migration, step));
         let failed = source.machines().filter(|name| moment.migration.is_failed(name)).map(|name| format!(",!{name}"));
         let running = self.inventory.role_groups().collect::<Vec<_>>().join(",") + &failed.collect::<String>();
         let mut sheet = Sheet::new("kubespray/prepare-installer", context)
             .with(self.diff_from_original(DIFF, &editor, source))
-            .with(self.diff_from_original("whole-plan.diff", &editor, last.as_ref().unwrap_or(source)))
+            .with(self.diff_from_original("whole-plan.diff", &at_the_end, last.as_ref().unwrap_or(source)))
             .with(expected::groups(&editor, source, source));
         sheet.artifacts.extend(operation::login(self, &running, steps::listed(moment)));
         sheet
@@ -119,31 +122,35 @@ impl Runner for Kubespray {
                 break;
             }
         }
-        let diff = self.diff_from_original("trial.diff", &Editor::new(&self.inventory, moment.migration), &with_machine);
+        let diff = self.diff_from_original("trial.diff", &self.editor(moment), &with_machine);
         let mut sheet = sheet.join(Sheet::new("kubespray/prepare-machine", Map::new())).with(diff);
-        sheet.artifacts.extend(operation::login(self, machine.as_str(), moment.migration.machines.get(machine).into_iter()));
+        sheet.artifacts.extend(operation::login(self, machine.as_str(), moment.located(machine).into_iter()));
         sheet
     }
 
     fn with_list(&self, sheet: Sheet, moment: &Moment<'_>, list: &Inventory) -> Sheet {
-        let editor = Editor::new(&self.inventory, moment.migration);
+        let editor = self.editor(moment);
         sheet.with(self.diff(DIFF, &editor.version(&moment.step.standing.inventory), &editor.version(list)))
     }
 
     fn reorder(&self, sheet: Sheet, moment: &Moment<'_>, list: &Inventory) -> Sheet {
-        let groups = expected::groups(&Editor::new(&self.inventory, moment.migration), &moment.step.standing.inventory, list);
+        let groups = expected::groups(&self.editor(moment), &moment.step.standing.inventory, list);
         self.with_list(sheet.join(Sheet::new("kubespray/inventory", Map::new())), moment, list).with(groups)
     }
 
     fn add_operation(&self, sheet: &mut Sheet, moment: &Moment<'_>, calls: &Calls<'_>) -> Map<String, Value> {
         sheet.words.extend(["kubespray/operation", "kubespray/inventory"]);
-        let editor = Editor::new(&self.inventory, moment.migration);
+        let editor = self.editor(moment);
         sheet.artifacts.push(expected::groups(&editor, &moment.step.standing.inventory, &calls.inventory));
         operation::add(self, sheet, moment, calls)
     }
 }
 
 impl Kubespray {
+    fn editor<'a>(&'a self, moment: &Moment<'a>) -> Editor<'a> {
+        Editor::new(&self.inventory, moment.migration, moment.moved.clone())
+    }
+
     /// The inventory after a step that writes it.
     fn after(&self, migration: &Migration, step: &Step) -> Option<Inventory> {
         let before = &step.standing.inventory;

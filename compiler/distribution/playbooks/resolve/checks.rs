@@ -38,7 +38,7 @@ impl<'a> Subject<'a> {
 
     /// Whether the machine is installed by the plan: new, temporary, or rebuilt.
     pub fn is_installed(&self, machine: &Machine) -> bool {
-        let joins = self.target.has(&machine.name) && (!self.source.has(&machine.name) || machine.is_installed_anew());
+        let joins = self.target.has(&machine.name) && (!self.source.has(&machine.name) || self.leaves(machine));
         joins || self.helpers.contains(&machine.name)
     }
 
@@ -63,7 +63,10 @@ impl<'a> Subject<'a> {
     /// Whether the machine leaves the cluster at some moment, for good or not.
     fn leaves(&self, machine: &Machine) -> bool {
         let stays = self.source.has(&machine.name) && self.target.has(&machine.name);
-        !stays || machine.is_installed_anew()
+        let has = |roles: &[Located<MachineName>]| roles.iter().any(|role| role.value == machine.name);
+        let [before, after] = [self.source, self.target].map(|end| has(&end.control_plane));
+        let changes_node_role = before != after && has(if before { &self.target.workers } else { &self.source.workers });
+        !stays || machine.is_rebuilt() || changes_node_role
     }
 }
 
@@ -142,7 +145,7 @@ fn check_roles_stay(context: &mut Context<'_>, subject: &Subject<'_>) {
             .related(subject.source.place_of(name).span, "its roles at the source begin here")
             .why(
                 "kubespray cannot remove a single role from a machine, and the plan adds a machine with all its roles at once: the \
-                  roles of a machine that stays do not change.",
+                  plan removes a machine and adds it again only if it changes between worker and control plane.",
             )
             .help("list it in the same groups in `source` and `target`, or give the role to another machine")
             .help_copy(
@@ -175,14 +178,15 @@ fn check_addresses(context: &mut Context<'_>, subject: &Subject<'_>) {
     let members: Vec<&Machine> = members.into_iter().filter_map(|name| subject.machines.get(name)).collect();
     for leaving in members.iter().filter(|machine| subject.leaves(machine) && !machine.address.is_unspecified()) {
         let pattern = leaving.address.to_string();
-        let hit = members.iter().find(|other| other.address != leaving.address && is_part(&pattern, &other.address.to_string()));
-        let Some(hit) = hit else { continue };
+        let mut addresses = members.iter().flat_map(|other| [(other, other.address), (other, other.target_address())]);
+        let hit = addresses.find(|(_, address)| !leaving.has_address(*address) && is_part(&pattern, &address.to_string()));
+        let Some((hit, address)) = hit else { continue };
         let place = context.place(&format!("/spec/machines/{}/address", leaving.name));
         let there = context.place(&format!("/spec/machines/{}/address", hit.name));
         let label =
-            format!("expected an address that is not part of another member's address, found {pattern}, which is part of {}", hit.address);
+            format!("expected an address that is not part of another member's address, found {pattern}, which is part of {address}");
         let diagnostic =
-            Diagnostic::at(Code::M609, &place, label).related(there.span, format!("`{}` has {}", hit.name, hit.address)).why(format!(
+            Diagnostic::at(Code::M609, &place, label).related(there.span, format!("`{}` has {address}", hit.name)).why(format!(
                 "kubespray {} finds the member to remove with `grep {pattern}`, and removes every member that matches (issue 11482).",
                 subject.installation.release.value
             ));

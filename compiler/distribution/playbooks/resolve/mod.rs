@@ -101,7 +101,7 @@ pub fn load_balancer(
     let address: IpAddr = context.parse_address(&pointer, &written.address.0, parse_address)?;
     let place = context.place(&pointer);
     check_usable(context, &place, address);
-    if let Some(machine) = machines.values().find(|machine| machine.address == address) {
+    if let Some(machine) = machines.values().find(|machine| machine.has_address(address)) {
         let there = context.place(&format!("/spec/machines/{}/address", machine.name));
         let label = format!("expected the address of a load balancer in front of the machines, found that of `{}`", machine.name);
         let diagnostic = Diagnostic::at(Code::M616, &place, label)

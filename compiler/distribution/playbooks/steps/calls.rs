@@ -38,8 +38,8 @@ impl<'a> Calls<'a> {
         let skipped = (!installation.skip_tags.is_empty()).then(|| format!("--skip-tags={}", installation.skip_tags.join(",")));
         let (playbook, arguments, skipped, changes_members) = if let Action::Node(NodeAction::Join { machine, roles, .. }) = &step.action {
             inventory.list(machine, roles);
-            // A machine that returns has the address that it had.
-            let is_new_member = roles.contains(&MachineRole::EtcdMember) && !migration.source.is_etcd_member(machine);
+            let is_listed = migration.source.is_etcd_member(machine) && !migration.changes_address(machine);
+            let is_new_member = roles.contains(&MachineRole::EtcdMember) && !is_listed;
             let (playbook, limit) =
                 if roles == &[MachineRole::Worker] { (SCALE, format!("--limit={machine}")) } else { (CLUSTER, CORE.into()) };
             (playbook, limit, skipped, is_new_member)

@@ -65,11 +65,12 @@ impl Footprint for PlaybookFootprint<'_> {
     fn host(&self, action: &HostAction) -> Option<Vec<Removal>> {
         Some(match action {
             HostAction::Reinstall { machine, .. } => removal(machine, Part::Run, "reinstalling it", &[], vec![Item::path("/")]),
-            HostAction::ChangeAddress { .. } | HostAction::TakeOverAddress { .. } => return None,
             HostAction::CleanUp { machine } => removal(machine, Part::Run, "cleaning up", &[], reset()),
             // Playbooks only replace configuration files, and ConfigMaps have a backup.
             HostAction::PrepareMachine { .. } => Vec::new(),
             HostAction::PrepareWorkstation
+            | HostAction::ChangeAddress { .. }
+            | HostAction::TakeOverAddress { .. }
             | HostAction::BackUpEtcd { .. }
             | HostAction::BackUpControlPlane { .. }
             | HostAction::RepointWorkstation { .. } => Vec::new(),

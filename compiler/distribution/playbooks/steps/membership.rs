@@ -88,8 +88,9 @@ pub fn leave(
     advice(&mut context, moment, runner, &roles);
     let has_failed = moment.migration.is_failed(machine);
     context.insert("has_failed".into(), json!(has_failed));
-    // The operating system of a failed machine cannot be read, and the machine may return with the same one.
-    let checks_system = moment.migration.is_rebuilt(machine) && !has_failed;
+    // The operating system of a failed machine cannot be read.
+    let systems = moment.migration.machines.get(machine).map(|machine| &machine.os);
+    let checks_system = moment.migration.is_reinstalled(machine) && !has_failed && systems.is_some_and(|systems| !systems.look_alike());
     context.insert("os".into(), if checks_system { target_system(moment, machine) } else { Value::Null });
     // The declared volumes of a running machine have been moved in an earlier step.
     context.insert("recovered_later".into(), json!(shared::storage::recovered_later(moment, machine)));

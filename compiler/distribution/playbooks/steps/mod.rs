@@ -195,7 +195,8 @@ fn apply(moment: &Moment<'_>, runner: &dyn Runner) -> Sheet {
 fn repoint_bootstrap(moment: &Moment<'_>, to: &MachineName) -> Sheet {
     let mut context = context(moment);
     context.insert("to".into(), moment.machine(to));
-    let others = moment.migration.machines.values().filter(|machine| Some(machine.address) != moment.address(to));
+    let machines = moment.migration.machines.keys().filter_map(|name| moment.located(name));
+    let others = machines.filter(|machine| Some(machine.address) != moment.address(to));
     Sheet::new("playbooks/repoint-bootstrap", context).with(shared::workstation::machines(others))
 }
 
@@ -218,6 +219,6 @@ pub fn context(moment: &Moment<'_>) -> Map<String, Value> {
 
 /// The running machines of the inventory at this moment.
 pub fn listed<'a>(moment: &'a Moment<'_>) -> impl Iterator<Item = &'a Machine> {
-    let listed = moment.step.standing.inventory.machines().filter_map(|name| moment.migration.machines.get(name));
+    let listed = moment.step.standing.inventory.machines().filter_map(|name| moment.located(name));
     listed.filter(|machine| machine.state == MachineState::Running)
 }

@@ -1,11 +1,13 @@
 # shellcheck shell=bash
 # The container runtime of a kubeadm node.
 
-# cri_kubelet_socket: prints the socket in the configuration of the kubelet; nothing with docker. From v1.34 on it is in instance-config.yaml (KEP 4656).
+# cri_kubelet_socket: prints the socket in the configuration of the kubelet. From v1.34 on it is in instance-config.yaml (KEP 4656). For docker, kubeadm
+# writes --network-plugin instead (cmd/kubeadm/app/phases/kubelet/flags.go, up to v1.23).
 cri_kubelet_socket() {
   {
     grep -oE -e '--container-runtime-endpoint=[^" ]+' /var/lib/kubelet/kubeadm-flags.env ||
-      grep -hE '^containerRuntimeEndpoint: *"?[^" ]' /var/lib/kubelet/instance-config.yaml /var/lib/kubelet/config.yaml || true
+      grep -hE '^containerRuntimeEndpoint: *"?[^" ]' /var/lib/kubelet/instance-config.yaml /var/lib/kubelet/config.yaml ||
+      sed -n 's|.*--network-plugin=.*|socket=unix:///var/run/dockershim.sock|p' /var/lib/kubelet/kubeadm-flags.env || true
   } 2> /dev/null | sed -n '1{ s/^[^=:]*[=:] *//; s/"//g; p; }'
 }
 
@@ -45,6 +47,23 @@ cri_assert_running() {
     [ -z "${1:-}" ] || fail 'crictl, which this release of kubeadm calls' 'none in PATH' 'install the package cri-tools'
     [ "$CRI_COUNT" != 0 ] || [ -S "${CRI_SOCKET#unix://}" ] || fail 'a running container runtime' 'none' 'start containerd or CRI-O'
   fi
+}
+
+# cri_assert_kubelet_uses SOCKET: /var/run is a link to /run.
+cri_assert_kubelet_uses() {
+  local found
+  found=$(cri_kubelet_socket)
+  found=${found#unix://}
+  [ "${found#/var}" = "${1#/var}" ] || fail "the kubelet to use $1" "${found:-no socket}" 'compare criSocket of the machine in the spec'
+}
+
+# cri_assert_replaced OLD_SOCKET: the runtime of the step responds, and no flag would make the kubelet use the old one.
+cri_assert_replaced() {
+  local files
+  [ -S "${PLAN_KUBEADM_CRI_SOCKET#unix://}" ] || fail "a container runtime at $PLAN_KUBEADM_CRI_SOCKET" 'no socket' 'install and start it'
+  cri_assert_running
+  files=$(grep -lsF -e "${1#/var}" /etc/{default,sysconfig}/kubelet /etc/systemd/system/kubelet.service.d/*.conf || true)
+  [ -z "$files" ] || fail "no flag of the kubelet with $1" "that socket in $files" 'remove the flag, and run systemctl daemon-reload'
 }
 
 # cri_pull IMAGE: unless it is present; needs cri_detect. crictl reaches docker only through a running kubelet.

@@ -1,0 +1,17 @@
+# Made by replank 0.2.0 for step 85-settle-control-plane/inventory.
+# Caused by /spec/target of the spec. Change the spec, not this file.
+apiVersion: kubean.io/v1alpha1
+kind: ClusterOperation
+metadata:
+  name: centos-to-ubuntu-85-inventory
+spec:
+  cluster: centos
+  image: ghcr.io/kubean-io/spray-job:v0.12.2
+  actionType: playbook
+  action: cluster.yml
+  extraArgs: --skip-tags=multus
+  postHook:
+  - actionType: playbook
+    action: kubeconfig.yml
+  - actionType: playbook
+    action: cluster-info.yml

@@ -1,0 +1,33 @@
+#!/usr/bin/env bash
+# Made by replank 0.2.0 from /spec/target. Change the spec, not this file.
+# shellcheck disable=SC2016
+commands() {
+step 85-settle-control-plane/inventory
+title 'Configure every machine from the inventory'
+asks 'This step cannot be rolled back. The machines are configured from the inventory as it is; there is nothing to undo. To apply a different inventory, '\
+'run another operation.'
+setting PLAN_API_SERVER https://10.6.1.12:6443
+
+precondition on=workstation within=60 every=5 note='No other operation is running, and the inventory is unchanged since the plan wrote it' \
+  -- kubean_assert_idle centos-to-ubuntu-85-inventory
+precondition on=workstation within=60 every=5 note='The API is available' \
+  -- api_assert_ready https://10.6.1.12:6443
+precondition on=centos-master2 within=60 every=5 note='All etcd members are healthy voters' \
+  -- etcd_assert_healthy centos-master2,centos-master3,centos-master1
+
+run on=workstation within=7620 note='Run the operation, and wait until it finishes' \
+  -- kubean_operate centos-to-ubuntu-85-inventory 7500
+
+verify on=workstation within=300 every=10 note='All nodes are Ready' \
+  -- kubespray_assert_nodes_ready
+verify on=workstation within=180 every=5 note='The API server at https://10.6.1.12:6443 is available' \
+  -- api_assert_ready https://10.6.1.12:6443
+verify on=workstation within=180 every=5 note='The API server at https://10.6.1.13:6443 is available' \
+  -- api_assert_ready https://10.6.1.13:6443
+verify on=workstation within=180 every=5 note='The API server at https://10.6.1.11:6443 is available' \
+  -- api_assert_ready https://10.6.1.11:6443
+verify on=centos-master2 within=120 every=5 note='All etcd members are healthy voters' \
+  -- etcd_assert_healthy centos-master2,centos-master3,centos-master1
+}
+# shellcheck source=/dev/null
+source "$(dirname "$0")/../../../lib/load.sh" || ! echo 'expected the plan around this file; elsewhere, use: bash step.sh standalone > FILE' >&2
