@@ -37,6 +37,8 @@ pub struct Draft {
     is_applied: bool,
     /// The control planes of which everybody was told last.
     told: Vec<MachineName>,
+    /// The control planes of the source that get another address.
+    moving: Vec<MachineName>,
     lying: Lying,
     /// Every machine that was a node so far, in the order in which they first came, and whether it is one now.
     nodes: IndexMap<MachineName, bool>,
@@ -82,6 +84,7 @@ impl Draft {
             gone: Vec::new(),
             is_applied: !migration.unsettled || !migration.architecture().has_inventory(),
             told: names(&source.control_plane),
+            moving: names(&source.control_plane).into_iter().filter(|name| migration.changes_address(name)).collect(),
             lying: Lying::at_source(migration),
             nodes: source.nodes().map(|role| (role.value.clone(), !migration.is_failed(&role.value))).collect(),
             joined: BTreeSet::new(),
@@ -112,7 +115,7 @@ impl Draft {
         let standing = Arc::clone(&self.standing);
         self.count_nodes(&action);
         self.follow_balancers(&action);
-        self.told.retain(|name| action.readdressed() != Some(name));
+        self.told.retain(|name| action.readdressed() != Some(name) || !self.moving.contains(name));
         self.advance(&action);
         self.steps.push(Step { id: id.clone(), phase, action, because: because.clone(), needs, standing });
         id

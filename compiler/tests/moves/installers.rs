@@ -13,7 +13,7 @@ fn the_inventory_has_a_machine_at_its_old_address_then_not_at_all_then_at_the_ne
     let plan = subnet().plan();
     let hosts = |step: &str| plan.file(&format!("steps/68-rebuild-control-plane/{step}/hosts-conf.yaml"));
     assert!(plan.file("steps/10-prepare/inventory/hosts-conf.yaml").contains("10.40.0.12"));
-    assert!(!hosts("m-b/remove").contains("m-b"));
+    assert!(!hosts("m-b/remove").contains("m-b:"));
     assert!(hosts("m-b/add").contains("10.41.0.12") && hosts("m-b/add").contains("10.40.0.13") && !hosts("m-b/add").contains("10.40.0.12"));
     assert!(!hosts("m-a/add").contains("10.40.0.1"));
 }

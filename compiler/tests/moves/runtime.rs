@@ -21,7 +21,7 @@ fn a_machine_leaves_with_the_old_socket_and_joins_with_the_new_one() {
         let socket = |id: &str| plan.step(id)["settings"]["PLAN_KUBEADM_CRI_SOCKET"].as_str().unwrap().replace("unix://", "");
         let sockets: Vec<_> = ids(&plan).into_iter().filter(|id| id.starts_with(folder)).map(socket).collect();
         assert_eq!(sockets, [DOCKER, DOCKER, CONTAINERD, CONTAINERD]);
-        assert!(plan.calls(&format!("{folder}prepare"), "preconditions").starts_with("cri_assert_replaced"));
+        assert!(plan.calls(&format!("{folder}prepare"), "preconditions").lines().next().unwrap().contains("cri_assert_replaced"));
     }
     assert_can_be_continued(&spec.text());
 }

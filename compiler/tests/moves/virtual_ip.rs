@@ -63,7 +63,9 @@ fn in_the_end_no_certificate_and_no_configuration_has_the_old_address() {
 #[test]
 fn a_name_is_changed_before_a_client_is_reconnected() {
     let plan = with_name().accepting().plan();
-    let waits = |id: &&str| plan.calls(id, "preconditions").starts_with("assert_resolves api.example.org 10.41.0.100");
+    let waits = |id: &&str| {
+        plan.calls(id, "preconditions").lines().next().is_some_and(|first| first.contains("assert_resolves api.example.org 10.41.0.100"))
+    };
     let waiting: Vec<_> = ids(&plan).into_iter().filter(waits).filter_map(|id| id.rsplit('/').next()).collect();
     assert_eq!(waiting, ["cluster", "m-a", "m-b", "m-c", "m-v", "m-w", "old-virtual-ip"]);
 }

@@ -41,6 +41,7 @@ fn more_than_workers(context: &Context<'_>) -> Option<(&'static str, &'static st
         (source.etcd.iter().any(|name| before.contains(name) != after.contains(name)), "target/workers", "a worker that is an etcd member"),
         (is_stacked && reinstalls(context), "machines", "a machine that is reinstalled"),
         (is_stacked && changes_addresses(context), "machines", "an address that changes its machine"),
+        (is_stacked && machines.values().any(|machine| machine.cri_socket.is_some()), "machines", "a machine with its own `criSocket`"),
         (is_stacked && context.document.has("/spec/temporary"), "temporary", "temporary machines"),
         (*unsettled, "unsettled", "control planes that must be configured again"),
     ];

@@ -1,8 +1,0 @@
-#!/usr/bin/env bash
-# shellcheck disable=SC2016,SC2088
-# Made by replank 0.2.0 for step 85-settle-control-plane/inventory.
-# Caused by /spec/target of the spec. Change the spec, not this file.
-# The step runs this in the checkout of kubespray. INVENTORY is the inventory file, and FILES a directory with the files of the step.
-set -eux
-ansible-playbook -i "$INVENTORY" -e kube_version=v1.28.14 \
-  cluster.yml
