@@ -38,13 +38,22 @@ pub fn control_planes(change: &Change<'_>, draft: &mut Draft) {
     let only_members = change.etcd.rebuilt.iter().copied().filter(|role| !source.is_control_plane(&role.value)).collect();
     let (first_member, members) = apart(only_members, source.etcd.first());
     let (first, control_planes) = apart(change.control_plane.rebuilt.clone(), source.control_plane.first());
-    for role in members.into_iter().chain(first_member).chain(control_planes).chain(first) {
+    let all = members.into_iter().chain(first_member).chain(control_planes).chain(first);
+    let (demoted, others): (Vec<_>, Vec<_>) = all.partition(|role| is_demoted(change, &role.value));
+    for role in others.into_iter().chain(demoted) {
         one(change, draft, Phase::RebuildControlPlane, role);
     }
     if workers_wait(change) {
         change.only_workers(&change.workers.joining).into_iter().for_each(|role| join(change, draft, Phase::RebuildControlPlane, role));
         only_workers.into_iter().for_each(|role| one(change, draft, Phase::RebuildControlPlane, role));
     }
+}
+
+/// A control plane that becomes a worker serves while those that remain are away. One that is only reinstalled keeps its turn.
+fn is_demoted(change: &Change<'_>, machine: &MachineName) -> bool {
+    let migration = change.migration;
+    let loses_its_role = migration.source.is_control_plane(machine) && !migration.target.is_control_plane(change.returning(machine));
+    migration.architecture().has_inventory() && loses_its_role && !migration.is_reinstalled_in_place(machine)
 }
 
 /// A failed machine was reinstalled earlier. One that rejoins in another role is reinstalled when the control planes change.

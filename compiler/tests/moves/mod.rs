@@ -10,7 +10,7 @@ mod sqlite;
 mod virtual_ip;
 
 use replank::continuation::Interrupted;
-use replank::ir::{Plan, Step};
+use replank::ir::{Action, Plan, Step};
 use replank::pipeline::judge;
 use replank::source::SourceFile;
 use serde_json::{Value, json};
@@ -140,7 +140,9 @@ fn assert_can_be_continued(text: &str) {
     let sayable: Vec<usize> = (0..=last).filter(|step| is_sayable(&example, &interrupted, *step)).collect();
     assert!(sayable.contains(&last), "{text}");
     let rest = interrupted.after(last).ok().unwrap().spec;
-    assert!(judge(&rest).is_ok_and(|judged| judged.plan.steps.is_empty()), "{}", rest.text());
+    // With an installer, cluster-info may name another control plane than the first. The next plan points it there, and moves no machine.
+    let settles = |step: &Step| text.contains("kubean:") && !matches!(step.action, Action::Node(_));
+    assert!(judge(&rest).is_ok_and(|judged| judged.plan.steps.iter().all(settles)), "{}", rest.text());
 }
 
 const BALANCER: Option<&str> = Some("api.example.org:6443");

@@ -18,9 +18,10 @@ fn a_machine_leaves_with_the_old_socket_and_joins_with_the_new_one() {
     let spec = changing(Spec::kubeadm(BALANCER, "abc/vw", "abc/vw")).accepting();
     let plan = spec.plan();
     for folder in ["62-rebuild-workers/m-w/", "68-rebuild-control-plane/m-b/"] {
-        let socket = |id: &str| plan.step(id)["settings"]["PLAN_KUBEADM_CRI_SOCKET"].as_str().unwrap().replace("unix://", "");
-        let sockets: Vec<_> = ids(&plan).into_iter().filter(|id| id.starts_with(folder)).map(socket).collect();
-        assert_eq!(sockets, [DOCKER, DOCKER, CONTAINERD, CONTAINERD]);
+        let is_new = |id: &str| plan.step(id)["settings"]["PLAN_KUBEADM_CRI_SOCKET"] == format!("unix://{CONTAINERD}");
+        let sockets: Vec<_> = ids(&plan).into_iter().filter(|id| id.starts_with(folder)).map(is_new).collect();
+        assert_eq!(sockets, [false, false, true, true]);
+        assert!(plan.calls(&format!("{folder}remove"), "preconditions").contains(&format!("cri_assert_kubelet_uses {DOCKER}")));
         assert!(plan.calls(&format!("{folder}prepare"), "preconditions").lines().next().unwrap().contains("cri_assert_replaced"));
     }
     assert_can_be_continued(&spec.text());
