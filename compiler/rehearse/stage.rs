@@ -17,7 +17,7 @@ use super::world::{DESK, Host, Network, World};
 use super::{healed, runnable};
 use crate::format::{
     ClusterDocument, DistributionDocument, EtcdApiDocument, FrameDocument, InstallerKind, KubeadmDocument, LeftoversDocument,
-    OcbootDocument, PlanDocument, StateDocument, TlsDocument, TopologyDocument,
+    MachineDocument, OcbootDocument, PlanDocument, StateDocument, TlsDocument, TopologyDocument,
 };
 use std::path::PathBuf;
 
@@ -163,10 +163,11 @@ impl<'a> Stage<'a> {
         removes && !belongs && matches!(self.cluster().distribution, DistributionDocument::K3s(_))
     }
 
-    /// Whether a step reinstalls the machine.
+    /// Whether the machine gets another operating system, or a step reinstalls it with the same one. A plan may be cut to some of its steps.
     pub fn is_rebuilt(&self, machine: &str) -> bool {
         let action = format!("machine.reinstall({machine})");
-        self.plan.steps.iter().any(|step| step.action == action)
+        let differ = |machine: &MachineDocument| machine.target_os.is_some() && machine.source_os != machine.target_os;
+        self.plan.machines.get(machine).is_some_and(differ) || self.plan.steps.iter().any(|step| step.action == action)
     }
 
     /// The virtual IP without its prefix.

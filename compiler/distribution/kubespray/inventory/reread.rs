@@ -41,7 +41,8 @@ impl Editor<'_> {
     /// Whether the variables of a host are the same, apart from an address that it has changed.
     fn are_kept(&self, name: &str, before: &Variables, after: &Variables) -> bool {
         let Some(machine) = self.moved.get(name).and_then(|moved| self.migration.machines.get(&moved.name)) else { return before == after };
-        new_address::replaced(&json!(before).to_string(), machine) == json!(after).to_string()
+        let [before, after] = [before, after].map(|variables| json!(variables).to_string());
+        new_address::replaced(&before, machine) == after
     }
 }
 
