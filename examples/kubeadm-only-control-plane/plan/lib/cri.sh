@@ -61,7 +61,7 @@ cri_assert_kubelet_uses() {
 cri_assert_replaced() {
   local files
   [ -S "${PLAN_KUBEADM_CRI_SOCKET#unix://}" ] || fail "a container runtime at $PLAN_KUBEADM_CRI_SOCKET" 'no socket' 'install and start it'
-  cri_assert_running
+  cri_assert_running ''
   files=$(grep -lsF -e "${1#/var}" /etc/{default,sysconfig}/kubelet /etc/systemd/system/kubelet.service.d/*.conf || true)
   [ -z "$files" ] || fail "no flag of the kubelet with $1" "that socket in $files" 'remove the flag, and run systemctl daemon-reload'
 }
