@@ -9,6 +9,7 @@ use super::alike::{self, Step};
 use super::templates::{self, Call};
 use crate::house::with_inventories;
 use crate::kubeadm::clusters::{Front, cluster};
+use crate::moves::Spec;
 use crate::{kubeadm, ocboot, removals, storage, systemd};
 
 /// Every step that calls a program, each kind once; and calls of templates that none of them has.
@@ -55,6 +56,7 @@ fn others() -> Vec<(&'static str, Tree)> {
         ("a node with labels", tree(&include_str!("../injection/stacked.yaml").replace("  kubeconfig: {file", "  # {file"))),
         ("a server of ocboot that leaves", tree(&leaves.text())),
         ("kubeadm, a worker that joins", removals::plan("kubeadm v1.27", "nothing → worker")),
+        ("k3s on SQLite", tree(&Spec::k3s("sqlite", "a/w", "abc/w").accepting().text())),
     ];
     others.extend(storage::specs().iter().map(|spec| ("volumes", tree(spec))));
     others
