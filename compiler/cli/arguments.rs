@@ -268,6 +268,9 @@ pub struct ContinueArguments {
     /// The last step that was carried out to its end, such as 30-grow-etcd/phy-1
     #[arg(long, value_name = "STEP")]
     pub after: String,
+    /// Where `--after` is the last step of a wave: a step of that wave that is not done, nor any later one of its worker. May be repeated
+    #[arg(long, value_name = "STEP")]
+    pub except: Vec<String>,
     /// The file for the new spec. Default: standard output
     #[arg(short, long, value_name = "FILE")]
     pub output: Option<PathBuf>,

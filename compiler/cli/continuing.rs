@@ -29,9 +29,17 @@ pub fn run(arguments: &ContinueArguments, output: &Output) -> Exit {
         Ok(last) => last,
         Err(near) => return no_such_step(near.as_deref(), arguments, output),
     };
+    let omitted = match continuation::omitted(&plan, last, &arguments.except) {
+        Ok(omitted) => omitted,
+        Err(step) => {
+            output.error(&format!("expected `--except` to name a step in the wave of `{}`, found `{step}`", arguments.after));
+            output.notice(&format!("`{}` lists the waves", arguments.plan.join("REVIEW.md").display()));
+            return Exit::Usage;
+        }
+    };
     progress::while_working(output, file.name(), || {
         let interrupted = match Interrupted::read(&file, &plan, last) {
-            Ok(interrupted) => interrupted,
+            Ok(interrupted) => interrupted.without(omitted),
             Err(impossible) => return refuse(impossible, &Nearest::default(), &file, arguments, output),
         };
         match interrupted.after(last) {

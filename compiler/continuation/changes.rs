@@ -44,6 +44,26 @@ pub fn roles(document: &Document, original: &Migration, reached: &Reached<'_>) -
     changes
 }
 
+/// The machines that have left to be rebuilt, and that the edited target does not list any more. An inventory would still list them.
+pub fn given_up<'m>(document: &Document, original: &'m Migration, reached: &Reached<'_>) -> Vec<&'m MachineName> {
+    let (target, now) = (&document.migration.spec.target, reached.roles());
+    let wanted = [&target.control_plane, &target.workers, &target.etcd].into_iter().flatten().map(|name| name.0.as_str());
+    let there = [&now.control_plane, &now.workers, &now.etcd].into_iter().flatten().map(MachineName::as_str);
+    let known: BTreeSet<&str> = wanted.chain(there).collect();
+    let rebuilt = original.machines.keys().filter(|name| original.is_rebuilt(name) && !original.architecture().has_inventory());
+    rebuilt
+        .filter(|name| !known.contains(name.as_str()) && !reached.reinstalled().chain(reached.readdressed()).any(|other| other == *name))
+        .collect()
+}
+
+/// The keys that only a machine with a role at both ends may have.
+pub fn without_rebuild(document: &Document, original: &Migration, name: &MachineName) -> Vec<Change> {
+    let keys = ["reinstall", "criSocket"].map(|key| format!("/spec/machines/{name}/{key}"));
+    let moving = original.machines.get(name).filter(|machine| machine.new_address.is_some());
+    let address = moving.map(|machine| Change::set(format!("/spec/machines/{name}/address"), machine.address.to_string()));
+    keys.into_iter().filter(|pointer| document.has(pointer)).map(Change::remove).chain(address).collect()
+}
+
 /// What follows from defaults until it is said: only the new spec, read again, shows whether it has to be.
 pub fn what_defaults_hide(new: &Migration, reached: &Reached<'_>) -> Vec<Change> {
     let mut changes = Vec::new();

@@ -5,6 +5,7 @@
 
 mod changes;
 mod original;
+mod waves;
 
 use std::collections::BTreeSet;
 
@@ -20,6 +21,7 @@ use crate::spec::{self, Change, Document, NotEditable};
 use crate::verify::{self, Obstacle};
 
 use original::Original;
+pub use waves::omitted;
 
 /// The new spec, and what a person must know besides.
 #[derive(Debug, Clone)]
@@ -88,6 +90,8 @@ pub struct Interrupted<'a> {
     document: Document,
     plan: &'a PlanDocument,
     original: Original,
+    /// The steps of the last wave that were not done.
+    omitted: BTreeSet<&'a str>,
 }
 
 impl<'a> Interrupted<'a> {
@@ -98,7 +102,13 @@ impl<'a> Interrupted<'a> {
     pub fn read(file: &'a SourceFile, plan: &'a PlanDocument, last: usize) -> Result<Self, Impossible> {
         let document = spec::read(file).map_err(Impossible::Spec)?;
         let original = original::read(file, &document, plan, last).map_err(|stranger| Impossible::AnotherSpec(stranger.0))?;
-        Ok(Self { file, document, plan, original })
+        Ok(Self { file, document, plan, original, omitted: BTreeSet::new() })
+    }
+
+    /// The same, without these steps of the last wave.
+    #[must_use]
+    pub fn without(self, omitted: BTreeSet<&'a str>) -> Self {
+        Self { omitted, ..self }
     }
 
     /// The nearest steps after which there is a new spec where there is none after this one.
@@ -116,13 +126,17 @@ impl<'a> Interrupted<'a> {
     /// # Errors
     /// Says what is in the way.
     pub fn after(&self, last: usize) -> Result<Continuation, Impossible> {
-        let done = self.original.actions.get(..=last).unwrap_or_default();
-        let reached = verify::reached(&self.original.migration, done.iter().flatten());
+        unsayable(waves::inside(self.plan, last).into_iter().collect())?;
+        let steps = self.plan.steps.iter().zip(&self.original.actions).take(last + 1);
+        let done = steps.filter(|(step, _)| !self.omitted.contains(step.id.as_str())).filter_map(|(_, action)| action.as_ref());
+        let reached = verify::reached(&self.original.migration, done);
         self.is_the_row_of_the_plan(last, &reached.frame())?;
-        unsayable(reached.obstacles())?;
+        let given_up = changes::given_up(&self.document, &self.original.migration, &reached);
+        unsayable(reached.obstacles(&given_up))?;
         // Until it is known better: what a cluster at rest must fulfil is not asked of it. A plan for workers unsettles nothing.
         let mut changes = vec![Change::set(UNSETTLED, self.original.migration.architecture().reaches_etcd()).behind("source")];
         changes.extend(changes::roles(&self.document, &self.original.migration, &reached));
+        changes.extend(given_up.iter().flat_map(|name| changes::without_rebuild(&self.document, &self.original.migration, name)));
         changes.extend(self.original.backend.continued(&self.document, &self.original.migration, &reached));
         let (_, described) = self.described(&changes)?;
         changes.extend(changes::what_defaults_hide(&described, &reached));

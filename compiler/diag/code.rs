@@ -277,6 +277,7 @@ codes! {
     V503 Error "step-out-of-place" "a step's id does not fit its phase, its machine or its place",
     V504 Warning "accepts-nothing" "an accepted risk is not taken by any step",
     V505 Error "unknown-risk" "an accepted risk has an unknown name",
+    V506 Error "wave-not-allowed" "steps would run in parallel that must not",
     // What an installer knows.
     V601 Error "asks-who-leaves" "the first machine of the inventory would be one that leaves",
     V602 Error "lists-who-is-gone" "the inventory would list a removed machine",

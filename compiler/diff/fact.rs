@@ -27,9 +27,16 @@ pub(super) fn compare(before: &PlanDocument, after: &PlanDocument, renaming: &Re
     if says_policy(before) && says_policy(after) {
         part("/policy", value(&before.policy), value(&after.policy));
     }
+    part("/waves", renamed(waves(before), renaming), waves(after));
     part("/storage", value(&before.storage), value(&after.storage));
     part("/schedule", value(&before.schedule), value(&after.schedule));
     facts
+}
+
+/// The workers of each wave, by its phase and its number in that phase: another wave in one phase does not change those of the next.
+fn waves(plan: &PlanDocument) -> Value {
+    let numbered = plan.waves.chunk_by(|one, other| one.phase == other.phase).flat_map(|waves| waves.iter().zip(1..));
+    numbered.map(|(wave, number)| (format!("{}.{number}", wave.phase), wave.workers.keys().cloned().collect::<Value>())).collect()
 }
 
 /// Lists of machines with the new names. Elsewhere a word that is a machine's name may be anything.

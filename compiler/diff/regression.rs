@@ -26,6 +26,12 @@ pub(super) fn weigh(original: &PlanDocument, before: &PlanDocument, after: &Plan
     Weighed { regressions, improvements, reworded: reworded(before, after) }
 }
 
+fn most_drained_at_once(plan: &PlanDocument) -> usize {
+    let waves = plan.waves_of_steps();
+    let removals = plan.steps.iter().filter(|step| matches!(step.verb(), "node.remove" | "cluster.leave"));
+    removals.filter_map(|step| waves.get(step.id.as_str())).map(|(wave, _)| wave.workers.len()).max().unwrap_or(1)
+}
+
 /// Which way a plan turned.
 #[derive(Debug, Clone, Copy)]
 enum Turn {
@@ -45,6 +51,7 @@ impl Scale<'_> {
     /// The worst first.
     fn findings(&self) -> Vec<Finding> {
         let mut found: Vec<Finding> = self.policy().into_iter().collect();
+        found.extend(self.waves());
         found.extend(self.encryption());
         found.extend(self.storage());
         found.extend(self.own_steps());
@@ -77,6 +84,12 @@ impl Scale<'_> {
         let (better, worse) = (better.minimum_etcd_tolerance, worse.minimum_etcd_tolerance);
         let text = format!("the policy asks for an etcd tolerance of {}", self.values(worse, better));
         (worse < better).then(|| finding(Concern::Policy, None, text))
+    }
+
+    fn waves(&self) -> Option<Finding> {
+        let [better, worse] = [self.better, self.worse].map(most_drained_at_once);
+        let text = format!("workers that are drained at the same time: {}", self.values(worse, better));
+        (worse > better).then(|| finding(Concern::Policy, None, text))
     }
 
     fn encryption(&self) -> Option<Finding> {

@@ -57,6 +57,7 @@ impl Renaming {
             schedule: plan.schedule.clone(),
             phases: plan.phases.clone(),
             nodes: self.names(&plan.nodes),
+            waves: plan.waves.clone(),
             before: self.frame(&plan.before),
             steps: plan.steps.iter().map(|step| self.row(step)).collect(),
             scripts: IndexMap::new(),

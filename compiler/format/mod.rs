@@ -17,6 +17,7 @@ mod requirements;
 mod step;
 mod storage;
 mod systemd;
+mod wave;
 
 use indexmap::IndexMap;
 use schemars::JsonSchema;
@@ -39,6 +40,7 @@ pub use requirements::{AcceptedFinding, Program, Requirements};
 pub use step::{ArtifactDocument, Because, Command, OperationDocument, OperationLine, StepDocument, StepWords, Text, Trouble, Words};
 pub use storage::{ApplicationDocument, DataDocument, OperatedDocument, OwnerDocument, StorageFrameDocument, VolumeDocument};
 pub use systemd::{ComponentDocument, DnsDocument, FlannelDocument, SettingDocument, SystemdDocument};
+pub use wave::WaveDocument;
 
 /// The format's version: `major.minor`. 1.1 added `cluster`, the machines' `leftovers`, and `rollbackLeaves`; 1.2 the distribution
 /// `kubean`, `temporary` machines, the machines' `state` and `os`, and the steps' `operation`; 1.3 the distributions
@@ -49,8 +51,9 @@ pub use systemd::{ComponentDocument, DnsDocument, FlannelDocument, SettingDocume
 /// and who answers at the endpoint; 1.11 the `manifest` of keepalived and of the load balancer; 1.12 `changes`, `specVersion`,
 /// the `settings` of the plan and of a step, and the `call` of a command; 1.13 `requirements`, `acceptedFindings`, the `checks` of a
 /// step, and `inAdvance` of a command; 1.14 `acceptedEntries`; 1.15 the cluster's `architecture`; 1.16 the distribution `kubespray`; 1.17 a
-/// machine's `newAddress`, `predecessor` and `newCriSocket`, the `formerAddress` of the virtual IP, and k3s with SQLite.
-pub const FORMAT_VERSION: &str = "1.17";
+/// machine's `newAddress`, `predecessor` and `newCriSocket`, the `formerAddress` of the virtual IP, and k3s with SQLite; 1.18 `waves`, and
+/// their sizes in the `policy`.
+pub const FORMAT_VERSION: &str = "1.18";
 
 /// A compiled migration plan.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
@@ -97,9 +100,12 @@ pub struct PlanDocument {
     /// Findings of `run.sh check` that the spec accepts. Since 1.13.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub accepted_findings: Vec<AcceptedFinding>,
+    /// The steps that may run in parallel. Since 1.18.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub waves: Vec<WaveDocument>,
     /// The cluster before the first step.
     pub before: FrameDocument,
-    /// In the order in which they are done, one at a time.
+    /// In the order in which they are done. To do them one at a time is always correct, also in a wave.
     pub steps: Vec<StepDocument>,
     /// The file with the commands of each step, by the step's id; steps of a batch share one. Since 1.7.
     #[serde(default, skip_serializing_if = "IndexMap::is_empty")]
@@ -135,6 +141,12 @@ pub struct PolicyDocument {
     pub etcd_join: String,
     /// How many members of etcd may fail at any moment.
     pub minimum_etcd_tolerance: u32,
+    /// How many workers may join at the same time, if more than one. Since 1.18.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub max_surge: Option<usize>,
+    /// How many workers may be drained, removed or rebuilt at the same time, if more than one. Since 1.18.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub max_unavailable: Option<usize>,
 }
 
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]

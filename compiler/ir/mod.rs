@@ -9,6 +9,7 @@ mod phase;
 mod plan;
 mod standing;
 mod step;
+mod wave;
 
 pub use action::{Action, ConfigAction, CutoverAction, EndpointAction, EtcdAction, HostAction, InventoryAction, MachineRole, NodeAction};
 pub use inventory::Inventory;
@@ -17,3 +18,4 @@ pub use phase::Phase;
 pub use plan::Plan;
 pub use standing::Standing;
 pub use step::{Step, StepId};
+pub use wave::{InWave, Wave};

@@ -1,4 +1,4 @@
-//! The plan: steps in the order in which they are done, one at a time.
+//! The plan: steps in the order in which they are done, one at a time except in a wave.
 
 use super::Step;
 

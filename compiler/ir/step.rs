@@ -3,7 +3,7 @@
 use std::fmt;
 use std::sync::Arc;
 
-use super::{Action, Phase, Standing};
+use super::{Action, InWave, Phase, Standing};
 use crate::source::Place;
 
 /// A step's identity is its path, such as `30-grow-etcd/phy-1`. Steps are named after what they act on, never counted.
@@ -42,4 +42,5 @@ pub struct Step {
     pub needs: Vec<StepId>,
     /// The moment for which commands and files are made.
     pub standing: Arc<Standing>,
+    pub in_wave: Option<InWave>,
 }

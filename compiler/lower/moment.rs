@@ -35,6 +35,7 @@ impl Moment<'_> {
         context.insert("step".into(), json!(self.step.id.as_str()));
         context.insert("migration".into(), json!(self.migration.name.as_str()));
         context.insert("cluster".into(), json!(self.migration.cluster.name.as_str()));
+        context.insert("wave".into(), shared::wave::values(self));
         if let Some(machine) = self.step.action.machine() {
             context.insert("here".into(), self.machine(machine));
             context.insert("certificates".into(), self.certificates(machine.as_str()));

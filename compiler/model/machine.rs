@@ -29,6 +29,7 @@ pub struct Machine {
     /// Whether the spec asks for a reinstallation with the same operating system.
     pub reinstall: bool,
     pub cri_socket: Option<CriSocket>,
+    pub zone: Option<String>,
     pub node: NodeMetadata,
     pub place: Place,
 }

@@ -10,6 +10,15 @@ pub struct Policy {
     pub etcd_join: Located<EtcdJoin>,
     /// How many etcd members may fail at any moment of the migration.
     pub minimum_etcd_tolerance: Located<u32>,
+    /// How many workers may join at the same time.
+    pub max_surge: usize,
+    /// How many workers may be drained, removed or rebuilt at the same time.
+    pub max_unavailable: usize,
+}
+
+impl Policy {
+    /// Each worker of a wave needs an ssh connection and a kubectl process on the workstation.
+    pub const LARGEST_WAVE: usize = 50;
 }
 
 /// Whether a newcomer arrives before the one that it replaces leaves. Concerns etcd members and workers;

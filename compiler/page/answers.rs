@@ -33,6 +33,7 @@ pub fn of(table: &Timetable<'_>) -> Value {
     let disruptions: BTreeSet<&Disruption> = plan.steps.iter().flat_map(|step| &step.impact().disruptions).collect();
     let disruptions: Vec<_> =
         disruptions.iter().map(|kind| (kind, steps(table, |step| step.impact().disruptions.contains(kind)))).collect();
+    let waves = plan.waves_of_steps();
     let without_rollback = steps(table, |step| step.no_way_back.is_some());
     let notable = [&lowest].into_iter().chain(disruptions.iter().map(|(_, steps)| steps)).chain([&without_rollback]);
     json!({
@@ -45,6 +46,9 @@ pub fn of(table: &Timetable<'_>) -> Value {
         "with_risk_text": steps(table, |step| step.words.risk.is_some()),
         "gap": plan.steps.iter().filter_map(|step| step.after.virtual_ip.as_ref()?.predicted_gap_milliseconds).max(),
         "hooks": steps(table, |step| step.verb() == "hook.run"),
+        "waves": plan.waves.len(),
+        "largest_wave": plan.waves.iter().map(|wave| wave.workers.len()).max(),
+        "in_waves": steps(table, |step| waves.contains_key(step.id.as_str())),
         "risk_count": verdict.accepted_entries.unwrap_or(verdict.accepted_risks.len()),
         "risks": risks(table),
     })

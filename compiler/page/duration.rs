@@ -6,7 +6,7 @@ use serde::Serialize;
 
 use super::Record;
 use super::steps::is_called_after_its_machine;
-use crate::format::StepDocument;
+use crate::format::{PlanDocument, StepDocument};
 use crate::render::timetable::Timetable;
 
 #[derive(Default, Serialize)]
@@ -30,6 +30,8 @@ impl Durations {
         let (mut durations, steps) = (Self::default(), &table.plan.steps);
         let measurements = Measurements::of(steps, earlier_runs);
         let figures: Vec<Option<u64>> = steps.iter().map(|step| durations.count(step, &measurements)).collect();
+        let figures = overlapped(table.plan, figures);
+        durations.seconds = figures.iter().flatten().sum();
         let indexes = table.columns.iter().map(|column| (column.start..).step_by(column.period).take(column.steps.len()));
         durations.columns = indexes.clone().map(|indexes| indexes.map(|index| *figures.get(index)?).sum()).collect();
         if durations.unknown == 0 {
@@ -52,9 +54,23 @@ impl Durations {
             (None, None) => (&mut self.unknown, None),
         };
         *counter += 1;
-        self.seconds += seconds.unwrap_or(0);
         seconds
     }
+}
+
+/// A wave takes as long as its slowest worker: each of its steps counts with the time by which it makes the wave longer.
+fn overlapped(plan: &PlanDocument, figures: Vec<Option<u64>>) -> Vec<Option<u64>> {
+    let (waves, mut of_workers, mut of_waves) = (plan.waves_of_steps(), BTreeMap::new(), BTreeMap::new());
+    let added = |(step, seconds): (&StepDocument, Option<u64>)| {
+        let Some((wave, worker)) = waves.get(step.id.as_str()) else { return seconds };
+        let (own, longest): (&mut u64, &mut u64) =
+            (of_workers.entry((wave.number, *worker)).or_default(), of_waves.entry(wave.number).or_default());
+        *own += seconds?;
+        let added = own.saturating_sub(*longest);
+        *longest += added;
+        Some(added)
+    };
+    plan.steps.iter().zip(figures).map(added).collect()
 }
 
 /// The parts of an id: phase, name, and what follows. Without a name it stands for that step of any machine.

@@ -8,8 +8,8 @@ use std::sync::Arc;
 use indexmap::IndexMap;
 
 use crate::ir::{
-    Action, CutoverAction, EndpointAction, EtcdAction, HostAction, Inventory, InventoryAction, MachineRole, NodeAction, Phase, Plan,
-    Standing, Step, StepId,
+    Action, CutoverAction, EndpointAction, EtcdAction, HostAction, InWave, Inventory, InventoryAction, MachineRole, NodeAction, Phase,
+    Plan, Standing, Step, StepId,
 };
 use crate::model::{JoinAddress, MachineName, Membership, Migration, WorkerAccess};
 use crate::plan::lying::Lying;
@@ -48,6 +48,8 @@ pub struct Draft {
     balancers: IndexMap<MachineName, Vec<MachineName>>,
     /// The same of a load balancer that others manage.
     awaited: Vec<MachineName>,
+    /// Where the next step belongs.
+    in_wave: Option<InWave>,
 }
 
 impl Draft {
@@ -90,6 +92,7 @@ impl Draft {
             joined: BTreeSet::new(),
             balancers: balancers.map(|name| (name, upstreams.clone())).collect(),
             awaited: if migration.architecture().former_endpoint().is_some() { Vec::new() } else { upstreams },
+            in_wave: None,
         }
     }
 
@@ -110,6 +113,22 @@ impl Draft {
         }
     }
 
+    /// The steps that `steps` adds are those of one worker in a wave. `waves::link` sets their needs.
+    pub fn in_wave(&mut self, place: InWave, steps: impl FnOnce(&mut Self)) {
+        self.in_wave = Some(place);
+        steps(self);
+        self.in_wave = None;
+    }
+
+    /// The workers of the wave to which the next step belongs.
+    pub fn wave(&self) -> Option<&[MachineName]> {
+        self.in_wave.as_ref().map(|place| place.wave.workers.as_slice())
+    }
+
+    pub fn count_of_waves(&self) -> usize {
+        self.steps.iter().rev().find_map(Step::wave).map_or(0, |wave| wave.number)
+    }
+
     fn add(&mut self, phase: Phase, name: &str, action: Action, because: &Place, needs: Vec<StepId>) -> StepId {
         let id = StepId::new(phase, name);
         let standing = Arc::clone(&self.standing);
@@ -117,7 +136,7 @@ impl Draft {
         self.follow_balancers(&action);
         self.told.retain(|name| action.readdressed() != Some(name) || !self.moving.contains(name));
         self.advance(&action);
-        self.steps.push(Step { id: id.clone(), phase, action, because: because.clone(), needs, standing });
+        self.steps.push(Step { id: id.clone(), phase, action, because: because.clone(), needs, standing, in_wave: self.in_wave.clone() });
         id
     }
 

@@ -68,7 +68,7 @@ fn insert(plan: &mut Plan, hook: &Hook, at: usize, phase: Phase, end: &Arc<Stand
         next.needs.push(id.clone());
     }
     let action = Action::RunHook { hook: hook.id.clone() };
-    plan.steps.insert(at, Step { id, phase, action, because: hook.place.clone(), needs, standing });
+    plan.steps.insert(at, Step { id, phase, action, because: hook.place.clone(), needs, standing, in_wave: None });
 }
 
 fn unknown_anchor(hook: &Hook) -> Diagnostic {

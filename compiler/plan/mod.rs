@@ -12,6 +12,7 @@ mod lying;
 mod rule;
 mod together;
 mod volumes;
+mod waves;
 
 pub use estimates::unused_estimates;
 
@@ -137,5 +138,5 @@ pub fn plan(migration: &Migration) -> Result<Plan, Findings> {
             rule(&change, &mut draft);
         }
     }
-    hooks::place(migration, draft.finish())
+    hooks::place(migration, draft.finish()).map(waves::link)
 }

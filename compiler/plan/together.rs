@@ -11,6 +11,7 @@ use crate::plan::front;
 use crate::plan::rule::drain_nodes_before_they_stop::CORDONED;
 use crate::plan::rule::move_the_endpoint_before_its_server_leaves::move_to;
 use crate::plan::volumes::clear;
+use crate::plan::waves::{Waves, Work};
 use crate::source::{Located, Place};
 
 /// What the machine becomes.
@@ -36,6 +37,17 @@ pub fn join(change: &Change<'_>, draft: &mut Draft, phase: Phase, role: &Located
         lead_with(change, draft, phase, machine, asked, &role.place);
     }
     add(change, draft, phase, machine.as_str(), role);
+}
+
+/// All machines that join as workers alone.
+pub fn join_workers(change: &Change<'_>, draft: &mut Draft, phase: Phase) {
+    let waves = Waves::of(change, draft, phase, Work::Join, &change.only_workers(&change.workers.joining));
+    waves.add_all(draft, &|draft, role| join(change, draft, phase, role));
+}
+
+pub fn remove_workers(change: &Change<'_>, draft: &mut Draft, phase: Phase, leaving: &[&Located<MachineName>]) {
+    Waves::of(change, draft, phase, Work::Leave, leaving)
+        .add_all(draft, &|draft, role| leave(change, draft, phase, role, Next::SomethingElse));
 }
 
 fn add(change: &Change<'_>, draft: &mut Draft, phase: Phase, step: &str, role: &Located<MachineName>) {
@@ -68,12 +80,17 @@ pub enum Next {
 
 /// A machine leaves, and it or its successor joins.
 pub fn rejoin(change: &Change<'_>, draft: &mut Draft, phase: Phase, role: &Located<MachineName>) {
+    go_away(change, draft, phase, role);
+    come_back(change, draft, phase, role);
+}
+
+/// The first half of `rejoin`.
+pub fn go_away(change: &Change<'_>, draft: &mut Draft, phase: Phase, role: &Located<MachineName>) {
     let machine = &role.value;
     clear(change, draft, phase, machine, &format!("{machine}/volumes"));
     step_aside(change, draft, phase, role);
     remove(change, draft, phase, &format!("{machine}/remove"), role, Next::SameMachine);
     repoint_bootstrap(change, draft, phase, &format!("{machine}/bootstrap"), role);
-    come_back(change, draft, phase, role);
 }
 
 /// A machine that has left joins again, or its successor does.
@@ -155,13 +172,14 @@ fn those_that_leave_too(change: &Change<'_>, draft: &Draft, role: &Located<Machi
     if migration.architecture().has_inventory() || migration.is_failed(&role.value) {
         return Vec::new();
     }
+    let drained_now = draft.wave().unwrap_or(std::slice::from_ref(&role.value));
     if !is_drained(&role.value) {
-        return vec![role.value.clone()];
+        return drained_now.to_vec();
     }
     let leaving = change.workers.leaving.iter().chain(&change.control_plane.leaving).map(|role| &role.value);
-    let is_there = |name: &&MachineName| **name != role.value && is_drained(name) && !draft.gone().contains(name);
+    let is_there = |name: &&MachineName| !drained_now.contains(name) && is_drained(name) && !draft.gone().contains(name);
     // The node itself is always among them: the rollback uncordons what the step cordoned, and nothing else.
-    std::iter::once(&role.value).chain(leaving.filter(is_there)).take(CORDONED).cloned().collect()
+    drained_now.iter().chain(leaving.filter(is_there)).take(CORDONED).cloned().collect()
 }
 
 /// The member that leads after this one: best one that needs not leave any more, so that the leader moves once.

@@ -76,18 +76,20 @@ impl<'s> Record<'s> {
     /// The commands of the step that have ended, in their order.
     pub fn entries<'p>(&self, step: &'p StepDocument) -> Result<Vec<Entry<'p>>> {
         let mut found: Vec<Entry<'p>> = Vec::new();
+        // In a wave, the entries of other steps are in between.
+        let mut is_own = false;
         for line in self.text()?.lines() {
             if let Some(said) = line.strip_prefix("    ") {
-                if let Some(entry) = found.last_mut() {
+                if let Some(entry) = found.last_mut().filter(|_| is_own) {
                     entry.output.push_str(said);
                     entry.output.push('\n');
                 }
-            } else if let Some((name, command)) =
-                about(line, step).and_then(|rest| command(step, rest.strip_prefix(' ')?.split(' ').next()?))
-            {
-                let failed = line.rsplit_once(": ").is_some_and(|(_, end)| end.starts_with("FAILED"));
-                found.push(Entry { command, name, failed, output: String::new() });
+                continue;
             }
+            let own = about(line, step).and_then(|rest| command(step, rest.strip_prefix(' ')?.split(' ').next()?));
+            let failed = line.rsplit_once(": ").is_some_and(|(_, end)| end.starts_with("FAILED"));
+            is_own = own.is_some();
+            found.extend(own.map(|(name, command)| Entry { command, name, failed, output: String::new() }));
         }
         Ok(found)
     }

@@ -61,6 +61,17 @@ pub fn carry_out(stage: &Stage<'_>, step: &StepDocument, kind: Kind) -> Result<(
     came_to_its_end(step, kind, &command, &outcome)
 }
 
+/// Carries the steps of a wave out in parallel.
+pub fn carry_out_wave(stage: &Stage<'_>, steps: &[StepDocument]) -> Result<()> {
+    let Some(last) = steps.last() else { return Ok(()) };
+    let command = match stage.through {
+        Through::RunSh => "bash run.sh next --yes".to_owned(),
+        Through::Ansible => format!("{} --forks {}", command_for(stage, last), steps.len()),
+    };
+    let outcome = attend_all(stage, steps, Kind::Command, &command, |_, _| Ok(()))?;
+    came_to_its_end(last, Kind::Command, &command, &outcome)
+}
+
 /// Rolls a step back that was carried out, or begun.
 pub fn roll_back(stage: &Stage<'_>, step: &StepDocument) -> Result<()> {
     let command = format!("bash run.sh back {}", step.id);
@@ -98,7 +109,6 @@ pub fn pass_over(stage: &Stage<'_>, step: &StepDocument) -> Result<()> {
     stage.shell(WORKSTATION, &format!("bash run.sh for-a-playbook end '{}'", step.id)).map(|_| ())
 }
 
-/// Runs the command, does meanwhile what the step leaves to a person, and reads in the record how it went.
 fn attend(
     stage: &Stage<'_>,
     step: &StepDocument,
@@ -106,35 +116,49 @@ fn attend(
     shell: &str,
     meanwhile: impl FnOnce(&Record<'_>, &mut Running) -> Result<()>,
 ) -> Result<Outcome> {
+    attend_all(stage, std::slice::from_ref(step), kind, shell, meanwhile)
+}
+
+/// Runs the command, does meanwhile what the steps leave to a person, and reads in the record how it went.
+fn attend_all(
+    stage: &Stage<'_>,
+    steps: &[StepDocument],
+    kind: Kind,
+    shell: &str,
+    meanwhile: impl FnOnce(&Record<'_>, &mut Running) -> Result<()>,
+) -> Result<Outcome> {
     let record = Record::from_now_on(stage)?;
     let noted = stage.world.note(WORKSTATION, "unreached")?.len();
-    let limit = [&step.preconditions, &step.run, &step.verify, &step.rollback].into_iter().flatten().map(time_of).sum();
+    let limit = steps.iter().flat_map(|step| [&step.preconditions, &step.run, &step.verify, &step.rollback]).flatten().map(time_of).sum();
+    let mut chores: Vec<_> = steps.iter().filter_map(|step| Some((step, Chore::of(stage, step)?))).collect();
+    if kind == Kind::Rollback {
+        chores.drain(..).try_for_each(|(_, chore)| chore.undone(stage))?;
+    }
     let ended = AtomicBool::new(false);
     let run = || {
         let mut running = stage.world.begin(WORKSTATION, shell, limit)?;
         meanwhile(&record, &mut running)?;
         running.end()
     };
-    let outcome = match Chore::of(stage, step) {
-        Some(chore) if kind != Kind::Rollback => std::thread::scope(|both| {
-            let person = both.spawn(|| {
-                while record.lines_about(step)? < chore.comes_after(step) {
-                    if ended.load(Ordering::Relaxed) {
-                        return Ok(());
-                    }
-                    std::thread::sleep(A_LOOK);
-                }
-                chore.done(stage)
-            });
-            let outcome = run();
-            ended.store(true, Ordering::Relaxed);
-            let done = person.join().unwrap_or_else(|_| Err(Stop::Machine("the process that plays the operator has ended".to_owned())));
-            done.and(outcome)
-        }),
-        Some(chore) => chore.undone(stage).and_then(|()| run()),
-        None => run(),
-    }?;
-    judge(stage, step, kind, &record.entries(step)?, noted)?;
+    let operate = |(step, chore): &(&StepDocument, Chore)| {
+        while record.lines_about(step)? < chore.comes_after(step) {
+            if ended.load(Ordering::Relaxed) {
+                return Ok(());
+            }
+            std::thread::sleep(A_LOOK);
+        }
+        chore.done(stage)
+    };
+    let outcome = std::thread::scope(|both| {
+        let person = both.spawn(|| chores.iter().try_for_each(operate));
+        let outcome = run();
+        ended.store(true, Ordering::Relaxed);
+        let done = person.join().unwrap_or_else(|_| Err(Stop::Machine("the process that plays the operator has ended".to_owned())));
+        done.and(outcome)
+    })?;
+    for step in steps {
+        judge(stage, step, kind, &record.entries(step)?, noted)?;
+    }
     Ok(outcome)
 }
 

@@ -180,17 +180,46 @@ impl<'a> Walk<'a, '_> {
         self.check()?;
         self.cut_off(&mut report, row, None, 0)?;
         self.steps.push(report);
-        for (index, step) in plan.steps.iter().enumerate() {
-            (self.tell)(&Event::Begun { number: index + 1, of: plan.steps.len(), step: &step.id });
-            let mut report = StepReport::new(&step.id);
-            let played = self.step(&mut report, step, row, index + 1);
-            (self.tell)(&Event::Done(&report));
-            self.steps.push(report);
+        let mut number = 0;
+        for steps in self.together() {
+            let ([first, ..], [earlier @ .., last]) = (steps, steps) else { continue };
+            (self.tell)(&Event::Begun { number: number + 1, of: plan.steps.len(), step: &first.id });
+            number += steps.len();
+            let mut report = StepReport::new(&last.id);
+            let played =
+                if earlier.is_empty() { self.step(&mut report, last, row, number) } else { self.wave(&mut report, steps, row, number) };
+            let (was_played, seconds) = (report.played, report.seconds);
+            for report in earlier.iter().map(|step| StepReport { played: was_played, seconds, ..StepReport::new(&step.id) }).chain([report])
+            {
+                (self.tell)(&Event::Done(&report));
+                self.steps.push(report);
+            }
             played?;
-            row = &step.after;
+            row = &last.after;
         }
         self.diary.begin("(end)", Activity::Rest);
         Ok(row)
+    }
+
+    /// Each wave of several workers, and each other step. To roll back or interrupt every step, the waves are played one step at a time.
+    fn together(&self) -> Vec<&'a [StepDocument]> {
+        let (plan, each_alone) = (self.stage.plan, [self.options.rollbacks, self.options.interruptions].contains(&Extent::Complete));
+        let waves = plan.waves_of_steps();
+        let wave =
+            |step: &StepDocument| waves.get(step.id.as_str()).filter(|(wave, _)| wave.workers.len() > 1).map(|(wave, _)| wave.number);
+        plan.steps.chunk_by(|one, other| !each_alone && wave(one).is_some() && wave(one) == wave(other)).collect()
+    }
+
+    /// Only the row of the last step can be compared with the hosts. `report` is that of the last step.
+    fn wave(&mut self, report: &mut StepReport, steps: &[StepDocument], before: &FrameDocument, number: usize) -> Result<()> {
+        let Some(last) = steps.last() else { return Ok(()) };
+        self.doing(&format!("playing {} steps in parallel", steps.len()), &last.id, Activity::Play);
+        self.watch.look(Pace::Calmly)?;
+        let (began, begun) = (Instant::now(), now());
+        let played = runner::carry_out_wave(self.stage, steps);
+        report.seconds = rounded(began.elapsed().as_secs_f64());
+        played?;
+        self.afterwards(report, last, before, (number, begun))
     }
 
     /// The checks before the first step, which are there to be run by day, and change nothing.
@@ -258,6 +287,17 @@ impl<'a> Walk<'a, '_> {
         let played = runner::carry_out(self.stage, step, kind);
         report.seconds = rounded(began.elapsed().as_secs_f64());
         played?;
+        self.afterwards(report, step, before, (number, begun))
+    }
+
+    /// Compares the hosts with the row of a step that was played, given its number and when it began.
+    fn afterwards(
+        &mut self,
+        report: &mut StepReport,
+        step: &StepDocument,
+        before: &FrameDocument,
+        (number, begun): (usize, f64),
+    ) -> Result<()> {
         report.played = true;
         if let Some(what) = compare::lost_data(self.stage, &step.after.etcd)? {
             // What a cluster does whose data are destroyed proves nothing.

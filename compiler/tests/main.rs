@@ -55,4 +55,5 @@ mod run_record;
 mod storage;
 mod systemd;
 mod verdicts;
+mod waves;
 mod write;

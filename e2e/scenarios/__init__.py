@@ -6,13 +6,14 @@ from collections.abc import Callable
 
 from ..lab.machines import Lab
 from ..migration import Figures
-from . import addresses, hardened, k3s, kubeadm, kubean, kubespray, own_units, sqlite
+from . import addresses, hardened, k3s, kubeadm, kubean, kubespray, own_units, sqlite, waves
 
 Scenario = Callable[[Lab], Figures]
 
 SCENARIOS: dict[str, Scenario] = {
     "kubeadm-stacked-replace": kubeadm.stacked_replace,
     "kubeadm-workers": kubeadm.workers,
+    "kubeadm-waves": waves.replace_workers,
     "kubeadm-dead-control-plane": kubeadm.dead_control_plane,
     "kubeadm-one-to-three": kubeadm.one_to_three,
     "kubeadm-external-etcd": kubeadm.external_etcd,
@@ -27,6 +28,7 @@ SCENARIOS: dict[str, Scenario] = {
     "k3s-dead-server": k3s.dead_server,
     "k3s-external-etcd": k3s.external_etcd,
     "k3s-sqlite-to-three": sqlite.to_three_servers,
+    "k3s-waves": waves.move_agents,
     "k3s-own-units": own_units.replace_nodes,
     "k3s-hardened": hardened.k3s_by_its_guide,
     "kubean-first-in-place": kubean.first_in_place,

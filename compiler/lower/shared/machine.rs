@@ -55,7 +55,8 @@ pub fn reinstall(moment: &Moment<'_>, machine: &MachineName, os: &OperatingSyste
     context.insert("os".into(), system(os));
     context.insert("member".into(), moment.member(machine));
     context.insert("was_member".into(), json!(moment.migration.source.is_etcd_member(machine)));
-    context.insert("asks_etcd".into(), json!(moment.migration.architecture().reaches_etcd()));
+    // A worker of a wave was never a member, and its commands on a member would wait for the lock of that machine.
+    context.insert("asks_etcd".into(), json!(moment.migration.architecture().reaches_etcd() && moment.step.in_wave.is_none()));
     context.insert("keeps_its_address".into(), json!(!moment.migration.changes_address(machine)));
     Sheet::new("machine/reinstall", context).join(super::address::after_the_change(moment, machine))
 }

@@ -15,4 +15,5 @@ mod static_pod;
 pub mod storage;
 pub mod unmanaged_balancer;
 pub mod virtual_ip;
+pub mod wave;
 pub mod workstation;

@@ -63,6 +63,7 @@ fn machine(context: &mut Context<'_>, name: &str, written: &spec::Machine) -> Op
         os: OperatingSystems::default(),
         reinstall: written.reinstall,
         cri_socket: written.cri_socket.as_ref().and_then(|written| cri_socket(context, &format!("{pointer}/criSocket"), written)),
+        zone: written.zone.as_ref().map(|zone| zone.0.clone()),
         node: super::node_metadata::resolve(context, &format!("{pointer}/node"), &written.node),
         place: context.key(&pointer),
     })

@@ -3,20 +3,10 @@
 use crate::ir::{Action, NodeAction, Phase};
 use crate::plan::change::Change;
 use crate::plan::draft::Draft;
+use crate::plan::waves::{Waves, Work};
 
 pub fn apply(change: &Change<'_>, draft: &mut Draft) {
     let join = &change.migration.target.join_address.value;
-    let steps: Vec<_> = change
-        .workers
-        .joining
-        .iter()
-        .map(|role| {
-            (
-                role.value.to_string(),
-                Action::Node(NodeAction::AddWorker { machine: role.value.clone(), join: join.clone() }),
-                role.place.clone(),
-            )
-        })
-        .collect();
-    draft.side_by_side(Phase::AddWorkers, steps);
+    let action = |machine| Action::Node(NodeAction::AddWorker { machine, join: join.clone() });
+    Waves::of(change, draft, Phase::AddWorkers, Work::Join, &change.workers.joining).add_independent(draft, Phase::AddWorkers, action);
 }

@@ -5,6 +5,7 @@ use std::collections::BTreeSet;
 use crate::ir::{Action, HostAction, Phase};
 use crate::plan::change::Change;
 use crate::plan::draft::Draft;
+use crate::plan::waves::{Waves, Work};
 
 pub fn apply(change: &Change<'_>, draft: &mut Draft) {
     let target = &change.migration.target;
@@ -13,8 +14,6 @@ pub fn apply(change: &Change<'_>, draft: &mut Draft) {
     // The address of a predecessor belongs to its successor by now.
     let is_left = |name| !target.has_role(name) && change.migration.successor(name).is_none();
     let machines = gone.into_iter().flatten().filter(|role| seen.insert(&role.value) && is_left(&role.value));
-    let steps: Vec<_> = machines
-        .map(|role| (role.value.to_string(), Action::Host(HostAction::CleanUp { machine: role.value.clone() }), role.place.clone()))
-        .collect();
-    draft.side_by_side(Phase::CleanUp, steps);
+    let waves = Waves::of(change, draft, Phase::CleanUp, Work::CleanUp, &machines.copied().collect::<Vec<_>>());
+    waves.add_independent(draft, Phase::CleanUp, |machine| Action::Host(HostAction::CleanUp { machine }));
 }

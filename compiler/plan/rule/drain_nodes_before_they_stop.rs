@@ -1,10 +1,13 @@
-//! Nodes leave one at a time, drained before they stop: workers first, then control planes in the source's order.
+//! Nodes are drained before they stop: workers first, then control planes one at a time in the source's order.
+
+use indexmap::IndexSet;
 
 use crate::ir::{Action, NodeAction, Phase};
-use crate::model::{MachineName, Order};
+use crate::model::{MachineName, Order, Policy};
 use crate::plan::change::Change;
 use crate::plan::draft::Draft;
 use crate::plan::volumes::clear;
+use crate::plan::waves::{Waves, Work};
 use crate::source::Located;
 
 pub fn apply(change: &Change<'_>, draft: &mut Draft) {
@@ -18,15 +21,18 @@ pub fn apply(change: &Change<'_>, draft: &mut Draft) {
 }
 
 /// So many of the nodes that leave take no pods while one of them is drained; not all, so that the plan of a fleet does not name
-/// everybody in every step.
-pub const CORDONED: usize = 50;
+/// every node in every step.
+pub const CORDONED: usize = Policy::LARGEST_WAVE;
 
-/// One removal after the other. Those that leave in a later phase take no pods of theirs either.
+/// Those that leave in a later phase take no pods of theirs either.
 pub fn remove(change: &Change<'_>, draft: &mut Draft, phase: Phase, leaving: &[&Located<MachineName>], later: &[&Located<MachineName>]) {
-    for (index, role) in leaving.iter().enumerate() {
+    let waves = Waves::of(change, draft, phase, Work::Leave, leaving);
+    let order: IndexSet<&MachineName> = waves.workers().chain(waves.alone.iter().chain(later).copied()).map(|role| &role.value).collect();
+    waves.add_all(draft, &|draft, role| {
         clear(change, draft, phase, &role.value, &format!("{}.volumes", role.value));
-        let cordoned = leaving.iter().skip(index).chain(later).take(CORDONED).map(|role| role.value.clone()).collect();
+        let first = draft.wave().and_then(<[_]>::first).unwrap_or(&role.value);
+        let cordoned = order.iter().skip(order.get_index_of(first).unwrap_or(0)).take(CORDONED).copied().cloned().collect();
         let action = Action::Node(NodeAction::Remove { machine: role.value.clone(), cordoned });
         draft.then(phase, role.value.as_str(), action, &role.place);
-    }
+    });
 }

@@ -5,6 +5,7 @@ use std::collections::BTreeSet;
 use crate::ir::{Action, HostAction, Phase};
 use crate::plan::change::Change;
 use crate::plan::draft::Draft;
+use crate::plan::waves::{Waves, Work};
 
 pub fn apply(change: &Change<'_>, draft: &mut Draft) {
     let joining = [
@@ -16,8 +17,6 @@ pub fn apply(change: &Change<'_>, draft: &mut Draft) {
     ];
     let mut seen = BTreeSet::new();
     let machines = joining.into_iter().flatten().filter(|role| !change.migration.is_failed(&role.value) && seen.insert(&role.value));
-    let steps: Vec<_> = machines
-        .map(|role| (role.value.to_string(), Action::Host(HostAction::PrepareMachine { machine: role.value.clone() }), role.place.clone()))
-        .collect();
-    draft.side_by_side(Phase::Prepare, steps);
+    let waves = Waves::of(change, draft, Phase::Prepare, Work::Prepare, &machines.copied().collect::<Vec<_>>());
+    waves.add_independent(draft, Phase::Prepare, |machine| Action::Host(HostAction::PrepareMachine { machine }));
 }

@@ -1,11 +1,12 @@
-//! Machines that get another operating system, another address or a successor at theirs are rebuilt one at a time: workers, then members of etcd that are nothing else, then
+//! Machines that get another operating system, another address or a successor at theirs are rebuilt: workers, in waves where the policy allows that; then one at a time members of etcd that are nothing else, then
 //! control planes. Whom the installer asks about all others is rebuilt last, when another can be asked.
 
 use crate::ir::Phase;
 use crate::model::{JoinAddress, MachineName};
 use crate::plan::change::Change;
 use crate::plan::draft::Draft;
-use crate::plan::together::{join, rejoin};
+use crate::plan::together::{come_back, go_away, join_workers, rejoin};
+use crate::plan::waves::{Waves, Work};
 use crate::source::Located;
 
 pub fn apply(change: &Change<'_>, draft: &mut Draft) {
@@ -15,9 +16,15 @@ pub fn apply(change: &Change<'_>, draft: &mut Draft) {
 
 /// Machines that only run workloads.
 pub fn workers(change: &Change<'_>, draft: &mut Draft) {
-    for role in change.only_workers(&change.workers.rebuilt).into_iter().filter(|_| !workers_wait(change)) {
-        one(change, draft, Phase::RebuildWorkers, role);
+    if !workers_wait(change) {
+        rebuild_workers(change, draft, Phase::RebuildWorkers);
     }
+}
+
+fn rebuild_workers(change: &Change<'_>, draft: &mut Draft, phase: Phase) {
+    let waves = Waves::of(change, draft, phase, Work::Leave, &change.only_workers(&change.workers.rebuilt));
+    waves.add(draft, &[&|draft, role| go_away(change, draft, phase, role), &|draft, role| come_back(change, draft, phase, role)]);
+    waves.alone.iter().for_each(|role| one(change, draft, phase, role));
 }
 
 /// Workers cannot join at a successor before it has taken over.
@@ -44,8 +51,8 @@ pub fn control_planes(change: &Change<'_>, draft: &mut Draft) {
         one(change, draft, Phase::RebuildControlPlane, role);
     }
     if workers_wait(change) {
-        change.only_workers(&change.workers.joining).into_iter().for_each(|role| join(change, draft, Phase::RebuildControlPlane, role));
-        only_workers.into_iter().for_each(|role| one(change, draft, Phase::RebuildControlPlane, role));
+        join_workers(change, draft, Phase::RebuildControlPlane);
+        rebuild_workers(change, draft, Phase::RebuildControlPlane);
     }
 }
 

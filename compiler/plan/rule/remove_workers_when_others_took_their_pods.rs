@@ -3,13 +3,11 @@
 use crate::ir::Phase;
 use crate::plan::change::Change;
 use crate::plan::draft::Draft;
-use crate::plan::together::{Next, leave};
+use crate::plan::together::remove_workers;
 
 pub fn apply(change: &Change<'_>, draft: &mut Draft) {
     // Under `removeThenAdd` those of the source have left; those that help out never leave earlier.
-    for role in change.only_workers(&change.workers.leaving) {
-        if !draft.has_left(&role.value) {
-            leave(change, draft, Phase::RemoveNodes, role, Next::SomethingElse);
-        }
-    }
+    let mut leaving = change.only_workers(&change.workers.leaving);
+    leaving.retain(|role| !draft.has_left(&role.value));
+    remove_workers(change, draft, Phase::RemoveNodes, &leaving);
 }

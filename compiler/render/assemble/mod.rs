@@ -15,9 +15,9 @@ use crate::format::{
     AcceptedFinding, AcceptedRiskDocument, ArtifactDocument, Because, CandidateDocument, Changes, DistributionDocument, EtcdFrame,
     ExposureDocument, FORMAT_VERSION, FrameDocument, Generator, LeftoversDocument, MachineDocument, OperationDocument, OperationLine,
     PlanDocument, PolicyDocument, SshDocument, StateDocument, StepDocument, TemporaryDocument, Text, TopologyDocument, TopologyPair,
-    VerdictDocument, VirtualIpFrameDocument, Words,
+    VerdictDocument, VirtualIpFrameDocument, WaveDocument, Words,
 };
-use crate::ir::{Exposure, Frame, Ledger, NodeChange, Plan, VirtualIpFrame};
+use crate::ir::{Exposure, Frame, Ledger, NodeChange, Plan, Step, VirtualIpFrame};
 use crate::lower::Lowered;
 use crate::lower::artifact::{Artifact, Destination};
 use crate::lower::sheet::{LineMoment, Operation, Sheet};
@@ -101,6 +101,7 @@ pub fn document(input: &Input<'_>) -> Result<PlanDocument, RenderError> {
         accepted_findings: (migration.accepted_findings.iter())
             .map(|(name, reason)| AcceptedFinding { name: name.clone(), reason: reason.clone() })
             .collect(),
+        waves: input.plan.steps.chunk_by(Step::shares_wave_with).filter_map(wave).collect(),
         before: input.ledger.rows.first().map(|row| frame(&row.after)).unwrap_or_default(),
         steps: Vec::new(),
         scripts: IndexMap::new(),
@@ -127,6 +128,21 @@ fn topologies(migration: &Migration) -> TopologyPair {
 
 fn machines(migration: &Migration) -> IndexMap<String, MachineDocument> {
     migration.machines.values().map(|each| (each.name.to_string(), machine(each))).collect()
+}
+
+fn wave(steps: &[Step]) -> Option<WaveDocument> {
+    let first = steps.first()?;
+    let (wave, mut workers) = (first.wave()?, IndexMap::<String, Vec<String>>::new());
+    for step in steps {
+        workers.entry(step.in_wave.as_ref()?.worker.to_string()).or_default().push(step.id.to_string());
+    }
+    Some(WaveDocument {
+        number: wave.number,
+        phase: first.phase.folder().into(),
+        zone: wave.zone.clone(),
+        pauses_before: wave.pauses_before,
+        workers,
+    })
 }
 
 fn verdict(ledger: &Ledger) -> VerdictDocument {
@@ -281,5 +297,7 @@ fn policy(policy: &Policy) -> PolicyDocument {
         EtcdJoin::Learner => "learner",
         EtcdJoin::Voter => "voter",
     };
-    PolicyDocument { order: order.into(), etcd_join: etcd_join.into(), minimum_etcd_tolerance: policy.minimum_etcd_tolerance.value }
+    let [max_surge, max_unavailable] = [policy.max_surge, policy.max_unavailable].map(|size| (size > 1).then_some(size));
+    let minimum_etcd_tolerance = policy.minimum_etcd_tolerance.value;
+    PolicyDocument { order: order.into(), etcd_join: etcd_join.into(), minimum_etcd_tolerance, max_surge, max_unavailable }
 }

@@ -7,6 +7,7 @@ mod run;
 mod runbook;
 mod sections;
 mod step_script;
+mod waves;
 
 use std::collections::BTreeMap;
 

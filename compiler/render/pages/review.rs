@@ -57,6 +57,7 @@ pub fn render(
         "final": steps.iter().filter(|step| step.no_way_back.is_some()).count(),
         "standstills": standstills(steps),
         "reloads": steps.iter().filter(|step| step.action.starts_with("load-balancer.reconfigure(")).count(),
+        "waves": super::waves::rows(head, steps.iter()),
         "systems": systems(head),
         "points": points(steps),
         "rows": rows(head, steps, said, scripts),

@@ -12,6 +12,7 @@ use super::advance::Advance;
 use super::alike::Said;
 use super::sections::Section;
 use super::step_script::{self, Script};
+use super::waves;
 use crate::format::{MachineDocument, PlanDocument, StepDocument};
 use crate::render::engine::{Context, Engine};
 use crate::render::{RenderError, library, yaml};
@@ -20,10 +21,21 @@ use crate::render::{RenderError, library, yaml};
 const WHOLE: &[(&str, &str)] = &[
     ("run.sh", "run/run.sh.j2"),
     ("check.sh", "run/check.sh.j2"),
-    ("ansible/plan.yml", "run/plan.yml.j2"),
+    (PLAYBOOK, "run/plan.yml.j2"),
     ("ansible/step.yml", "run/step.yml.j2"),
     ("ansible/command.yml", "run/command.yml.j2"),
 ];
+
+/// The same, for plans with waves. `wave-step.yml` is `step.yml` without the prompt and the lock, which belong to the whole wave.
+const WITH_WAVES: &[(&str, &str)] = &[
+    ("waves.sh", "run/waves.sh.j2"),
+    ("ansible/steps.yml", "run/steps.yml.j2"),
+    ("ansible/wave.yml", "run/wave.yml.j2"),
+    ("ansible/wave-prompt.yml", "run/wave-prompt.yml.j2"),
+    ("ansible/wave-step.yml", "run/wave-step.yml.j2"),
+];
+
+const PLAYBOOK: &str = "ansible/plan.yml";
 
 const INVENTORY: &str = "ansible/inventory.yml";
 
@@ -71,20 +83,22 @@ pub fn render(
     let head = Context::new(&json!({
         "generator": plan.generator, "migration": plan.migration, "title": plan.title,
         "ssh_options": ssh_options, "jump_host": jump_host, "ssh_options_of_jump_host": ssh_options_of_jump_host,
+        "has_waves": !plan.waves.is_empty(),
     }));
     let script = |section: &Section| step_script::render(engine, plan, said.get(section.range()).unwrap_or_default(), &head);
     let scripts = sections.par_iter().map(script).collect::<Result<Vec<_>, RenderError>>()?;
     let mut files = if step_script::loads_library(plan) { shared(engine, plan, &scripts, &head)? } else { BTreeMap::new() };
     files.extend(scripts.into_iter().map(|script| (format!("steps/{}/{SCRIPT}", script.first), script.text)));
-    for (path, template) in WHOLE {
+    for (path, template) in WHOLE.iter().chain(WITH_WAVES.iter().filter(|_| !plan.waves.is_empty())) {
         files.insert((*path).to_owned(), engine.render(template, &head)?);
     }
-    let lines = sections.iter().flat_map(|section| {
-        let steps = said.get(section.range()).unwrap_or_default();
-        let first = steps.first().map(|first| &first.outline.id);
-        steps.iter().map(move |step| json!({ "id": step.outline.id, "script": first }))
-    });
-    files.insert(INDEX.to_owned(), engine.render("run/index.j2", &Context::new(&json!({ "lines": lines.collect::<Vec<_>>() })))?);
+    if let Some(playbook) = files.get_mut(PLAYBOOK).filter(|_| !plan.waves.is_empty()) {
+        playbook.push_str(&yaml::write(&waves::playbook(plan))?);
+    }
+    files.insert(
+        INDEX.to_owned(),
+        engine.render("run/index.j2", &Context::new(&json!({ "lines": index(plan, said, sections) })).over(&head))?,
+    );
     let advance = Context::new(advance);
     files.insert(CHECKS.to_owned(), engine.render("run/checks.j2", &advance)?);
     files.insert(PROGRAMS.to_owned(), engine.render("run/programs.j2", &advance)?);
@@ -94,6 +108,21 @@ pub fn render(
     }
     files.insert(INVENTORY.to_owned(), inventory(engine, plan, &head)?);
     Ok(files)
+}
+
+/// A line for each step.
+fn index(plan: &PlanDocument, said: &[Said<'_>], sections: &[Section]) -> Vec<Value> {
+    let waves = &plan.waves_of_steps();
+    let lines = sections.iter().flat_map(|section| {
+        let steps = said.get(section.range()).unwrap_or_default();
+        let first = steps.first().map(|first| &first.outline.id);
+        steps.iter().map(move |step| {
+            let (wave, worker) = waves.get(step.outline.id.as_str()).copied().unzip();
+            let (number, pauses) = wave.map(|wave| (wave.number, wave.pauses_before)).unzip();
+            json!({ "id": step.outline.id, "script": first, "wave": number, "worker": worker, "pauses": pauses })
+        })
+    });
+    lines.collect()
 }
 
 /// What the short scripts load: the library files that they use, the settings that those read, and the help texts.

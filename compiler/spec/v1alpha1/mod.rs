@@ -31,7 +31,7 @@ pub use kubeadm::{
 pub use kubean::{Around, EtcdDeployment, HookMoment, HookScope, Import, ImportTool, Kubean, LoadBalancer, Offline, PlaybookHook};
 pub use kubespray::Kubespray;
 pub use ocboot::{Database, Network, Ocboot, Stack};
-pub use policy::{Accept, AcceptFinding, Command, EtcdJoin, EtcdPolicy, Hook, HookAt, HookTitle, Order, Policy, Translations};
+pub use policy::{Accept, AcceptFinding, Command, EtcdJoin, EtcdPolicy, Hook, HookAt, HookTitle, Order, Policy, Translations, WaveSize};
 pub use schedule::{ChangeWindow, Schedule};
 pub use storage::{Application, Data, Operated, Operator, Owner, Volume};
 pub use systemd::{Component, Dns, Flannel, Setting, Systemd};

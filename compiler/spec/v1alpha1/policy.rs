@@ -22,6 +22,22 @@ pub struct Policy {
     #[serde(default = "minimum_etcd_tolerance")]
     #[schemars(range(min = 0, max = 3))]
     pub minimum_etcd_tolerance: u32,
+    /// How many workers join at the same time: a number, or a percentage of the workers of `target`, rounded up. Default: 1. A wave has
+    /// at most 50 workers.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub max_surge: Option<WaveSize>,
+    /// How many workers are drained, removed or rebuilt at the same time: a number, or a percentage of the workers of `source`, rounded
+    /// down to at least 1. Default: 1. A wave has at most 50 workers.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub max_unavailable: Option<WaveSize>,
+}
+
+/// A number of workers, or a percentage such as `25%`.
+#[derive(Debug, Clone, Serialize, Deserialize, JsonSchema)]
+#[serde(untagged)]
+pub enum WaveSize {
+    Count(#[schemars(range(min = 1, max = 100_000))] u32),
+    Percentage(word::Percentage),
 }
 
 fn minimum_etcd_tolerance() -> u32 {
@@ -30,7 +46,13 @@ fn minimum_etcd_tolerance() -> u32 {
 
 impl Default for Policy {
     fn default() -> Self {
-        Self { order: Order::default(), etcd: EtcdPolicy::default(), minimum_etcd_tolerance: minimum_etcd_tolerance() }
+        Self {
+            order: Order::default(),
+            etcd: EtcdPolicy::default(),
+            minimum_etcd_tolerance: minimum_etcd_tolerance(),
+            max_surge: None,
+            max_unavailable: None,
+        }
     }
 }
 

@@ -39,6 +39,8 @@ pub struct Machine {
     /// The socket of its container runtime, where it differs from `criSocket` of `kubeadm`: one path, or a mapping with `source` and
     /// `target`. Only with `kubeadm` and stacked etcd.
     pub cri_socket: Option<MachineSocket>,
+    /// The zone or rack of a worker. The workers of a wave are all in one zone. It does not set a label.
+    pub zone: Option<word::PlainWord>,
     /// What its Node object gets when the machine joins. A node that stays is not changed.
     #[serde(default)]
     pub node: Node,

@@ -109,6 +109,8 @@ words! {
     StepPath 256 "^[a-z0-9]([a-z0-9.-]*[a-z0-9])?(/[a-z0-9]([a-z0-9.-]*[a-z0-9])?)*$" "expected a phase or a step of the plan, such as 30-grow-etcd/phy-1";
     /// A duration such as `90s`, `5m` or `1h30m`.
     Duration 20 "^([0-9]{1,4}h)?([0-9]{1,5}m)?([0-9]{1,6}s)?$" "expected a duration in whole hours, minutes and seconds, such as 90s, 5m or 1h30m";
+    /// A percentage.
+    Percentage 4 "^([1-9][0-9]?|100)%$" "expected a percentage from 1% to 100%, or a number without quotes";
     /// Free text.
     Prose 500 "\\S" "expected a text";
 }

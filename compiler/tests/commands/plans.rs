@@ -56,6 +56,7 @@ fn others() -> Vec<(&'static str, Tree)> {
         ("a node with labels", tree(&include_str!("../injection/stacked.yaml").replace("  kubeconfig: {file", "  # {file"))),
         ("a server of ocboot that leaves", tree(&leaves.text())),
         ("kubeadm, a worker that joins", removals::plan("kubeadm v1.27", "nothing → worker")),
+        ("waves", tree(&crate::waves::replaced(Spec::k3s("embedded", "a/fghi", "a/pqrs")).text())),
         ("k3s on SQLite", tree(&Spec::k3s("sqlite", "a/w", "abc/w").accepting().text())),
     ];
     others.extend(storage::specs().iter().map(|spec| ("volumes", tree(spec))));

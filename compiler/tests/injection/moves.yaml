@@ -1,4 +1,4 @@
-# The fields of a virtual IP that moves and of another container runtime, for the injection tests.
+# The fields of a virtual IP that moves, of another container runtime and of waves, for the injection tests.
 apiVersion: replank/v1
 kind: Migration
 metadata: {name: other-network}
@@ -15,6 +15,9 @@ spec:
     old-1: {address: 10.20.0.11}
     new-1: {address: 10.21.0.11, criSocket: /run/crio/crio.sock}
     work-1: {address: 10.20.0.31}
+    more-1: {address: 10.20.0.41, zone: rack-a}
+    more-2: {address: 10.20.0.42, zone: rack-a}
     work-2: {address: 10.20.0.32, criSocket: {source: /run/cri-dockerd.sock, target: /run/crio/crio.sock}}
   source: {controlPlane: [old-1], virtualIp: [old-1], workers: [work-1, work-2]}
-  target: {controlPlane: [new-1], virtualIp: [new-1], workers: [work-1, work-2]}
+  target: {controlPlane: [new-1], virtualIp: [new-1], workers: [work-1, work-2, more-1, more-2]}
+  policy: {maxSurge: 50%, maxUnavailable: 50%}

@@ -2,6 +2,7 @@
 
 mod binaries;
 mod builder;
+mod drafts;
 mod etcd;
 mod failed;
 mod flagship;

@@ -4,7 +4,7 @@ use super::builder::{End, Story, plan};
 use super::flagship::{OLD, action_mut, drafts, remove, story};
 use super::show::{codes, exactly, exactly_in};
 use replank::diag::Code;
-use replank::ir::{NodeAction, Plan, StepId};
+use replank::ir::{InWave, NodeAction, Plan, StepId, Wave};
 use replank::model::JoinAddress;
 use replank::verify::judge;
 
@@ -46,6 +46,17 @@ fn a_need_that_comes_later_is_found() {
     let last = plan.steps.last().unwrap().id.clone();
     plan.steps[5].needs.push(last);
     exactly_in(Code::V502, &story, &plan);
+}
+
+#[test]
+fn an_etcd_member_in_a_wave_is_found() {
+    let story = story();
+    let mut plan = plan(&story.migration, &drafts());
+    let step = plan.steps.iter_mut().find(|step| step.id.as_str() == "30-grow-etcd/phy-1").unwrap();
+    let worker = step.action.machine().unwrap().clone();
+    let wave = Wave { number: 1, workers: vec![worker.clone()], zone: None, pauses_before: false };
+    step.in_wave = Some(InWave { wave: wave.into(), worker });
+    exactly_in(Code::V506, &story, &plan);
 }
 
 #[test]

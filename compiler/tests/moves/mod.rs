@@ -133,7 +133,7 @@ impl Spec {
 }
 
 /// After every step there is a true spec or a reason, and after the last one nothing is left to do.
-fn assert_can_be_continued(text: &str) {
+pub fn assert_can_be_continued(text: &str) {
     let example = Example::compiled("a move", text);
     let Some(last) = example.plan.steps.len().checked_sub(1) else { return };
     let interrupted = Interrupted::read(&example.spec, &example.plan, last).ok().unwrap();
@@ -145,8 +145,8 @@ fn assert_can_be_continued(text: &str) {
     assert!(judge(&rest).is_ok_and(|judged| judged.plan.steps.iter().all(settles)), "{}", rest.text());
 }
 
-const BALANCER: Option<&str> = Some("api.example.org:6443");
+pub const BALANCER: Option<&str> = Some("api.example.org:6443");
 
-fn ids(plan: &Compiled) -> Vec<&str> {
+pub fn ids(plan: &Compiled) -> Vec<&str> {
     plan.steps().map(|step| step["id"].as_str().unwrap()).collect()
 }

@@ -7,7 +7,7 @@
 mod document;
 mod fixture;
 pub mod readers;
-mod rehearsing;
+pub mod rehearsing;
 pub mod requirements;
 
 mod binaries_test;

@@ -14,7 +14,7 @@ const UNTIL_THE_TEST_ENDS: &str = "while [ -d \"$SITE\" ]; do sleep 0.2; done";
 
 /// The limit only ends a test that hangs.
 #[track_caller]
-fn eventually(what: &str, holds: impl Fn() -> bool) {
+pub fn eventually(what: &str, holds: impl Fn() -> bool) {
     let deadline = Instant::now() + Duration::from_secs(300);
     while !holds() {
         assert!(Instant::now() < deadline, "expected that {what}");

@@ -1,7 +1,7 @@
 //! `run.sh`, `step.sh` and the playbooks do what they promise, with a plan of harmless commands on folders of this machine.
 
 mod arguments;
-mod carried_out;
+pub mod carried_out;
 mod playbook;
 pub mod site;
 mod written;

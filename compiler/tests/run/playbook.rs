@@ -10,7 +10,7 @@ fn program() -> String {
 }
 
 impl Site {
-    fn playbook(&self, words: &[&str]) -> Ran {
+    pub fn playbook(&self, words: &[&str]) -> Ran {
         let plan = self.path("plan");
         let [inventory, playbook] = ["ansible/inventory.yml", "ansible/plan.yml"].map(|file| plan.join(file).display().to_string());
         let known = ["-i", &inventory, &playbook, "-e", "ansible_connection=local"];

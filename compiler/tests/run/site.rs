@@ -56,6 +56,11 @@ pub fn told(on: &str, shell: &str) -> Told {
 impl Site {
     /// Three steps of a plan: the first begins the record as every plan does, the second adds, the last takes away.
     pub fn new(name: &str, change: impl FnOnce(&mut [StepDocument])) -> Self {
+        Self::of_plan(name, |plan| change(&mut plan.steps))
+    }
+
+    /// The same, with a change of the whole plan.
+    pub fn of_plan(name: &str, change: impl FnOnce(&mut PlanDocument)) -> Self {
         let site = Self(tempfile::tempdir().unwrap());
         let spec = SPEC.replacen("name: replace-node-3", &format!("name: {name}"), 1);
         let compiled = compile(&SourceFile::new("migration.yaml", &spec), &[Language::English]).unwrap();
@@ -81,8 +86,9 @@ impl Site {
             .collect();
         steps[0].run = vec![plan.steps[0].run[0].clone()];
         steps[0].verify = Vec::new();
-        change(&mut steps);
-        site.write(&PlanDocument { steps, ..plan.clone() });
+        let mut plan = PlanDocument { steps, ..plan.clone() };
+        change(&mut plan);
+        site.write(&plan);
         fs::create_dir_all(site.path("bin")).unwrap();
         fs::write(site.path("bin/ssh"), "#!/bin/bash\necho \"$*\" >> \"$SITE/ssh\"\nexec bash -c \"${!#}\"\n").unwrap();
         fs::set_permissions(site.path("bin/ssh"), fs::Permissions::from_mode(0o755)).unwrap();

@@ -13,6 +13,7 @@ mod a_machine_is_cleaned_up_when_it_has_no_role_left;
 mod a_machine_is_prepared_before_it_joins;
 mod a_moving_endpoint_is_at_a_control_plane;
 mod a_step_fits_the_cluster_at_its_moment;
+mod a_wave_leaves_a_node_to_spare;
 mod an_address_has_one_machine_at_a_time;
 mod an_application_keeps_what_it_needs;
 mod api_servers_use_members_that_vote;
@@ -33,6 +34,7 @@ mod no_data_is_lost_with_a_volume;
 mod no_two_candidates_have_equal_priority;
 mod no_volume_is_left_behind;
 mod one_api_server_writes_at_a_time;
+mod only_workers_change_in_parallel;
 mod removed_etcd_members_stay_removed;
 mod sqlite_is_converted_before_etcd_is_used;
 mod the_api_survives_any_one_host;
@@ -87,6 +89,7 @@ pub fn at_every_moment(scene: &Scene<'_>, report: &mut Report) {
     controllers_wait_for_every_node::check(scene, report);
     no_two_candidates_have_equal_priority::check(scene, report);
     what_is_drained_finds_room::check(scene, report);
+    a_wave_leaves_a_node_to_spare::check(scene, report);
     an_application_keeps_what_it_needs::check(scene, report);
 }
 
@@ -105,6 +108,7 @@ pub fn after(scene: &Scene<'_>, report: &mut Report) {
 pub fn of_the_whole(whole: &Whole<'_>, report: &mut Report) {
     every_step_has_its_own_place::check(whole, report);
     every_need_comes_before::check(whole, report);
+    only_workers_change_in_parallel::check(whole, report);
     each_hook_runs_once_at_its_place::check(whole, report);
     a_machine_is_cleaned_up_when_it_has_no_role_left::check_the_end(whole, report);
     a_candidate_has_the_certificate_for_the_address::check_the_end(whole, report);

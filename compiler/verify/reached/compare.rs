@@ -24,10 +24,10 @@ pub struct Comparison {
 }
 
 impl Reached<'_> {
-    /// What no spec could say, whatever its target.
-    pub fn obstacles(&self) -> Vec<Obstacle> {
+    /// What no spec could say. The machines `given_up` have left, and the new target does not list them.
+    pub fn obstacles(&self, given_up: &[&MachineName]) -> Vec<Obstacle> {
         let obstacles = [
-            self.between_leaving_and_joining(),
+            self.between_leaving_and_joining(given_up),
             self.not_started(),
             self.between_endpoints(),
             self.balancer_without_the_address(),
@@ -58,7 +58,7 @@ impl Reached<'_> {
     }
 
     /// A machine that has left to come back is like a new one only when it is reinstalled or cleaned up, and has its address.
-    fn between_leaving_and_joining(&self) -> Option<String> {
+    fn between_leaving_and_joining(&self, given_up: &[&MachineName]) -> Option<String> {
         let (migration, records) = (self.migration, &self.state.records);
         let purpose = |name: &MachineName| match migration.successor(name) {
             Some(successor) => (!records.readdressed.contains(successor))
@@ -77,7 +77,7 @@ impl Reached<'_> {
                 (migration.rejoins(name) && !records.cleaned.contains(name)).then(|| "to join again, and is not cleaned up yet".to_owned())
             }
         };
-        let mut away = migration.machines.keys().filter(|name| self.state.role_of(name).is_none());
+        let mut away = migration.machines.keys().filter(|name| self.state.role_of(name).is_none() && !given_up.contains(name));
         away.find_map(|name| Some(format!("{name} has left the cluster {}", purpose(name)?)))
     }
 

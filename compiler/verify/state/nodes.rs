@@ -36,6 +36,8 @@ pub struct Nodes {
     /// Whether any node has taken ordinary pods so far.
     pub has_had_room: bool,
     pub room: Option<Room>,
+    /// How many schedulable nodes have each capacity.
+    capacities: BTreeMap<u64, u64>,
 }
 
 impl Nodes {
@@ -51,6 +53,7 @@ impl Nodes {
             schedulable: 0,
             has_had_room: false,
             room: declared.then_some(Room { movable, capacity: 0 }),
+            capacities: BTreeMap::new(),
         };
         let servers = source.control_plane.iter().filter(|_| migration.architecture().control_planes_are_nodes());
         for role in servers {
@@ -162,6 +165,15 @@ impl Nodes {
         if let Some(room) = &mut self.room {
             room.capacity = change(room.capacity, capacity);
         }
+        match change(self.capacities.get(&capacity).copied().unwrap_or(0), 1) {
+            0 => self.capacities.remove(&capacity),
+            count => self.capacities.insert(capacity, count),
+        };
+    }
+
+    /// Of the schedulable nodes.
+    pub fn largest_capacity(&self) -> u64 {
+        self.capacities.last_key_value().map_or(0, |(capacity, _)| *capacity)
     }
 }
 

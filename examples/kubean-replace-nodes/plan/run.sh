@@ -4,7 +4,7 @@ migration=new-racks
 title='Replace the machines of the old racks'
 ssh_options=''
 jump_host='' ssh_options_of_jump_host=''
-# Carries this plan out, one step at a time, and keeps a record of it. Needs bash 4.2 or later, ssh and coreutils.
+# Carries this plan out, and keeps a record of it. Needs bash 4.2 or later, ssh and coreutils.
 if [ -z "${BASH_VERSION:-}" ]; then echo 'stop: this is not bash: start it with bash run.sh' >&2; exit 64; fi
 set -uo pipefail
 # bash ends every `read` after TMOUT seconds, and hardened systems export it.
@@ -13,7 +13,7 @@ unset TMOUT 2> /dev/null
 usage() {
   cat <<'USAGE'
 bash run.sh              show which steps are done, and the commands of the next one
-bash run.sh next         run the next step
+bash run.sh next         run the next step, or the next wave of workers
 bash run.sh until STEP   run the steps up to and including this one
 bash run.sh STEP         run this step; those before it must be done
 bash run.sh back STEP    roll back the last step that was started; then the one before it, and so on
@@ -40,15 +40,17 @@ read_clock() { printf -v epoch '%(%s)T' -1; TZ=UTC0 printf -v now '%(%Y-%m-%dT%H
 
 # Reads the steps in order, and what the record says of each: begun, done or undone.
 read_plan() {
-  local id file what rest
+  local id file wave worker pause what rest
   ids=()
   # With a value, `declare -g` of bash 4.2 creates a local array.
-  declare -gA files numbers states notes
-  files=() numbers=() states=() notes=()
-  while read -r id file; do
+  declare -gA files numbers states notes waves workers pauses
+  files=() numbers=() states=() notes=() waves=() workers=() pauses=()
+  while read -r id file wave worker pause; do
     case $id in '#'*) continue ;; esac
     ids+=("$id")
     files[$id]=steps/$file/step.sh numbers[$id]=${#ids[@]}
+    # shellcheck disable=SC2034 # waves.sh reads them
+    if [ -n "$wave" ]; then waves[$id]=$wave workers[$id]=$worker pauses[$id]=$pause; fi
   done < steps/index
   if is_begun && [ -e "$progress" ]; then
     while read -r what id rest; do states[$id]=$what notes[$id]=$rest; done < "$progress"
@@ -58,14 +60,26 @@ read_plan() {
 
 find_next() {
   local id
-  next='' open='' last=''
+  next='' last=''
   for id in "${ids[@]}"; do
     case ${states[$id]:-} in
       done) last=$id ;;
       *) next=$id; break ;;
     esac
   done
-  if [ -n "$next" ] && [ "${states[$next]:-}" = begun ]; then open=$next; fi
+}
+
+# Whether two steps belong to different workers of one wave.
+are_parallel() { [ -n "${waves[$1]:-}" ] && [ "${waves[$1]}" = "${waves[$2]:-}" ] && [ "${workers[$1]}" != "${workers[$2]}" ]; }
+
+# Whether the step is not done, and all that it needs are. Sets `needed` to the first that is not.
+is_due() {
+  needed=$next
+  [ "${states[$1]:-}" != "done" ] || return 1
+  for needed in "${ids[@]:${numbers[$next]}-1}"; do
+    if [ "$needed" = "$1" ]; then return; fi
+    [ "${states[$needed]:-}" = "done" ] || are_parallel "$1" "$needed" || return 1
+  done
 }
 
 # Whether the record is that of this plan: its first step begins one, and puts that of another plan aside. `former` says who began that one.
@@ -91,10 +105,16 @@ remember() {
   write_log "$2: $1"
 }
 
+# write_log TEXT [OUTPUT_FILE]: appends the entry in one piece, because the workers of a wave share the log.
 write_log() {
+  local line
   if [ ! -d "$record" ]; then mkdir -p "$record"; fi
   read_clock
-  printf '%s %s, by %s\n' "$now" "$1" "$who" >> "$record/log"
+  {
+    printf '%s %s, by %s\n' "$now" "$1" "$who"
+    while IFS= read -r line || [ -n "$line" ]; do printf '    %s\n' "${line%$'\r'}"; done < "${2:-/dev/null}"
+  } > "$work/entry"
+  cat "$work/entry" >> "$record/log"
 }
 
 # The files of the plan that match are those that were reviewed: a list that was cut off would look like a plan that is carried out.
@@ -214,9 +234,10 @@ perform() {
 
 # Runs one command on its machine. What it prints is shown when it takes longer than a few seconds, and when it fails.
 one_command() {
-  local label status began=$SECONDS child shown='' text='' piece ended
+  local label status began=$SECONDS child shown='' text='' ended
   printf -v label '  %5s  %-13s %s' "$1" "$on" "$note"
   if [ -n "$locked" ]; then renew_lock "$step" "$within"; fi
+  if [ -n "$in_wave" ]; then report command "$note"; fi
   : > "$work/output"
   # A pipe of its own: a process of the command before may still read from the old one.
   rm -f "$work/input"
@@ -244,11 +265,8 @@ one_command() {
   exec 8<&-
   if [ "$status" -eq 0 ]; then text="done in $((SECONDS - began)) s"; else text="FAILED after $((SECONDS - began)) s"; fi
   if [ -z "$shown" ] && [ -t 1 ]; then printf '\r'; fi
-  if [ -n "$shown" ]; then printf '  %5s  %s\n' '' "$text"; else printf '%s  %s\n' "$label" "$text"; fi
-  if [ -n "$logged" ]; then
-    write_log "$step $id on $on${note:+ ($note)}: $text"
-    while IFS= read -r piece || [ -n "$piece" ]; do printf '    %s\n' "$piece"; done < "$work/output" >> "$record/log"
-  fi
+  if [ -n "$shown" ]; then printf '  %5s  %s\n' '' "$text"; elif [ -z "$in_wave" ]; then printf '%s  %s\n' "$label" "$text"; fi
+  if [ -n "$logged" ]; then write_log "$step $id on $on${note:+ ($note)}: $text" "$work/output"; fi
   return "$status"
 }
 
@@ -287,14 +305,17 @@ show_output() {
   while IFS= read -r line <&8 || [ -n "$line" ]; do printf '         | %s\n' "$line"; done
 }
 
-explain_failure() {
+explain_troubles() {
   local trouble
+  [ "${#troubles[@]}" -gt 0 ] || return 0
+  echo 'What can help:'
+  for trouble in "${troubles[@]}"; do printf '  - %s -> %s\n' "${trouble%%$'\t'*}" "${trouble#*$'\t'}"; done
+}
+
+explain_failure() {
   echo
   echo "$step is not done. Do not continue with another step."
-  if [ "${#troubles[@]}" -gt 0 ]; then
-    echo 'What can help:'
-    for trouble in "${troubles[@]}"; do printf '  - %s -> %s\n' "${trouble%%$'\t'*}" "${trouble#*$'\t'}"; done
-  fi
+  explain_troubles
   printf 'When the cause is fixed, run it again: bash run.sh %s\n' "$step"
   case "${commands[*]}" in *rollback.1*) printf 'Or roll it back: bash run.sh back %s\n' "$step" ;; esac
   if [ -n "$logged" ]; then printf 'Everything that was printed is in %s\n' "$record/log"; fi
@@ -309,16 +330,17 @@ overview() {
   if [ -n "$last" ]; then printf ', the last one %s (%s)' "$last" "${notes[$last]}"; fi
   echo
   if [ -z "$next" ]; then echo 'The plan is carried out.'; return; fi
-  if [ -n "$open" ]; then printf '%s was begun and is not done (%s): it begins again from its first check\n' "$open" "${notes[$open]}"; fi
+  for id in "${ids[@]}"; do
+    if [ "${states[$id]:-}" = begun ]; then printf '%s was begun and is not done (%s): it begins again from its first check\n' "$id" "${notes[$id]}"; fi
+  done
   printf '\nNext is '
-  read_step "$next"
-  describe preconditions run verify
+  if [ -n "${waves[$next]:-}" ]; then load_waves; describe_wave; else read_step "$next"; describe preconditions run verify; fi
   printf '\nbash run.sh next carries it out; bash run.sh --help shows the other commands\n'
 }
 
 carry_out() {
   case ${states[$1]:-} in done) stop "$1 is done (${notes[$1]})" ;; esac
-  if [ "$1" != "$next" ]; then stop "$next comes before $1, and is not done"; fi
+  is_due "$1" || stop "$needed comes before $1, and is not done"
   check_files "${files[$1]}" "steps/$1/*"
   read_step "$1"
   if only_described preconditions run verify; then states[$1]="done"; find_next; return; fi
@@ -335,7 +357,18 @@ carry_out() {
 carry_out_until() {
   find_step "$1"
   if [ "${states[$1]:-}" = "done" ]; then stop "$1 is done (${notes[$1]})"; fi
-  while [ "${states[$1]:-}" != "done" ]; do carry_out "$next"; done
+  while [ "${states[$1]:-}" != "done" ]; do advance "$1"; done
+}
+
+# advance LAST: runs the next step, or the steps of its wave up to that one.
+advance() {
+  if [ -n "${waves[$next]:-}" ]; then load_waves; carry_out_wave "$1"; else carry_out "$next"; fi
+}
+
+load_waves() {
+  check_files waves.sh
+  # shellcheck source=/dev/null
+  source ./waves.sh
 }
 
 roll_back() {
@@ -343,7 +376,7 @@ roll_back() {
   find_step "$1"
   case ${states[$1]:-} in begun | done) ;; *) stop "$1 was not begun" ;; esac
   for id in "${ids[@]}"; do
-    case $is_later${states[$id]:-} in yesbegun | yesdone) stop "$id was begun since: roll that back first" ;; esac
+    case $is_later${states[$id]:-} in yesbegun | yesdone) are_parallel "$1" "$id" || stop "$id was begun since: roll that back first" ;; esac
     if [ "$id" = "$1" ]; then is_later=yes; fi
   done
   check_files "${files[$1]}" "steps/$1/*"
@@ -359,7 +392,7 @@ roll_back() {
 
 record_done() {
   find_step "$1"
-  if [ "$1" != "$next" ]; then stop "the next step is ${next:-none}, not $1"; fi
+  is_due "$1" || stop "the next step is ${needed:-none}, not $1"
   if ! is_begun && [ "$1" = "${ids[0]}" ]; then stop "the first step creates the record: run it with bash run.sh next"; fi
   check_files "${files[$1]}" "steps/$1/*"
   read_step "$1"
@@ -409,10 +442,17 @@ check_workstation() {
   done
 }
 
+# Descriptor 6 gets a line each second. The ticks outlast a signal: one that comes just before a `read` is acted on only after it.
+start_ticks() {
+  mkfifo "$work/ticks"
+  exec 6<> "$work/ticks"
+  { trap '' INT TERM HUP; while sleep 1 && [ -d "$work" ] && kill -0 "$$"; do echo >&6; done; } < /dev/null > /dev/null 2>&1 &
+}
+
 main() {
   read_arguments "$@"
   check_workstation
-  locked='' logged=yes lock_pid=$$ lock_seconds=300 here=$(uname -n)
+  in_wave='' locked='' logged=yes lock_pid=$$ lock_seconds=300 here=$(uname -n)
   who="$(id -un) on $here${REPLANK_REHEARSAL:+ in a rehearsal}"
   cd "$(dirname "${BASH_SOURCE[0]}")" || exit 1
   umask 077
@@ -429,17 +469,14 @@ main() {
   export REPLANK_SSH_SOCKETS
   REPLANK_SSH_SOCKETS=$(mktemp -d /tmp/replank.XXXXXX 2> /dev/null || mktemp -d) || exit 1
   trap 'drop_lock; close_connections; rm -rf "$work"' EXIT
-  trap 'exec 7>&-; printf "\ninterrupted: the command was ended with it. The step can be run again\n" >&2; exit 130' INT TERM HUP
-  mkfifo "$work/ticks"
-  exec 6<> "$work/ticks"
-  # The ticks outlast a signal: one that comes just before a `read` is acted on only after it.
-  { trap '' INT TERM HUP; while sleep 1 && [ -d "$work" ] && kill -0 "$$"; do echo >&6; done; } < /dev/null > /dev/null 2>&1 &
+  trap 'exec 7>&- 9>&-; printf "\ninterrupted: the command was ended with it. The step can be run again\n" >&2; exit 130' INT TERM HUP
+  start_ticks
   read_plan
   resolve_number action
   resolve_number operand
   case $action in
     '' | status) overview ;;
-    next) if [ -n "$next" ]; then carry_out "$next"; finished; else echo 'The plan is carried out.'; fi ;;
+    next) if [ -n "$next" ]; then advance "${ids[${#ids[@]} - 1]}"; finished; else echo 'The plan is carried out.'; fi ;;
     until) carry_out_until "$operand"; finished ;;
     back) roll_back "$operand" ;;
     show) show "$operand"; return ;;
@@ -456,16 +493,20 @@ main() {
 for_a_playbook() {
   local id line seconds=0
   lock_pid=0
+  # A worker of a wave does not touch the lock: the playbook holds it for the whole wave.
+  if [ "${1:-}" = in-wave ]; then lock=$work/lock; shift; fi
   case ${1:-} in
     left)
       if [ -n "${2:-}" ]; then find_step "$2"; fi
       for id in "${ids[@]}"; do
+        if [ -n "${3:-}" ] && [ "${waves[$id]:-}" = "$3" ]; then break; fi
         if [ "${states[$id]:-}" != "done" ]; then echo "$id"; fi
         if [ "$id" = "${2:-}" ]; then break; fi
       done
       ;;
     about)
-      if [ "$2" != "$next" ]; then stop "$next comes before $2, and is not done"; fi
+      find_step "$2"
+      is_due "$2" || stop "$needed comes before $2, and is not done"
       if [ "$3" != "$(sha256sum < SHA256SUMS | cut -d ' ' -f 1)" ]; then stop "the plan in $PWD is not the plan of the playbook"; fi
       check_files "${files[$2]}" "steps/$2/*"
       printf 'script\t%s\n' "${files[$2]}"
@@ -482,11 +523,9 @@ for_a_playbook() {
       if [ "$1" = begin ]; then take_lock "$2"; remember begun "$2"; fi
       renew_lock "$2" "$seconds"
       locked=''
-      if [ "$1" = note ]; then
-        write_log "$2 $3 on $4: $5"
-        while IFS= read -r line || [ -n "$line" ]; do printf '    %s\n' "${line%$'\r'}"; done <<< "$6" >> "$record/log"
-      fi
+      if [ "$1" = note ]; then write_log "$2 $3 on $4: $5" /dev/stdin <<< "$6"; fi
       ;;
+    wave-*) load_waves; wave_for_a_playbook "$@" ;;
     end) remember "done" "$2" ;;
     drop) rm -f "$lock" ;;
     *) wrong_usage "for-a-playbook has no request '${1:-}'" ;;
@@ -498,7 +537,7 @@ log() { if [ -e "$record/log" ]; then cat "$record/log"; else echo "nothing is r
 finished() {
   if [ -n "$dry_run" ]; then return; fi
   echo
-  if [ -z "$next" ]; then echo 'The plan is carried out.'; else printf 'Next is %s: bash run.sh next\n' "$next"; fi
+  if [ -z "$next" ]; then echo 'The plan is carried out.'; else printf 'Next is %s: bash run.sh next\n' "${waves[$next]:+wave ${waves[$next]}, from }$next"; fi
 }
 
 main "$@"

@@ -9,11 +9,7 @@ preconditions:
     call: api_assert_ready {{ api.url }}
     timeoutSeconds: 60
     retryEverySeconds: 5
-  - note: {en: "The other nodes have room for its pods", zh: "其余节点能够容纳它的 Pod"}
-    on: workstation
-    call: node_assert_capacity {{ here.name }} {{ leaving | names }}
-    timeoutSeconds: 60
-    retryEverySeconds: 5
+  - include: node/room
   - note: {en: "No local PersistentVolume is bound to the node", zh: "没有绑定到该节点的卷"}
     on: workstation
     call: node_assert_no_volumes {{ here.name }}
@@ -25,11 +21,7 @@ preconditions:
     inAdvance: always
     timeoutSeconds: 60
 run:
-  - note: {en: "Cordon the nodes that will be removed", zh: "将即将下线的节点设为禁止调度"}
-    on: workstation
-    call: node_cordon {{ leaving | names }}
-    timeoutSeconds: 300
-    retryEverySeconds: 5
+  - include: node/cordon
   - include: node/drain
   - note: {en: "Stop and disable k3s there", zh: "停止并禁用该机器上的 k3s"}
     on: "{{ here.name }}"
@@ -64,7 +56,7 @@ rollback:
     call: k3s_undo_stop {{ service }}
   - note: {en: "Uncordon the nodes that this step cordoned, and no others", zh: "仅将本步骤设为禁止调度的节点恢复为可调度"}
     on: workstation
-    call: k3s_restore_cordons {{ here.name }}
+    call: "{% if wave %}k3s_restore_wave_cordons {{ wave.number }}{% else %}k3s_restore_cordons{% endif %} {{ here.name }}"
     timeoutSeconds: 300
 leaves:
   - "~/replank-backups/{{ migration }}"

@@ -9,11 +9,7 @@ preconditions:
     call: api_assert_ready {{ api.url }}
     timeoutSeconds: 60
     retryEverySeconds: 5
-  - note: {en: "The other nodes have room for its pods", zh: "其余节点可容纳它的 Pod"}
-    on: workstation
-    call: node_assert_capacity {{ here.name }} {{ leaving | names }}
-    timeoutSeconds: 60
-    retryEverySeconds: 5
+  - include: node/room
   - note: {en: "No local PersistentVolume is bound to the node", zh: "没有绑定到该节点的卷"}
     on: workstation
     call: node_assert_no_volumes {{ here.name }}
@@ -25,11 +21,7 @@ preconditions:
     call: kubeadm_assert_unused {{ here.name }} {{ here.name }} {{ leaving | names }}
     timeoutSeconds: 1800
 run:
-  - note: {en: "Cordon the nodes that will be removed", zh: "将即将下线的节点设为禁止调度"}
-    on: workstation
-    call: node_cordon {{ leaving | names }}
-    timeoutSeconds: 300
-    retryEverySeconds: 5
+  - include: node/cordon
   - include: node/drain
   - when: has_balancer
     note: {en: "Stop {{ balancer.name }}", zh: "停止 {{ balancer.name }}"}

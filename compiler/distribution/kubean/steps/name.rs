@@ -59,6 +59,7 @@ mod tests {
             because: Place::new("", Span::default()),
             needs: Vec::new(),
             standing: Arc::new(Standing::default()),
+            in_wave: None,
         };
         let mut known = fixture::resolved(fixture::IN_PLACE).0;
         known.name = MigrationName::parse(migration).unwrap();

@@ -14,6 +14,7 @@
 
 - name: "{{ replank_step }} {{ replank_command[1] }}: write it into the record"
   ansible.builtin.raw: "{{ replank_runner }} note {{ replank_step | quote }} {{ replank_command[1] }} {{ replank_command[2] }} {{ 'done' if replank_outcome.rc == 0 else 'FAILED' }} {{ (replank_outcome.stdout ~ replank_outcome.stderr)[-60000:] | quote }}"
+  delegate_to: workstation
   changed_when: false
 
 - name: "{{ replank_step }} {{ replank_command[1] }}: stop if it failed"

@@ -46,6 +46,12 @@ k3s_restore_cordons() {
   node_uncordon
 }
 
+# k3s_restore_wave_cordons WAVE NAME: the same in a wave.
+k3s_restore_wave_cordons() {
+  wait_until 180 5 k3s_node_is_registered "$2" || fail "$2 to register its node within 3 minutes" 'no Node object'
+  wave_restore_cordons "$1" "$2"
+}
+
 # k3s_install_binary PATH
 k3s_install_binary() {
   [ "$1" -ef /usr/local/bin/k3s ] || install -D -m 0755 "$1" /usr/local/bin/k3s

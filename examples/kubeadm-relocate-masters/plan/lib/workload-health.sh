@@ -31,12 +31,15 @@ workloads_are_no_worse() {
   return 1
 }
 
-# workloads_wait_no_worse: the first call of a run only records. Longhorn waits ten minutes before it replaces a replica
-# (replica-replenishment-wait-interval).
-workloads_wait_no_worse() {
+# workloads_wait_until COMMAND...: the command gets the file with the health before the first removal. The first call of a run only writes that file.
+# Longhorn waits ten minutes before it replaces a replica (replica-replenishment-wait-interval).
+workloads_wait_until() {
   local file
   file=$(record_directory)/health-before-the-first-removal
   if [ ! -e "$file" ]; then save_output "$file" workloads_health; return; fi
-  wait_until 1800 5 workloads_are_no_worse "$file" ||
+  wait_until 1800 5 "$@" "$file" ||
     fail 'workloads and storage as healthy as before the first removal' 'the findings above' "repair them, or delete their lines from $file"
 }
+
+# workloads_wait_no_worse
+workloads_wait_no_worse() { workloads_wait_until workloads_are_no_worse; }

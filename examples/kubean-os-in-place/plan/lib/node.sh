@@ -23,22 +23,28 @@ node_assert_unknown() {
 # node_assert_stays_absent NAME: a kubelet that still runs registers its node again within ten seconds.
 node_assert_stays_absent() { sleep 10; node_assert_absent "$1"; }
 
-# node_assert_capacity NAME LEAVING: the other nodes can take the pods of this one. A node takes none if it leaves too, is cordoned, or has a taint
-# that this node lacks.
-node_assert_capacity() {
-  local moving nodes pods room
-  moving=$(kube get pods -A --field-selector="spec.nodeName=$1,status.phase=Running" --no-headers -o 'custom-columns=KIND:.metadata.ownerReferences[0].kind' |
-    awk 'NF && $1 != "DaemonSet" && $1 != "Node" { n++ } END { print n + 0 }')
+# node_capacities NAME LEAVING: prints how many more pods of this node each other node can take. A node takes none if it leaves too, is cordoned, or
+# has a taint that this node lacks.
+node_capacities() {
+  local nodes pods
   nodes='{range .items[*]}{.metadata.name} {.status.allocatable.pods} {.spec.unschedulable}{range .spec.taints[*]} {.key}:{.effect}{end}{"\n"}{end}'
   nodes=$(kube get nodes -o jsonpath="$nodes")
   pods=$(kube get pods -A --field-selector=status.phase=Running --no-headers -o custom-columns=NODE:.spec.nodeName)
-  room=$(awk -v own="$(awk -v name="$1" '$1 == name' <<< "$nodes") " -v leaving=",$2," '
+  awk -v own="$(awk -v name="$1" '$1 == name' <<< "$nodes") " -v leaving=",$2," '
     list == "nodes" && !index(leaving, "," $1 ",") && $3 != "true" {
       for (i = 3; i <= NF; i++) if ($i ~ /:(NoSchedule|NoExecute)$/ && !index(own, " " $i " ")) next
       room[$1] = $2
     }
     list == "pods" && ($1 in room) { room[$1]-- }
-    END { for (name in room) if (room[name] > 0) sum += room[name]; print sum + 0 }' list=nodes <(echo "$nodes") list=pods <(echo "$pods"))
+    END { for (name in room) if (room[name] > 0) print room[name] }' list=nodes <(echo "$nodes") list=pods <(echo "$pods")
+}
+
+# node_assert_capacity NAME LEAVING: the other nodes can take the pods of this one.
+node_assert_capacity() {
+  local moving room
+  moving=$(kube get pods -A --field-selector="spec.nodeName=$1,status.phase=Running" --no-headers -o 'custom-columns=KIND:.metadata.ownerReferences[0].kind' |
+    awk 'NF && $1 != "DaemonSet" && $1 != "Node" { n++ } END { print n + 0 }')
+  room=$(node_capacities "$1" "$2" | awk '{ sum += $1 } END { print sum + 0 }')
   [ "$moving" -le "$room" ] || fail "capacity for the $moving pods of $1 on other nodes" "capacity for $room"
   echo "$moving pods move; the other nodes have capacity for $room"
 }
@@ -91,17 +97,17 @@ node_save_workloads() {
   save_once "$(record_file workloads)" echo "$workloads"
 }
 
-# node_drain NAME: ends when the evicted pods are gone, whether or not their replacements run.
+# node_drain NAME [SECONDS]: ends when the evicted pods are gone, whether or not their replacements run.
 node_drain() {
   local found
   found=$(kube get node "$1" --ignore-not-found -o name)
   [ -n "$found" ] || return 0
-  kube --request-timeout=0 drain "$1" --ignore-daemonsets --delete-emptydir-data --timeout=900s || fail "a drained node $1" 'the error above'
+  kube --request-timeout=0 drain "$1" --ignore-daemonsets --delete-emptydir-data --timeout="${2:-900}s" || fail "a drained node $1" 'the error above'
 }
 
-# node_wait_for_workloads NAME: waits until each saved workload has as many Ready pods as before, or as it wants now if that is less.
+# node_wait_for_workloads NAME [SECONDS]: waits until each saved workload has as many Ready pods as before, or as it wants now if that is less.
 node_wait_for_workloads() {
-  local file ready wanted missing shown='' deadline=$((SECONDS + 600))
+  local file ready wanted missing shown='' deadline=$((SECONDS + ${2:-600}))
   local columns='{range .items[*]}{.metadata.namespace} {.kind} {.metadata.name} {.spec.replicas}{"\n"}{end}'
   file=$(record_file workloads)
   while grep -qs . "$file"; do

@@ -1,7 +1,8 @@
 # Made by replank 0.2.0. Change the spec, not this file.
-# One step of the plan: plan.yml includes this file for each.
+# One step of the plan: the playbook includes this file for each.
 - name: "{{ replank_step }}: read its commands"
   ansible.builtin.raw: "{{ replank_runner }} about {{ replank_step | quote }} {{ replank_digest }}"
+  delegate_to: workstation
   register: replank_about
   changed_when: false
   check_mode: false
@@ -28,6 +29,7 @@
 # Outside of the block: a run that fails to get the lock must not release it.
 - name: "{{ replank_step }}: take the lock, and record the start"
   ansible.builtin.raw: "{{ replank_runner }} begin {{ replank_step | quote }}"
+  delegate_to: workstation
   changed_when: false
 
 - name: "{{ replank_step }}: its commands"
@@ -49,10 +51,12 @@
 
     - name: "{{ replank_step }}: record the step as done"
       ansible.builtin.raw: "{{ replank_runner }} end {{ replank_step | quote }}"
+      delegate_to: workstation
       changed_when: false
   always:
     - name: "{{ replank_step }}: release the lock"
       ansible.builtin.raw: "{{ replank_runner }} drop"
+      delegate_to: workstation
       changed_when: false
 
     - name: "{{ replank_step }}: delete the combined script"

@@ -1,0 +1,154 @@
+//! Groups workers into waves, and links the steps of each worker.
+//!
+//! Does not know which steps a worker needs: the rules add them.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::sync::Arc;
+
+use indexmap::IndexMap;
+
+use super::change::Change;
+use super::draft::Draft;
+use crate::ir::{Action, InWave, Phase, Plan, Step, StepId, Wave};
+use crate::model::{MachineName, Migration};
+use crate::source::Located;
+
+type Role<'m> = &'m Located<MachineName>;
+
+/// What happens to the machines.
+#[derive(Debug, Clone, Copy)]
+pub enum Work {
+    Prepare,
+    Join,
+    /// Also of those that join again.
+    Leave,
+    CleanUp,
+}
+
+impl Work {
+    fn size(self, migration: &Migration) -> usize {
+        match self {
+            Self::Prepare | Self::Join => migration.policy.max_surge,
+            Self::Leave | Self::CleanUp => migration.policy.max_unavailable,
+        }
+    }
+
+    /// Whether one worker goes first. Preparation and clean-up do not change the cluster.
+    fn has_trial(self) -> bool {
+        match self {
+            Self::Join | Self::Leave => true,
+            Self::Prepare | Self::CleanUp => false,
+        }
+    }
+}
+
+/// The machines of one phase.
+pub struct Waves<'m> {
+    waves: Vec<(Arc<Wave>, Vec<Role<'m>>)>,
+    /// The machines that change one at a time, in the order of the spec.
+    pub alone: Vec<Role<'m>>,
+}
+
+impl<'m> Waves<'m> {
+    /// There are no waves unless one of them would have several workers.
+    pub fn of(change: &Change<'_>, draft: &Draft, phase: Phase, work: Work, machines: &[Role<'m>]) -> Self {
+        let (migration, none) = (change.migration, || Self { waves: Vec::new(), alone: machines.to_vec() });
+        let size = work.size(migration);
+        if size == 1 {
+            return none();
+        }
+        let hooked = with_hooks(migration, phase);
+        let is_plain = |name: &MachineName| is_only_a_worker(migration, name) && !hooked.contains(name.as_str());
+        let holds_volumes = |name: &MachineName| matches!(work, Work::Leave) && draft.lying().on(name).next().is_some();
+        let may_be_in_a_wave = |name: &MachineName| is_plain(name) && is_plain(change.returning(name)) && !holds_volumes(name);
+        let (workers, alone): (Vec<Role<'m>>, _) = machines.iter().partition(|role| may_be_in_a_wave(&role.value));
+        let groups = groups(migration, &workers, size, work);
+        if groups.iter().all(|group| group.len() == 1) {
+            return none();
+        }
+        let before = draft.count_of_waves();
+        let wave = |(index, roles): (usize, Vec<Role<'m>>)| {
+            let zone = roles.first().and_then(|role| zone(migration, role)).map(str::to_owned);
+            let workers = roles.iter().map(|role| role.value.clone()).collect();
+            (Arc::new(Wave { number: before + index + 1, workers, zone, pauses_before: work.has_trial() && index == 1 }), roles)
+        };
+        Self { waves: groups.into_iter().enumerate().map(wave).collect(), alone }
+    }
+
+    /// The workers of all waves, in their order.
+    pub fn workers(&self) -> impl Iterator<Item = Role<'m>> {
+        self.waves.iter().flat_map(|(_, roles)| roles).copied()
+    }
+
+    /// Adds the steps of the waves. In a wave, each stage is added for all workers before the next stage.
+    pub fn add(&self, draft: &mut Draft, stages: &[&Stage<'_, 'm>]) {
+        for (wave, roles) in &self.waves {
+            for (stage, role) in stages.iter().flat_map(|stage| roles.iter().map(move |role| (stage, role))) {
+                draft.in_wave(InWave { wave: Arc::clone(wave), worker: role.value.clone() }, |draft| stage(draft, role));
+            }
+        }
+    }
+
+    /// Adds the steps of the waves, then those of the other machines.
+    pub fn add_all(&self, draft: &mut Draft, stage: &Stage<'_, 'm>) {
+        self.add(draft, &[stage]);
+        self.alone.iter().for_each(|role| stage(draft, role));
+    }
+
+    /// Adds one step for each machine. The steps outside of the waves come first, and do not need each other.
+    pub fn add_independent(&self, draft: &mut Draft, phase: Phase, action: impl Fn(MachineName) -> Action) {
+        draft.side_by_side(phase, self.alone.iter().map(|role| (role.value.to_string(), action(role.value.clone()), role.place.clone())));
+        self.add(draft, &[&|draft, role| draft.then(phase, role.value.as_str(), action(role.value.clone()), &role.place)]);
+    }
+}
+
+/// Adds steps of one machine.
+pub type Stage<'a, 'm> = dyn Fn(&mut Draft, Role<'m>) + 'a;
+
+fn zone<'a>(migration: &'a Migration, role: Role<'_>) -> Option<&'a str> {
+    migration.machines.get(&role.value)?.zone.as_deref()
+}
+
+/// Zone by zone, in the order in which the spec first names a worker of each.
+fn groups<'m>(migration: &Migration, workers: &[Role<'m>], size: usize, work: Work) -> Vec<Vec<Role<'m>>> {
+    let (trial, others) = workers.split_at_checked(usize::from(work.has_trial())).unwrap_or_default();
+    let mut zones: IndexMap<Option<&str>, Vec<Role<'m>>> = trial.iter().map(|role| (zone(migration, role), Vec::new())).collect();
+    others.iter().for_each(|role| zones.entry(zone(migration, role)).or_default().push(role));
+    trial.chunks(1).chain(zones.values().flat_map(|workers| workers.chunks(size))).map(<[_]>::to_vec).collect()
+}
+
+fn is_only_a_worker(migration: &Migration, name: &MachineName) -> bool {
+    let ends = [&migration.source, &migration.target];
+    let serves = ends.iter().any(|end| end.is_control_plane(name) || end.is_etcd_member(name) || end.is_virtual_ip_candidate(name));
+    !serves
+        && !migration.temporary.control_plane.iter().chain(&migration.temporary.etcd).any(|role| role.value == *name)
+        && !migration.is_failed(name)
+}
+
+/// The machines that have a hook at one of their steps in this phase. A hook may not be safe beside the steps of other machines.
+fn with_hooks(migration: &Migration, phase: Phase) -> BTreeSet<&str> {
+    let below = migration.hooks.iter().filter_map(|hook| hook.anchor.value.0.strip_prefix(phase.folder())?.strip_prefix('/'));
+    below.filter_map(|path| path.split('/').next()).collect()
+}
+
+/// Replaces the chain of needs through each wave by one chain for each worker. What follows a wave needs the last step of each.
+pub fn link(mut plan: Plan) -> Plan {
+    let mut ends: BTreeMap<StepId, Vec<StepId>> = BTreeMap::new();
+    for steps in plan.steps.chunk_by_mut(Step::shares_wave_with) {
+        let Some(first) = steps.first_mut() else { continue };
+        if first.needs.iter().any(|need| ends.contains_key(need)) {
+            first.needs =
+                first.needs.iter().flat_map(|need| ends.get(need).map_or(std::slice::from_ref(need), Vec::as_slice)).cloned().collect();
+        }
+        if first.in_wave.is_none() {
+            continue;
+        }
+        let (entry, mut last) = (first.needs.clone(), IndexMap::new());
+        for step in steps.iter_mut() {
+            let worker = step.in_wave.as_ref().map(|place| place.worker.clone());
+            step.needs = last.insert(worker, step.id.clone()).map_or_else(|| entry.clone(), |previous| vec![previous]);
+        }
+        ends.extend(steps.last().map(|step| (step.id.clone(), last.into_values().collect())));
+    }
+    plan
+}

@@ -1,0 +1,76 @@
+//! The functions with which the workers of a wave share the state from before it. `kube` prints files.
+
+use std::fs;
+
+use crate::library::Shell;
+
+const KUBE: &str = r#"PLAN_ACCEPTED_FINDINGS=''
+mkdir -p "$(record_directory)"
+kube_list() { cat replicas; }
+kube() {
+  case "$*" in
+    api-versions) echo longhorn.io/v1beta2 ;;
+    'get nodes'*CORDONED*) cat nodes ;;
+    'get nodes'*) cut -d ' ' -f 1 nodes ;;
+    'get pods'*) cat pods ;;
+    *) echo "$*" ;;
+  esac
+}"#;
+
+fn shell(file: &str, text: &str) -> Shell {
+    let shell = Shell::new(KUBE);
+    fs::write(shell.path(file), text).unwrap();
+    shell
+}
+
+#[test]
+fn a_repeated_step_does_not_cordon_a_worker_that_has_joined_again() {
+    let shell = shell("nodes", "a 1 <none>\nb 2 <none>\nc 3 <none>\n");
+    assert_eq!(shell.run("wave_cordon 2 a a,b").out, "cordon a b\n");
+    fs::write(shell.path("nodes"), "a 4 <none>\nb 2 <none>\nc 3 <none>\n").unwrap();
+    assert_eq!(shell.run("wave_cordon 2 b a,b").out, "cordon b\n");
+}
+
+#[test]
+fn the_last_rollback_of_a_wave_uncordons_what_the_wave_has_cordoned() {
+    let shell = shell("nodes", "a 1 <none>\nb 2 <none>\nc 3 true\n");
+    shell.run("for name in a b c; do wave_cordon 2 $name a,b,c; done").says(0, &[]);
+    assert_eq!(shell.run("wave_restore_cordons 2 a").out, "cordon a\na stays cordoned until the other workers of wave 2 are rolled back\n");
+    shell.run("wave_restore_cordons 2 b").says(0, &["b stays cordoned"]);
+    assert_eq!(shell.run("wave_restore_cordons 2 c").out, "cordon c\nuncordon a\nuncordon b\n");
+    assert_eq!(shell.run("wave_restore_cordons 2 c").says(0, &[]).out, "");
+}
+
+#[test]
+fn a_worker_waits_for_the_pods_from_before_the_first_drain_of_its_wave() {
+    let pod = |node: &str, ready: &str| format!("shop ReplicaSet web {node} <none> {ready}\n");
+    let shell = shell("pods", &[pod("a", "True"), pod("b", "True"), pod("c", "True")].concat());
+    shell.run("PLAN_STEP=a; wave_save_workloads 2 a").says(0, &[]);
+    fs::write(shell.path("pods"), [pod("c", "False"), pod("b", "True"), pod("c", "True")].concat()).unwrap();
+    assert_eq!(shell.run("wave_save_workloads 2 b; cat \"$(record_file workloads)\"").out, "shop ReplicaSet web 3\n");
+}
+
+#[test]
+fn the_health_is_not_checked_again_right_after_another_worker_has_begun_to_drain() {
+    let shell = Shell::new(&format!("{KUBE}\nworkloads_are_no_worse() {{ false; }}"));
+    let check = "if wave_is_no_worse 2 file; then echo passes; else echo waits; fi";
+    let script = format!("{check}; file=$(wave_file 2 workloads); touch \"$file\"; {check}; touch -d '6 minutes ago' \"$file\"; {check}");
+    assert_eq!(shell.run(&script).out, "waits\npasses\nwaits\n");
+}
+
+#[test]
+fn the_node_with_the_most_room_is_spared() {
+    let shell = Shell::new(&format!("{KUBE}\nnode_capacities() {{ printf '%s\\n' 2 10 1; }}"));
+    fs::write(shell.path("pods"), "a ReplicaSet\na DaemonSet\nb ReplicaSet\nb Job\nb ReplicaSet\nc ReplicaSet\n").unwrap();
+    shell.run("wave_assert_capacity a a,b a,b 1").says(97, &["the 4 pods of a,b", "found capacity for 3"]);
+    shell.run("wave_assert_capacity a a,b a,b 0").says(0, &["capacity for 13"]);
+}
+
+#[test]
+fn a_longhorn_volume_may_have_several_replicas_in_a_wave_only_with_two_more_outside() {
+    let volumes = [("one", "a c"), ("two", "a b c"), ("four", "a b c d")];
+    let replicas: String = volumes.iter().flat_map(|(name, nodes)| nodes.split(' ').map(move |node| format!("{name}|{node}|\n"))).collect();
+    let ran = shell("replicas", &(replicas + "two|d|2026-01-01T00:00:00Z\n")).run("wave_assert_replicas a,b");
+    ran.says(97, &["problem: wave-replicas/two: one wave drains its replicas on a b, and leaves 1"]);
+    assert_eq!(ran.err.matches("problem").count(), 1, "{}", ran.err);
+}

@@ -1,0 +1,34 @@
+//! Workers that change in parallel.
+
+mod library;
+mod planned;
+mod rehearsed;
+mod run;
+mod views;
+
+use replank::format::PlanDocument;
+use serde_json::json;
+
+use crate::moves::Spec;
+
+pub fn replaced(spec: Spec) -> Spec {
+    spec.with("policy", json!({"maxSurge": 3, "maxUnavailable": 3}))
+}
+
+/// The workers f, g, h and i are reinstalled; x and y stay as they are.
+fn rebuilt() -> Spec {
+    let os = json!({"source": "debian-12", "target": "debian-13"});
+    "fghi".chars().fold(replaced(Spec::k3s("embedded", "a/fghixy", "a/fghixy")), |spec, letter| {
+        spec.with(&format!("machines/m-{letter}/os"), os.clone())
+    })
+}
+
+fn document(spec: &Spec) -> PlanDocument {
+    serde_json::from_str(&spec.plan().files["plan.json"]).unwrap()
+}
+
+/// The letters of the workers of each wave in a phase, such as `f ghi`.
+fn waves(spec: &Spec, phase: &str) -> String {
+    let waves = document(spec).waves.into_iter().filter(|wave| wave.phase.ends_with(phase));
+    waves.map(|wave| wave.workers.keys().map(|name| &name[2..]).collect::<String>()).collect::<Vec<_>>().join(" ")
+}

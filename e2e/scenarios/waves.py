@@ -1,0 +1,101 @@
+"""Workers that change in parallel."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Sequence
+
+from .. import checks
+from ..clusters import k3s, kubeadm
+from ..clusters.kubeadm_image import release
+from ..lab.machines import Lab, eventually, require, require_equal
+from ..migration import Figures, Migration, Plan, Spec
+from .addresses import chores
+from .k3s import provide_media, with_risk_of_release
+from .kubeadm import NEWEST
+
+WORKERS, NODES = ([f"{prefix}-{number}" for number in range(1, 7)] for prefix in ("worker", "node"))
+REPLICAS, BUDGET = 8, 6
+WATCH = """while :; do kubectl get deployment web --watch -o 'jsonpath={.status.readyReplicas}{"\\n"}' >> /plans/ready; sleep 1; done"""
+
+
+def _watch_budget(lab: Lab) -> None:
+    """More pods than one wave may evict at once. /plans/ready gets each change of the number of Ready ones."""
+    lab.kubectl(f"scale deployment web --replicas {REPLICAS}")
+    lab.kubectl(f"""patch pdb web --type merge -p '{{"spec": {{"minAvailable": {BUDGET}}}}}'""")
+    eventually(lambda: lab.kubectl(f"wait deployment web --for jsonpath={{.status.readyReplicas}}={REPLICAS} --timeout=60s"))
+    lab.workstation.write("/root/watch", WATCH)
+    lab.workstation.run("systemd-run -q --collect --unit watch --setenv HOME=/root bash /root/watch")
+
+
+def _check_budget(lab: Lab) -> None:
+    lab.workstation.run("systemctl stop watch")
+    ready = [int(line or 0) for line in (lab.results / "ready").read_text().splitlines()]
+    print(f"  fewest Ready pods: {min(ready)} of {REPLICAS}, with a budget of {BUDGET}", flush=True)
+    require(BUDGET <= min(ready) < REPLICAS, f"the numbers of Ready pods were {ready}")
+
+
+def _replace(migration: Migration, name: str, ends: tuple[Sequence[str], Sequence[str]], size: int, carry_out: Callable[[Plan], None]) -> Spec:
+    lab = migration.cluster.lab
+    spec = migration.imported(" ".join(f"--replace {old}={new}:{lab[new].address}" for old, new in zip(*ends)), "--user ops")
+    spec["metadata"]["name"] = name
+    spec["spec"]["policy"] = {"maxSurge": size, "maxUnavailable": size}
+    plan, before = migration.compile(spec), len(migration.periods)
+    carry_out(plan)
+    print(f"  {name}: {sum(end - begin for begin, end in migration.periods[before:]):.0f} s", flush=True)
+    checks.check_cluster(migration.cluster, checks.Topology.of(spec, "target"))
+    return spec
+
+
+def _run(plan: Plan) -> None:
+    plan.run_until(plan.steps[-1])
+
+
+def _run_with_a_failure(plan: Plan) -> None:
+    """One machine of the second wave cannot join. It is rolled back and repeated alone."""
+    lab, step = plan.migration.cluster.lab, "60-add-workers/node-3"
+    plan.run_sh("check")
+    plan.run_until("60-add-workers/node-1")
+    lab["node-3"].run("systemctl stop containerd")
+    plan.expect_stop(f"until {plan.steps[-1]} --yes", f"--except {step}")
+    nodes = lab.kubectl("get nodes --no-headers -o custom-columns=NAME:.metadata.name").split()
+    require_equal("the new nodes", [name for name in nodes if name in NODES], ["node-1", "node-2", "node-4"])
+    lab["node-3"].run("systemctl start containerd")
+    plan.run_sh(f"back {step}")
+    plan.run_sh(step)
+    _run(plan)
+
+
+def replace_workers(lab: Lab) -> Figures:
+    """Six workers are replaced four times: in waves of three, one at a time, in waves of which a machine fails, and in waves by Ansible."""
+    version = release(NEWEST)
+    migration = Migration(kubeadm.single(lab, version, WORKERS, {"controlPlaneEndpoint": "10.40.0.11:6443"}))
+    lab.add(version.image, {name: f"10.40.0.3{name[-1]}" for name in NODES})
+    _watch_budget(lab)
+    _replace(migration, "in-waves", (WORKERS, NODES), 3, _run)
+    _replace(migration, "through-ansible", (NODES, WORKERS), 3, Plan.carry_out_with_ansible)
+    _replace(migration, "with-a-failure", (WORKERS, NODES), 3, _run_with_a_failure)
+    spec = _replace(migration, "one-at-a-time", (NODES, WORKERS), 1, _run)
+    _check_budget(lab)
+    return migration.check_end(spec, removed=NODES)
+
+
+def move_agents(lab: Lab) -> Figures:
+    """Three of four agents move to another subnet: one, then two in parallel. The removals of those two are first rolled back one by one."""
+    version = k3s.release()
+    k3s.add_workstation(lab, version, "10.0.0.2")
+    server, *agents = lab.add(version.image, {"server-1": "10.0.0.11", **{f"agent-{number}": f"10.0.0.2{number}" for number in range(1, 5)}})
+    for machine in [server, *agents]:
+        provide_media(machine, version)
+    migration = Migration(k3s.sqlite(version, server, agents))
+    spec = with_risk_of_release(migration.imported(" ".join(f"--replace agent-{number}=agent-{number}:10.0.1.2{number}" for number in range(1, 4))))
+    spec["spec"]["policy"] = {"maxUnavailable": "50%"}
+    plan, removals = migration.compile(spec), [f"62-rebuild-workers/agent-{number}/remove" for number in (2, 3)]
+    plan.run_sh("check")
+    with plan.operator(chores(lab, plan)):
+        plan.run_until(removals[-1])
+        for step, cordoned in zip(removals, (["agent-2"], [])):
+            plan.run_sh(f"back {step}")
+            found = lab.kubectl("get nodes --field-selector spec.unschedulable=true -o jsonpath='{.items[*].metadata.name}'").split()
+            require_equal("the cordoned nodes", found, cordoned)
+        _run(plan)
+    return migration.check_end(spec, removed=[])

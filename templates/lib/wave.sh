@@ -1,0 +1,93 @@
+# shellcheck shell=bash
+# The workers of a wave are drained in parallel, and one of them may be repeated hours later. So the state from before the first drain is saved once
+# for the whole wave. WAVE is its number. The workstation calls these.
+
+# wave_file WAVE SUFFIX
+wave_file() { echo "$(record_directory)/wave-$1.$2"; }
+
+# wave_save_first FILE COMMAND...: saves the output unless the file exists. No step changes the cluster before the file exists, so any output that
+# is complete by then is from before the wave.
+wave_save_first() {
+  if [ -e "$1" ]; then return; fi
+  save_output "$1.$$" "${@:2}"
+  if [ -e "$1" ]; then rm -f "$1.$$"; else mv -f "$1.$$" "$1"; fi
+}
+
+# wave_assert_capacity NAME WORKERS LEAVING SPARE: the other nodes can take the pods of all workers, even without the SPARE nodes with the most room.
+wave_assert_capacity() {
+  local moving room
+  moving=$(kube get pods -A --field-selector=status.phase=Running --no-headers -o 'custom-columns=NODE:.spec.nodeName,KIND:.metadata.ownerReferences[0].kind' |
+    awk -v names=",$2," 'index(names, "," $1 ",") && $2 != "DaemonSet" && $2 != "Node" { n++ } END { print n + 0 }')
+  room=$(node_capacities "$1" "$3" | sort -rn | awk -v spare="$4" 'NR > spare { sum += $1 } END { print sum + 0 }')
+  [ "$moving" -le "$room" ] ||
+    fail "capacity for the $moving pods of $2 on other nodes, with $4 to spare" "capacity for $room" 'add a node, or lower policy.maxUnavailable'
+  echo "$moving pods move; the other nodes have capacity for $room, with $4 to spare"
+}
+
+# wave_assert_replicas WORKERS: Longhorn holds a drain only for the last healthy replica of a volume (node-drain-policy).
+wave_assert_replicas() {
+  local groups
+  groups=$(kube api-versions)
+  grep -q '^longhorn\.io/' <<< "$groups" || return 0
+  kube_list replicas.longhorn.io -A -o jsonpath='{range .items[*]}{.spec.volumeName}|{.spec.nodeID}|{.spec.failedAt}{"\n"}{end}' |
+    awk -F '|' -v names=",$1," -v advice='give these machines different zones' '
+      $2 == "" || $3 != "" || seen[$0]++ { next }
+      index(names, "," $2 ",") { inside[$1]++; nodes[$1] = nodes[$1] " " $2; next }
+      { outside[$1]++ }
+      END {
+        for (name in inside) if (inside[name] > 1 && outside[name] < 2)
+          print "problem wave-replicas/" name, "one wave drains its replicas on" nodes[name] ", and leaves", outside[name] + 0 "; " advice
+      }' | report_findings
+}
+
+# wave_schedulable NAMES: prints the name and the UID of those that are not cordoned.
+wave_schedulable() {
+  kube get nodes --no-headers -o custom-columns=NAME:.metadata.name,UID:.metadata.uid,CORDONED:.spec.unschedulable |
+    awk -v names=",$1," '$3 != "true" && index(names, "," $1 ",") { print $1, $2 }'
+}
+
+# wave_cordon WAVE NAME LEAVING: a worker that has joined again has another UID, and stays schedulable.
+wave_cordon() {
+  local file now names
+  file=$(wave_file "$1" schedulable)
+  wave_save_first "$file" wave_schedulable "$3"
+  : > "$(wave_file "$1" "begun.$2")"
+  now=$(wave_schedulable "$3")
+  mapfile -t names < <(awk 'list == "before" { before[$0] = 1 } list == "now" && $0 in before { print $1 }' list=before "$file" list=now - <<< "$now")
+  if [ "${#names[@]}" -gt 0 ]; then kube cordon "${names[@]}"; fi
+}
+
+# wave_restore_cordons WAVE NAME: the nodes stay cordoned until the last worker of the wave is rolled back.
+wave_restore_cordons() {
+  local file begun others
+  file=$(wave_file "$1" schedulable) begun=$(wave_file "$1" begun)
+  [ -e "$file" ] || return 0
+  rm -f "$begun.$2"
+  others=$(existing_paths "$begun".*)
+  if [ -n "$others" ] || ! cut -d ' ' -f 1 "$file" | grep -xF "$2" > /dev/null; then kube cordon "$2"; fi
+  if [ -n "$others" ]; then echo "$2 stays cordoned until the other workers of wave $1 are rolled back"; return; fi
+  save_output "$(record_file cordoned)" cut -d ' ' -f 1 "$file"
+  node_uncordon
+  rm -f "$file" "$(wave_file "$1" workloads)"
+}
+
+# wave_is_no_worse WAVE FILE: if another worker has passed this check in the last five minutes, its drain is the cause of what is worse now.
+wave_is_no_worse() {
+  local file
+  file=$(wave_file "$1" workloads)
+  if [ -e "$file" ] && [ "$(($(date +%s) - $(date -r "$file" +%s)))" -lt 300 ]; then return; fi
+  workloads_are_no_worse "$2"
+}
+
+# wave_wait_no_worse WAVE
+wave_wait_no_worse() { workloads_wait_until wave_is_no_worse "$1"; }
+
+# wave_save_workloads WAVE NAME: as node_save_workloads, but a pod that another worker of the wave has evicted still counts.
+wave_save_workloads() {
+  local file workloads
+  file=$(wave_file "$1" workloads)
+  wave_save_first "$file" node_workloads "$2"
+  workloads=$(node_workloads "$2" | awk '{ key = $1 " " $2 " " $3 } list == "before" { before[key] = $4 }
+    list == "now" && $5 > 0 { print key, (before[key] > $4 ? before[key] : $4) }' list=before "$file" list=now - | sort)
+  save_once "$(record_file workloads)" echo "$workloads"
+}
