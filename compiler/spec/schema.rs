@@ -58,7 +58,7 @@ fn report(root: &Node, error: &ValidationError<'_>, findings: &mut Findings) {
     match error.kind() {
         Kind::AdditionalProperties { unexpected } => violation::unknown_keys(&subject, unexpected, findings),
         Kind::Required { property } => violation::missing_key(&subject, property, findings),
-        Kind::Type { .. } => violation::wrong_type(&subject, findings),
+        Kind::Type { .. } => violation::wrong_type(&subject, &types(schema), findings),
         Kind::Constant { .. } | Kind::Enum { .. } => violation::unknown_value(&subject, &choices(schema), findings),
         Kind::Pattern { .. } | Kind::MaxLength { .. } | Kind::MinLength { .. } => violation::wrong_form(&subject, findings),
         Kind::Minimum { .. } | Kind::Maximum { .. } => violation::out_of_range(&subject, findings),
@@ -79,8 +79,18 @@ fn choose(root: &Node, subject: &Subject<'_>, context: &[Vec<ValidationError<'st
     });
     match meant {
         Some(branch) => branch.iter().for_each(|error| report(root, error, findings)),
-        None => violation::unknown_value(subject, &choices(subject.schema), findings),
+        None => match choices(subject.schema).as_slice() {
+            [] => violation::wrong_type(subject, &types(subject.schema), findings),
+            words => violation::unknown_value(subject, words, findings),
+        },
     }
+}
+
+/// The JSON types that a schema or its alternatives allow.
+fn types(schema: &'static Value) -> Vec<&'static str> {
+    let list = |keyword| schema.get(keyword).and_then(Value::as_array).into_iter().flatten();
+    let own = schema.get("type").into_iter().chain(list("type")).filter_map(Value::as_str);
+    own.chain(list("anyOf").flat_map(|branch| types(resolve(branch)))).collect()
 }
 
 /// The schema object whose keyword was violated.

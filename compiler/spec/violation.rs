@@ -84,9 +84,9 @@ pub(super) fn missing_key(subject: &Subject<'_>, property: &Value, findings: &mu
     findings.push(if has_etcd_alone { diagnostic.help("etcd without Kubernetes is not supported") } else { diagnostic });
 }
 
-pub(super) fn wrong_type(subject: &Subject<'_>, findings: &mut Findings) {
+pub(super) fn wrong_type(subject: &Subject<'_>, types: &[&str], findings: &mut Findings) {
     let kind = if matches!(*subject.node.content, Content::Text(_)) { "the text " } else { "" };
-    let label = format!("expected {}, found {kind}{}", expected_type(subject.schema), found(subject.node, findings));
+    let label = format!("expected {}, found {kind}{}", expected_type(types), found(subject.node, findings));
     let diagnostic = Diagnostic::at(Code::S203, subject.place, label);
     findings.push(match (&*subject.node.content, subject.schema.get("type").and_then(Value::as_str)) {
         (Content::Null, _) => diagnostic.help("write a value, or remove the key"),
@@ -211,7 +211,7 @@ pub(super) fn literal_secret(subject: &Subject<'_>, findings: &mut Findings) {
     findings.push(diagnostic);
 }
 
-fn expected_type(schema: &Value) -> String {
+fn expected_type(types: &[&str]) -> String {
     let word = |kind: &str| match kind {
         "object" => "a mapping",
         "array" => "a list",
@@ -221,11 +221,7 @@ fn expected_type(schema: &Value) -> String {
         "boolean" => "true or false",
         _ => "nothing",
     };
-    match schema.get("type") {
-        Some(Value::String(kind)) => word(kind).to_owned(),
-        Some(Value::Array(kinds)) => kinds.iter().filter_map(Value::as_str).map(word).collect::<Vec<_>>().join(" or "),
-        Some(Value::Null | Value::Bool(_) | Value::Number(_) | Value::Object(_)) | None => "another value".into(),
-    }
+    if types.is_empty() { "another value".into() } else { types.iter().copied().map(word).collect::<Vec<_>>().join(" or ") }
 }
 
 fn expected_form(schema: &Value) -> String {

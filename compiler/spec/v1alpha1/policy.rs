@@ -22,12 +22,12 @@ pub struct Policy {
     #[serde(default = "minimum_etcd_tolerance")]
     #[schemars(range(min = 0, max = 3))]
     pub minimum_etcd_tolerance: u32,
-    /// How many workers join at the same time: a number, or a percentage of the workers of `target`, rounded up. Default: 1. A wave has
-    /// at most 50 workers.
+    /// How many workers join at the same time: a number, or a percentage of the workers of `target`, rounded up. A wave has at most
+    /// 50 workers. Default: 1.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub max_surge: Option<WaveSize>,
     /// How many workers are drained, removed or rebuilt at the same time: a number, or a percentage of the workers of `source`, rounded
-    /// down to at least 1. Default: 1. A wave has at most 50 workers.
+    /// down to at least 1. A wave has at most 50 workers. Default: 1.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub max_unavailable: Option<WaveSize>,
 }

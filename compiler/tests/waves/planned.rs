@@ -48,6 +48,15 @@ fn percentages_are_rounded_as_for_a_deployment() {
 }
 
 #[test]
+fn a_value_of_none_of_the_allowed_types_names_them() {
+    for (key, expected) in [("policy/maxSurge", "a whole number or text"), ("machines/m-f/address", "text or a mapping")] {
+        let text = six().with(key, json!(0.5)).text();
+        let refusal = format!("{:?}", replank::pipeline::judge(&replank::source::SourceFile::new("migration.yaml", text)).err());
+        assert!(refusal.contains(&format!("expected {expected}, found the number 0.5")), "{refusal}");
+    }
+}
+
+#[test]
 fn a_wave_stays_in_one_zone() {
     let spec =
         "fghijk".chars().zip("ababab".chars()).fold(six(), |spec, (name, zone)| spec.with(&format!("machines/m-{name}/zone"), json!(zone)));
