@@ -10,4 +10,4 @@ verify:
     retryEverySeconds: 5
 trouble:
   - symptom: {en: "`the old and the new network must reach each other`", zh: "`the old and the new network must reach each other`（新旧网络不通）"}
-    action: {en: "Machines move one at a time, so the cluster spans both networks meanwhile. Add routes without NAT between them, and open the firewalls. If that is not possible, this cluster cannot move while it runs: give {{ here.name }} its old address back, and write that into the spec of `replank continue`.", zh: "机器逐台迁移，期间集群跨越两个网络。请在两者之间添加不经 NAT 的路由并放通防火墙。若无法做到，该集群不能在运行中迁移：请恢复 {{ here.name }} 的旧地址，并将其写入 `replank continue` 输出的 spec。"}
+    action: {en: "The cluster spans both networks during the plan. Add routes without NAT between them, and open the firewalls. If that is not possible, this cluster cannot move while it runs: give {{ here.name }} its old address back, remove it from `target`, and add it again in the spec that `replank continue` prints.", zh: "计划执行期间集群跨越两个网络。请在两者之间添加不经 NAT 的路由并放通防火墙。若无法做到，该集群不能在运行中迁移：请恢复 {{ here.name }} 的旧地址，将其从 `target` 中移除，再在 `replank continue` 输出的 spec 中重新加入。"}

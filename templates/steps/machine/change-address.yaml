@@ -15,8 +15,8 @@ run:
     call: address_wait_for_change {{ here.name }} {{ old_address }}
     timeoutSeconds: 14520
 noWayBack:
-  en: "The plan does not change the address back. {{ here.name }} is not part of the cluster at this point; to add it at another address, write that into the spec of `replank continue`."
-  zh: "计划不会把地址改回。此时 {{ here.name }} 不属于集群；若要以其他地址加入，请将该地址写入 `replank continue` 输出的 spec。"
+  en: "The plan does not change the address back. {{ here.name }} is not part of the cluster at this point; to add it at another address, remove it from `target`, and add it again in the spec that `replank continue` prints."
+  zh: "计划不会把地址改回。此时 {{ here.name }} 不属于集群；若要以其他地址加入，请将其从 `target` 中移除，再在 `replank continue` 输出的 spec 中重新加入。"
 risk:
   en: "{% if was_member %}Until this machine joins, etcd has only {{ etcd.voters.count }} members.{% endif %}"
   zh: "{% if was_member %}在该机器加入之前，etcd 只有 {{ etcd.voters.count }} 个成员。{% endif %}"
