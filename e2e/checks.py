@@ -126,7 +126,8 @@ def check_is_forgotten(lab: Lab, topology: Topology, addresses: list[str]) -> No
     search = "grep -wF " + " ".join(f"-e {address}" for address in addresses)
     require_equal("old addresses in objects", lab.kubectl(f"get configmaps,endpoints,nodes -A -o yaml | {{ {search} || true; }}"), "")
     certificates = "find /etc/kubernetes/pki -name '*.crt' -exec openssl x509 -noout -text -in {} ';'"
-    files = "grep -rh -v -e --initial-cluster= /etc/kubernetes /var/lib/kubelet/kubeadm-flags.env /etc/rancher/k3s"
+    # `kubeadm upgrade` keeps the manifests that it has replaced in /etc/kubernetes/tmp.
+    files = "grep -r --exclude-dir=tmp -v -e --initial-cluster= /etc/kubernetes /var/lib/kubelet/kubeadm-flags.env /etc/rancher/k3s"
     for name in topology.nodes:
         require_equal(f"old addresses on {name}", lab[name].run(f"set +e; {{ {certificates}; {files}; }} 2> /dev/null | {search}; true"), "")
 
