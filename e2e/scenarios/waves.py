@@ -86,7 +86,7 @@ def move_agents(lab: Lab) -> Figures:
     server, *agents = lab.add(version.image, {"server-1": "10.0.0.11", **{f"agent-{number}": f"10.0.0.2{number}" for number in range(1, 5)}})
     for machine in [server, *agents]:
         provide_media(machine, version)
-    migration = Migration(k3s.sqlite(version, server, agents))
+    migration = Migration(k3s.embedded(version, [server], agents, server))
     spec = with_risk_of_release(migration.imported(" ".join(f"--replace agent-{number}=agent-{number}:10.0.1.2{number}" for number in range(1, 4))))
     spec["spec"]["policy"] = {"maxUnavailable": "50%"}
     plan, removals = migration.compile(spec), [f"62-rebuild-workers/agent-{number}/remove" for number in (2, 3)]

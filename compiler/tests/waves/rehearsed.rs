@@ -16,15 +16,15 @@ fn rehearse(spec: &Spec, options: &Options) {
 }
 
 #[test]
-#[ignore = "as root, some minutes: ./test release"]
-fn waves_of_reinstalled_workers_are_played_and_rolled_back() {
+#[ignore = "some minutes: ./test release"]
+fn as_root_waves_of_reinstalled_workers_are_played_and_rolled_back() {
     rehearse(&super::rebuilt(), &QUICK);
     rehearse(&super::replaced(Spec::k3s("embedded", "a/fghx", "a/x")), &Options { rollbacks: Extent::Complete, ..QUICK });
 }
 
 #[test]
-#[ignore = "as root, with 52 hosts: ./test release"]
-fn waves_of_ten_add_and_remove_fifty_workers() {
+#[ignore = "51 hosts: ./test release"]
+fn as_root_waves_of_ten_add_and_remove_fifty_workers() {
     let mut spec = Spec::k3s("embedded", "a/", "a/").with("policy", json!({"maxSurge": 10, "maxUnavailable": 10}));
     for (end, numbers) in [("source", 1..=25), ("target", 26..=50)] {
         for number in numbers.clone() {
