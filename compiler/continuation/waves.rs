@@ -21,16 +21,24 @@ pub fn inside(plan: &PlanDocument, index: usize) -> Option<Obstacle> {
     )))
 }
 
-/// These steps of the wave that ends with the step `last`, and the later steps of their workers.
+/// These steps of the wave that ends with the step `last`, and the steps that need them. A step that only verifies an operation is omitted
+/// together with that operation, and not otherwise: its machine has joined or left.
 ///
 /// # Errors
 /// The first of them that is not in that wave.
 pub fn omitted<'p, 'e>(plan: &'p PlanDocument, last: usize, except: &'e [String]) -> Result<BTreeSet<&'p str>, &'e str> {
+    let number = wave_of(plan, last).map(|wave| wave.number);
+    let places = plan.steps.iter().zip(plan.places_in_waves(&plan.steps));
+    let steps: Vec<_> = places.filter_map(|(step, place)| Some((step, place.filter(|place| Some(place.wave.number) == number)?))).collect();
     let mut omitted = BTreeSet::new();
     for id in except.iter().map(|id| id.trim_end_matches('/')) {
-        let mut workers = wave_of(plan, last).into_iter().flat_map(|wave| wave.workers.values());
-        let steps = workers.find(|steps| steps.iter().any(|step| step == id)).ok_or(id)?;
-        omitted.extend(steps.iter().map(String::as_str).skip_while(|step| *step != id));
+        let from_there = steps.iter().skip_while(|(step, _)| step.id != id);
+        let (first, own) = from_there.clone().next().ok_or(id)?;
+        let needing = from_there.filter(|(_, place)| place.worker == own.worker || place.part > own.part);
+        let operations = &own.wave.operations;
+        let only_verifies =
+            !operations.is_empty() && !operations.contains(&first.id) && matches!(first.verb(), "cluster.join" | "cluster.leave");
+        omitted.extend(needing.skip(usize::from(only_verifies)).map(|(step, _)| step.id.as_str()));
     }
     Ok(omitted)
 }

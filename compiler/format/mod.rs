@@ -40,7 +40,7 @@ pub use requirements::{AcceptedFinding, Program, Requirements};
 pub use step::{ArtifactDocument, Because, Command, OperationDocument, OperationLine, StepDocument, StepWords, Text, Trouble, Words};
 pub use storage::{ApplicationDocument, DataDocument, OperatedDocument, OwnerDocument, StorageFrameDocument, VolumeDocument};
 pub use systemd::{ComponentDocument, DnsDocument, FlannelDocument, SettingDocument, SystemdDocument};
-pub use wave::WaveDocument;
+pub use wave::{WaveDocument, WavePlace};
 
 /// The format's version: `major.minor`. 1.1 added `cluster`, the machines' `leftovers`, and `rollbackLeaves`; 1.2 the distribution
 /// `kubean`, `temporary` machines, the machines' `state` and `os`, and the steps' `operation`; 1.3 the distributions
@@ -52,8 +52,8 @@ pub use wave::WaveDocument;
 /// the `settings` of the plan and of a step, and the `call` of a command; 1.13 `requirements`, `acceptedFindings`, the `checks` of a
 /// step, and `inAdvance` of a command; 1.14 `acceptedEntries`; 1.15 the cluster's `architecture`; 1.16 the distribution `kubespray`; 1.17 a
 /// machine's `newAddress`, `predecessor` and `newCriSocket`, the `formerAddress` of the virtual IP, and k3s with SQLite; 1.18 `waves`, and
-/// their sizes in the `policy`.
-pub const FORMAT_VERSION: &str = "1.18";
+/// their sizes in the `policy`; 1.19 the `operations` of a wave.
+pub const FORMAT_VERSION: &str = "1.19";
 
 /// A compiled migration plan.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]

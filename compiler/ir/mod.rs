@@ -18,4 +18,4 @@ pub use phase::Phase;
 pub use plan::Plan;
 pub use standing::Standing;
 pub use step::{Step, StepId};
-pub use wave::{InWave, Wave};
+pub use wave::{InWave, Share, Wave};

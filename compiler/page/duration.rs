@@ -6,7 +6,7 @@ use serde::Serialize;
 
 use super::Record;
 use super::steps::is_called_after_its_machine;
-use crate::format::{PlanDocument, StepDocument};
+use crate::format::{PlanDocument, StepDocument, WavePlace};
 use crate::render::timetable::Timetable;
 
 #[derive(Default, Serialize)]
@@ -58,19 +58,19 @@ impl Durations {
     }
 }
 
-/// A wave takes as long as its slowest worker: each of its steps counts with the time by which it makes the wave longer.
+/// A part of a wave takes as long as its slowest worker: each of its steps counts with the time by which it makes the part longer.
 fn overlapped(plan: &PlanDocument, figures: Vec<Option<u64>>) -> Vec<Option<u64>> {
-    let (waves, mut of_workers, mut of_waves) = (plan.waves_of_steps(), BTreeMap::new(), BTreeMap::new());
-    let added = |(step, seconds): (&StepDocument, Option<u64>)| {
-        let Some((wave, worker)) = waves.get(step.id.as_str()) else { return seconds };
+    let (mut of_workers, mut of_parts) = (BTreeMap::new(), BTreeMap::new());
+    let added = |(place, seconds): (_, Option<u64>)| {
+        let Some(WavePlace { wave, worker, part }) = place else { return seconds };
         let (own, longest): (&mut u64, &mut u64) =
-            (of_workers.entry((wave.number, *worker)).or_default(), of_waves.entry(wave.number).or_default());
+            (of_workers.entry((wave.number, part, worker)).or_default(), of_parts.entry((wave.number, part)).or_default());
         *own += seconds?;
         let added = own.saturating_sub(*longest);
         *longest += added;
         Some(added)
     };
-    plan.steps.iter().zip(figures).map(added).collect()
+    plan.places_in_waves(&plan.steps).into_iter().zip(figures).map(added).collect()
 }
 
 /// The parts of an id: phase, name, and what follows. Without a name it stands for that step of any machine.

@@ -138,5 +138,5 @@ pub fn plan(migration: &Migration) -> Result<Plan, Findings> {
             rule(&change, &mut draft);
         }
     }
-    hooks::place(migration, draft.finish()).map(waves::link)
+    hooks::place(migration, draft.finish()).map(|plan| waves::link(migration, plan))
 }

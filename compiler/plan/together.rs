@@ -95,11 +95,21 @@ pub fn go_away(change: &Change<'_>, draft: &mut Draft, phase: Phase, role: &Loca
 
 /// A machine that has left joins again, or its successor does.
 pub fn come_back(change: &Change<'_>, draft: &mut Draft, phase: Phase, left: &Located<MachineName>) {
-    change_while_away(change, draft, phase, left);
+    prepare_return(change, draft, phase, left);
+    join_again(change, draft, phase, left);
+}
+
+fn returning(change: &Change<'_>, left: &Located<MachineName>) -> Located<MachineName> {
     let successor = change.migration.successor(&left.value).and_then(|name| change.migration.machines.get(name));
-    let role = &successor.map_or_else(|| left.clone(), |machine| Located::new(machine.name.clone(), machine.place.clone()));
+    successor.map_or_else(|| left.clone(), |machine| Located::new(machine.name.clone(), machine.place.clone()))
+}
+
+/// The steps of `come_back` before the join.
+pub fn prepare_return(change: &Change<'_>, draft: &mut Draft, phase: Phase, left: &Located<MachineName>) {
+    change_while_away(change, draft, phase, left);
+    let role = &returning(change, left);
     let machine = &role.value;
-    if successor.is_some() {
+    if *machine != left.value {
         draft.then(
             phase,
             &format!("{machine}/address"),
@@ -116,6 +126,11 @@ pub fn come_back(change: &Change<'_>, draft: &mut Draft, phase: Phase, left: &Lo
             &role.place,
         );
     }
+}
+
+pub fn join_again(change: &Change<'_>, draft: &mut Draft, phase: Phase, left: &Located<MachineName>) {
+    let role = &returning(change, left);
+    let machine = &role.value;
     if roles(change, machine).contains(&MachineRole::ControlPlane) {
         let asked = first_by_name(draft, machine);
         lead_with(change, draft, phase, machine, asked, &role.place);

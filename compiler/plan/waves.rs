@@ -9,7 +9,7 @@ use indexmap::IndexMap;
 
 use super::change::Change;
 use super::draft::Draft;
-use crate::ir::{Action, InWave, Phase, Plan, Step, StepId, Wave};
+use crate::ir::{Action, InWave, Phase, Plan, Share, Step, StepId, Wave};
 use crate::model::{MachineName, Migration};
 use crate::source::Located;
 
@@ -84,7 +84,7 @@ impl<'m> Waves<'m> {
     pub fn add(&self, draft: &mut Draft, stages: &[&Stage<'_, 'm>]) {
         for (wave, roles) in &self.waves {
             for (stage, role) in stages.iter().flat_map(|stage| roles.iter().map(move |role| (stage, role))) {
-                draft.in_wave(InWave { wave: Arc::clone(wave), worker: role.value.clone() }, |draft| stage(draft, role));
+                draft.in_wave(InWave { wave: Arc::clone(wave), worker: role.value.clone(), share: Share::Own }, |draft| stage(draft, role));
             }
         }
     }
@@ -131,10 +131,24 @@ fn with_hooks(migration: &Migration, phase: Phase) -> BTreeSet<&str> {
     below.filter_map(|path| path.split('/').next()).collect()
 }
 
-/// Replaces the chain of needs through each wave by one chain for each worker. What follows a wave needs the last step of each.
-pub fn link(mut plan: Plan) -> Plan {
+/// Gives the removals of each wave to the first of them, and likewise the joins.
+fn share_operations(plan: &mut Plan) {
+    let kind = |step: &Step| step.membership_change().map(std::mem::discriminant);
+    for steps in plan.steps.chunk_by_mut(|one, other| one.shares_wave_with(other) && kind(one) == kind(other)) {
+        let actions: Vec<_> = steps.iter().filter_map(Step::membership_change).cloned().collect();
+        let Some(first) = steps.first().filter(|_| !actions.is_empty()).map(|first| first.id.clone()) else { continue };
+        let shares = std::iter::once(Share::All(actions)).chain(std::iter::repeat(Share::DoneBy(first)));
+        steps.iter_mut().filter_map(|step| step.in_wave.as_mut()).zip(shares).for_each(|(place, share)| place.share = share);
+    }
+}
+
+/// Replaces the chain of needs through each part of a wave by one chain for each worker. What follows a part needs the last step of each.
+pub fn link(migration: &Migration, mut plan: Plan) -> Plan {
+    if migration.architecture().has_inventory() {
+        share_operations(&mut plan);
+    }
     let mut ends: BTreeMap<StepId, Vec<StepId>> = BTreeMap::new();
-    for steps in plan.steps.chunk_by_mut(Step::shares_wave_with) {
+    for steps in plan.steps.chunk_by_mut(Step::shares_part_with) {
         let Some(first) = steps.first_mut() else { continue };
         if first.needs.iter().any(|need| ends.contains_key(need)) {
             first.needs =

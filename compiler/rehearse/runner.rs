@@ -65,7 +65,7 @@ pub fn carry_out(stage: &Stage<'_>, step: &StepDocument, kind: Kind) -> Result<(
 pub fn carry_out_wave(stage: &Stage<'_>, steps: &[StepDocument]) -> Result<()> {
     let Some(last) = steps.last() else { return Ok(()) };
     let command = match stage.through {
-        Through::RunSh => "bash run.sh next --yes".to_owned(),
+        Through::RunSh => format!("bash run.sh until {} --yes", last.id),
         Through::Ansible => format!("{} --forks {}", command_for(stage, last), steps.len()),
     };
     let outcome = attend_all(stage, steps, Kind::Command, &command, |_, _| Ok(()))?;

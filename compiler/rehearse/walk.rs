@@ -6,7 +6,7 @@ use std::collections::BTreeSet;
 use std::path::Path;
 use std::time::{Duration, Instant};
 
-use crate::format::{FrameDocument, PlanDocument, StepDocument};
+use crate::format::{FrameDocument, PlanDocument, StepDocument, WaveDocument};
 
 use super::finding::{Finding, Kind, Result, Stop};
 use super::gaps::{Activity, Diary, now, rounded};
@@ -201,13 +201,13 @@ impl<'a> Walk<'a, '_> {
         Ok(row)
     }
 
-    /// Each wave of several workers, and each other step. To roll back or interrupt every step, the waves are played one step at a time.
+    /// Each wave of several workers, and each other step. To roll back or interrupt every step, waves without an operation are played one step at a time.
     fn together(&self) -> Vec<&'a [StepDocument]> {
         let (plan, each_alone) = (self.stage.plan, [self.options.rollbacks, self.options.interruptions].contains(&Extent::Complete));
         let waves = plan.waves_of_steps();
-        let wave =
-            |step: &StepDocument| waves.get(step.id.as_str()).filter(|(wave, _)| wave.workers.len() > 1).map(|(wave, _)| wave.number);
-        plan.steps.chunk_by(|one, other| !each_alone && wave(one).is_some() && wave(one) == wave(other)).collect()
+        let is_whole = |wave: &WaveDocument| wave.workers.len() > 1 && !(each_alone && wave.operations.is_empty());
+        let wave = |step: &StepDocument| waves.get(step.id.as_str()).filter(|(wave, _)| is_whole(wave)).map(|(wave, _)| wave.number);
+        plan.steps.chunk_by(|one, other| wave(one).is_some() && wave(one) == wave(other)).collect()
     }
 
     /// Only the row of the last step can be compared with the hosts. `report` is that of the last step.

@@ -34,6 +34,8 @@ SCENARIOS: dict[str, Scenario] = {
     "kubean-first-in-place": kubean.first_in_place,
     "kubean-new-address": kubean.new_address,
     "kubean-replace-nodes": kubean.replace_nodes,
+    "kubean-waves": kubean.waves,
+    "kubespray-waves": kubespray.waves,
     "kubespray-worker-and-first": kubespray.worker_and_first_in_place,
     "kubespray-new-address": kubespray.new_address,
     "kubespray-dead-first": kubespray.dead_first,

@@ -4,9 +4,10 @@ from __future__ import annotations
 
 from ..checks import Topology, check_is_forgotten
 from ..clusters import kubean, kubean_image
-from ..lab.machines import Lab, require
+from ..lab.machines import Lab, require, require_equal
 from ..migration import Figures, Migration
 from .addresses import chores
+from .waves import check_budget, watch_budget
 
 MANAGEMENT = "--management-kubeconfig /root/.kube/management.yaml"
 NETWORKS = {"master": "10.8.0.1", "etcd": "10.8.0.2", "worker": "10.8.0.3"}
@@ -68,3 +69,21 @@ def replace_nodes(lab: Lab) -> Figures:
     plan.confirm_power_off("worker-2")
     plan.carry_out()
     return migration.check_end(spec, removed=list(successors))
+
+
+def waves(lab: Lab) -> Figures:
+    """Three of four workers move to another subnet, and keep their labels: one, then two with one operation to leave and one to join."""
+    moving = ["worker-1", "worker-2", "worker-3"]
+    migration = _installed(lab, Topology(["master-3"], [*moving, "worker-4"], ["master-3"], [], None), [])
+    watch_budget(lab)
+    spec = migration.imported(" ".join(f"--replace {name}={name}:10.8.1.3{name[-1]}" for name in moving), MANAGEMENT)
+    spec["spec"]["policy"] = {"maxUnavailable": 2}
+    lab.kubectl("label node worker-3 rack=c")
+    plan = migration.compile(spec)
+    with plan.operator(chores(lab, plan)):
+        plan.carry_out()
+    operations = lab.kubectl("--kubeconfig /root/.kube/management.yaml get clusteroperations -o name").split()
+    require_equal("the number of operations for workers", sum("worker" in name for name in operations), 4)
+    require_equal("the nodes with the label", lab.kubectl("get nodes -l rack=c -o name").split(), ["node/worker-3"])
+    check_budget(lab)
+    return migration.check_end(spec, removed=[])

@@ -10,16 +10,17 @@ from ..clusters import kubean_image, kubespray
 from ..lab.machines import Lab, eventually, execute, require, require_equal
 from ..migration import REPLANK, Figures, Migration, Plan, Spec, load
 from .addresses import chores
+from .waves import check_budget, watch_budget
 
 MASTERS = ["master-1", "master-2", "master-3"]
-ADDRESSES = {f"master-{number}": f"10.8.0.1{number}" for number in range(1, 5)} | {"worker-1": "10.8.0.31", "worker-2": "10.8.0.32"}
+ADDRESSES = {f"master-{number}": f"10.8.0.1{number}" for number in range(1, 5)} | {f"worker-{number}": f"10.8.0.3{number}" for number in range(1, 7)}
 
 
-def _installed(lab: Lab, workers: list[str], *new: str) -> tuple[Migration, Path]:
+def _installed(lab: Lab, workers: list[str], *new: str, masters: list[str] = MASTERS) -> tuple[Migration, Path]:
     """All machines have Debian 12. The client that writes uses the API server of master-3. Also returns the Python environment."""
     station = kubespray.workstation(lab)
-    lab.add(kubean_image.system("bookworm"), {name: ADDRESSES[name] for name in [*MASTERS, *workers, *new]})
-    return Migration(kubespray.install(lab, station, Topology(MASTERS, workers, MASTERS, [], None), lab["master-3"])), station.python
+    lab.add(kubean_image.system("bookworm"), {name: ADDRESSES[name] for name in [*masters, *workers, *new]})
+    return Migration(kubespray.install(lab, station, Topology(masters, workers, masters, [], None), lab["master-3"])), station.python
 
 
 def _imported(lab: Lab, python: Path, edits: str) -> Spec:
@@ -94,3 +95,25 @@ def new_address(lab: Lab) -> Figures:
     require_equal("the old address in the proxy of the worker", lab["worker-1"].run(f"grep -cwF {old} /etc/nginx/nginx.conf || true").strip(), "0")
     checks.check_is_forgotten(lab, Topology.of(spec, "target"), [old])
     return migration.check_end(spec, removed=[])
+
+
+def waves(lab: Lab) -> Figures:
+    """Three workers are replaced: one, then two in one operation. `kubeadm join` first fails on one of the two."""
+    old, new = ([f"worker-{number}" for number in numbers] for numbers in ([1, 2, 3], [4, 5, 6]))
+    migration, python = _installed(lab, old, *new, masters=["master-3"])
+    watch_budget(lab)
+    spec = _imported(lab, python, " ".join(f"--replace {name}={other}:{ADDRESSES[other]}" for name, other in zip(old, new)))
+    spec["spec"]["policy"] = {"maxSurge": 2, "maxUnavailable": 2}
+    plan, configuration = migration.compile(spec), "/etc/kubernetes/kubeadm-client.conf"
+    plan.run_sh("check")
+    plan.run_until("60-add-workers/worker-4")
+    lab["worker-6"].run(f"mkdir -p {configuration}")
+    plan.expect_stop(f"until {plan.steps[-1]} --yes", "fatal: [worker-6]")
+    lab["worker-6"].run(f"rm -r {configuration}")
+    plan.run_until(plan.steps[-1])
+    statuses = lab.workstation.run("cat replank-backups/*/kubespray/*/*/status").split()
+    require_equal("the exit statuses of the operations", statuses, ["0", "2", "0", "0", "0"])
+    lines = (lab.results / kubespray.INVENTORY).read_text().splitlines()
+    require_equal("the workers in the inventory", [line.split()[0] for line in lines if line.startswith("worker")], new)
+    check_budget(lab)
+    return migration.check_end(spec, removed=old)

@@ -2,6 +2,9 @@
 
 from __future__ import annotations
 
+import re
+import time
+from collections import Counter
 from collections.abc import Callable, Sequence
 
 from .. import checks
@@ -18,7 +21,7 @@ REPLICAS, BUDGET = 8, 6
 WATCH = """while :; do kubectl get deployment web --watch -o 'jsonpath={.status.readyReplicas}{"\\n"}' >> /plans/ready; sleep 1; done"""
 
 
-def _watch_budget(lab: Lab) -> None:
+def watch_budget(lab: Lab) -> None:
     """More pods than one wave may evict at once. /plans/ready gets each change of the number of Ready ones."""
     lab.kubectl(f"scale deployment web --replicas {REPLICAS}")
     lab.kubectl(f"""patch pdb web --type merge -p '{{"spec": {{"minAvailable": {BUDGET}}}}}'""")
@@ -27,7 +30,7 @@ def _watch_budget(lab: Lab) -> None:
     lab.workstation.run("systemd-run -q --collect --unit watch --setenv HOME=/root bash /root/watch")
 
 
-def _check_budget(lab: Lab) -> None:
+def check_budget(lab: Lab) -> None:
     lab.workstation.run("systemctl stop watch")
     ready = [int(line or 0) for line in (lab.results / "ready").read_text().splitlines()]
     print(f"  fewest Ready pods: {min(ready)} of {REPLICAS}, with a budget of {BUDGET}", flush=True)
@@ -65,18 +68,44 @@ def _run_with_a_failure(plan: Plan) -> None:
     _run(plan)
 
 
+def _print_slowest_commands(lab: Lab, name: str) -> None:
+    seconds = Counter[str]()
+    for note, count in re.findall(r"^\S.* on \S+ \((.*)\): done in (\d+) s", lab.workstation.run(f"cat replank-backups/{name}/log"), re.MULTILINE):
+        seconds[note] += int(count)
+    for note, total in seconds.most_common(10):
+        print(f"    {total:4} s  {note}", flush=True)
+
+
+def _replace_by_the_guide(lab: Lab) -> None:
+    """Only the commands of "Adding Linux worker nodes" and of "Remove the node" in kubeadm's guide, one machine at a time."""
+    began = time.monotonic()
+    join = lab["control-1"].run("kubeadm token create --print-join-command").strip()
+    for name in NODES:
+        lab.workstation.run(f"ssh {lab[name].address} 'systemctl enable kubelet; {join}'")
+        lab.kubectl(f"wait node {name} --for create --timeout=180s")
+        lab.kubectl(f"wait node {name} --for condition=Ready --timeout=180s")
+    for name in WORKERS:
+        lab.kubectl(f"drain {name} --delete-emptydir-data --force --ignore-daemonsets")
+        lab.workstation.run(f"ssh {lab[name].address} kubeadm reset --force")
+        lab.kubectl(f"delete node {name}")
+    print(f"  by-the-guide: {time.monotonic() - began:.0f} s", flush=True)
+
+
 def replace_workers(lab: Lab) -> Figures:
-    """Six workers are replaced four times: in waves of three, one at a time, in waves of which a machine fails, and in waves by Ansible."""
+    """Six workers are replaced in waves of three, by Ansible, with a machine that fails, and one at a time. Then without a plan, for the time."""
     version = release(NEWEST)
     migration = Migration(kubeadm.single(lab, version, WORKERS, {"controlPlaneEndpoint": "10.40.0.11:6443"}))
     lab.add(version.image, {name: f"10.40.0.3{name[-1]}" for name in NODES})
-    _watch_budget(lab)
+    watch_budget(lab)
     _replace(migration, "in-waves", (WORKERS, NODES), 3, _run)
     _replace(migration, "through-ansible", (NODES, WORKERS), 3, Plan.carry_out_with_ansible)
     _replace(migration, "with-a-failure", (WORKERS, NODES), 3, _run_with_a_failure)
     spec = _replace(migration, "one-at-a-time", (NODES, WORKERS), 1, _run)
-    _check_budget(lab)
-    return migration.check_end(spec, removed=NODES)
+    _print_slowest_commands(lab, "one-at-a-time")
+    check_budget(lab)
+    figures = migration.check_end(spec, removed=NODES)
+    _replace_by_the_guide(lab)
+    return figures
 
 
 def move_agents(lab: Lab) -> Figures:

@@ -82,7 +82,7 @@ wave_is_no_worse() {
 # wave_wait_no_worse WAVE
 wave_wait_no_worse() { workloads_wait_until wave_is_no_worse "$1"; }
 
-# wave_save_workloads WAVE NAME: as node_save_workloads, but a pod that another worker of the wave has evicted still counts.
+# wave_save_workloads WAVE NAMES: as node_save_workloads, but a pod that another worker of the wave has evicted still counts.
 wave_save_workloads() {
   local file workloads
   file=$(wave_file "$1" workloads)
@@ -90,4 +90,15 @@ wave_save_workloads() {
   workloads=$(node_workloads "$2" | awk '{ key = $1 " " $2 " " $3 } list == "before" { before[key] = $4 }
     list == "now" && $5 > 0 { print key, (before[key] > $4 ? before[key] : $4) }' list=before "$file" list=now - | sort)
   save_once "$(record_file workloads)" echo "$workloads"
+}
+
+# wave_drain NAMES SECONDS: drains the nodes in parallel, and fails after the last drain has ended.
+wave_drain() {
+  local name entry processes=() failed=''
+  for name in ${1//,/ }; do
+    node_drain "$name" "$2" &
+    processes+=("$name:$!")
+  done
+  for entry in "${processes[@]}"; do wait "${entry#*:}" || failed+=" ${entry%:*}"; done
+  [ -z "$failed" ] || fail 'all nodes of the wave to be drained' "failures for$failed" 'no node was reset'
 }

@@ -17,6 +17,7 @@ pub fn values(moment: &Moment<'_>) -> Value {
     json!({
         "number": wave.number,
         "workers": wave.workers,
+        "is_one_operation": moment.step.operated().len() > 1,
         "begins_here": wave.workers.first() == Some(machine),
         "more_seconds": (wave.workers.len() - 1) * SECONDS_FOR_EACH_OTHER_WORKER,
         "spare_nodes": usize::from(!moment.row.risks.iter().any(|risk| risk == "no-room-for-pods")),

@@ -22,9 +22,6 @@ pub fn resolve(context: &mut Context<'_>, cluster: Option<&(Cluster, impl Rules)
     let ends = &context.document.migration.spec;
     let max_surge = wave_size(written.max_surge.as_ref(), |percent| (percent * ends.target.workers.len()).div_ceil(100));
     let max_unavailable = wave_size(written.max_unavailable.as_ref(), |percent| percent * ends.source.workers.len() / 100);
-    if cluster.is_some_and(|(cluster, _)| cluster.architecture.has_inventory()) {
-        refuse_waves(context, [("maxSurge", max_surge), ("maxUnavailable", max_unavailable)]);
-    }
     Policy {
         max_surge,
         max_unavailable,
@@ -42,15 +39,6 @@ fn wave_size(written: Option<&spec::WaveSize>, share: impl Fn(usize) -> usize) -
         Some(spec::WaveSize::Percentage(text)) => text.0.trim_end_matches('%').parse().map_or(1, share),
     };
     size.clamp(1, Policy::LARGEST_WAVE)
-}
-
-fn refuse_waves(context: &mut Context<'_>, sizes: [(&str, usize); 2]) {
-    for (key, size) in sizes.into_iter().filter(|(_, size)| *size > 1) {
-        let place = context.place(&format!("/spec/policy/{key}"));
-        let diagnostic = Diagnostic::at(Code::M213, &place, format!("expected one worker at a time, found waves of {size}"))
-            .why("each operation of the installer adds or removes one machine, and two operations cannot run at the same time.");
-        context.find(diagnostic.help(format!("remove `{key}`")));
-    }
 }
 
 /// Where the installer decides, its way; a policy that asks for the other is refused.

@@ -5,7 +5,7 @@ use crate::ir::Phase;
 use crate::model::{JoinAddress, MachineName};
 use crate::plan::change::Change;
 use crate::plan::draft::Draft;
-use crate::plan::together::{come_back, go_away, join_workers, rejoin};
+use crate::plan::together::{come_back, go_away, join_again, join_workers, prepare_return, rejoin};
 use crate::plan::waves::{Waves, Work};
 use crate::source::Located;
 
@@ -23,7 +23,14 @@ pub fn workers(change: &Change<'_>, draft: &mut Draft) {
 
 fn rebuild_workers(change: &Change<'_>, draft: &mut Draft, phase: Phase) {
     let waves = Waves::of(change, draft, phase, Work::Leave, &change.only_workers(&change.workers.rebuilt));
-    waves.add(draft, &[&|draft, role| go_away(change, draft, phase, role), &|draft, role| come_back(change, draft, phase, role)]);
+    let leave = |draft: &mut Draft, role| go_away(change, draft, phase, role);
+    if change.migration.architecture().has_inventory() {
+        // One operation adds all workers, so their joins are consecutive.
+        let prepare = |draft: &mut Draft, role| prepare_return(change, draft, phase, role);
+        waves.add(draft, &[&leave, &prepare, &|draft, role| join_again(change, draft, phase, role)]);
+    } else {
+        waves.add(draft, &[&leave, &|draft, role| come_back(change, draft, phase, role)]);
+    }
     waves.alone.iter().for_each(|role| one(change, draft, phase, role));
 }
 

@@ -17,7 +17,7 @@ use crate::format::{
     PlanDocument, PolicyDocument, SshDocument, StateDocument, StepDocument, TemporaryDocument, Text, TopologyDocument, TopologyPair,
     VerdictDocument, VirtualIpFrameDocument, WaveDocument, Words,
 };
-use crate::ir::{Exposure, Frame, Ledger, NodeChange, Plan, Step, VirtualIpFrame};
+use crate::ir::{Exposure, Frame, Ledger, NodeChange, Plan, Share, Step, VirtualIpFrame};
 use crate::lower::Lowered;
 use crate::lower::artifact::{Artifact, Destination};
 use crate::lower::sheet::{LineMoment, Operation, Sheet};
@@ -142,6 +142,7 @@ fn wave(steps: &[Step]) -> Option<WaveDocument> {
         zone: wave.zone.clone(),
         pauses_before: wave.pauses_before,
         workers,
+        operations: steps.iter().filter(|step| matches!(step.share(), Share::All(_))).map(|step| step.id.to_string()).collect(),
     })
 }
 

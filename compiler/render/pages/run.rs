@@ -13,7 +13,7 @@ use super::alike::Said;
 use super::sections::Section;
 use super::step_script::{self, Script};
 use super::waves;
-use crate::format::{MachineDocument, PlanDocument, StepDocument};
+use crate::format::{MachineDocument, PlanDocument, StepDocument, WavePlace};
 use crate::render::engine::{Context, Engine};
 use crate::render::{RenderError, library, yaml};
 
@@ -92,12 +92,13 @@ pub fn render(
     for (path, template) in WHOLE.iter().chain(WITH_WAVES.iter().filter(|_| !plan.waves.is_empty())) {
         files.insert((*path).to_owned(), engine.render(template, &head)?);
     }
+    let places = plan.places_in_waves(said.iter().map(|step| step.outline));
     if let Some(playbook) = files.get_mut(PLAYBOOK).filter(|_| !plan.waves.is_empty()) {
-        playbook.push_str(&yaml::write(&waves::playbook(plan))?);
+        playbook.push_str(&yaml::write(&waves::playbook(&places))?);
     }
     files.insert(
         INDEX.to_owned(),
-        engine.render("run/index.j2", &Context::new(&json!({ "lines": index(plan, said, sections) })).over(&head))?,
+        engine.render("run/index.j2", &Context::new(&json!({ "lines": index(said, sections, &places) })).over(&head))?,
     );
     let advance = Context::new(advance);
     files.insert(CHECKS.to_owned(), engine.render("run/checks.j2", &advance)?);
@@ -111,16 +112,11 @@ pub fn render(
 }
 
 /// A line for each step.
-fn index(plan: &PlanDocument, said: &[Said<'_>], sections: &[Section]) -> Vec<Value> {
-    let waves = &plan.waves_of_steps();
-    let lines = sections.iter().flat_map(|section| {
-        let steps = said.get(section.range()).unwrap_or_default();
-        let first = steps.first().map(|first| &first.outline.id);
-        steps.iter().map(move |step| {
-            let (wave, worker) = waves.get(step.outline.id.as_str()).copied().unzip();
-            let (number, pauses) = wave.map(|wave| (wave.number, wave.pauses_before)).unzip();
-            json!({ "id": step.outline.id, "script": first, "wave": number, "worker": worker, "pauses": pauses })
-        })
+fn index(said: &[Said<'_>], sections: &[Section], places: &[Option<WavePlace<'_>>]) -> Vec<Value> {
+    let scripts = sections.iter().flat_map(|section| section.range().map(|_| said.get(section.first()).map(|first| &first.outline.id)));
+    let lines = said.iter().zip(scripts).zip(places).map(|((step, script), place)| {
+        let wave = place.map(|place| json!([place.label(), place.worker, place.wave.pauses_before && place.part == 1]));
+        json!([step.outline.id, script, wave])
     });
     lines.collect()
 }

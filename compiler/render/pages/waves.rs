@@ -2,9 +2,10 @@
 
 use std::collections::BTreeMap;
 
+use indexmap::{IndexMap, IndexSet};
 use serde_json::{Value, json};
 
-use crate::format::{PlanDocument, StepDocument, WaveDocument};
+use crate::format::{PlanDocument, StepDocument, WaveDocument, WavePlace};
 
 /// A row for each wave, with the numbers of its first and last step.
 pub fn rows<'a>(plan: &PlanDocument, steps: impl Iterator<Item = &'a StepDocument>) -> Vec<Value> {
@@ -16,17 +17,19 @@ pub fn rows<'a>(plan: &PlanDocument, steps: impl Iterator<Item = &'a StepDocumen
         let first = *wave.workers.values().flatten().filter_map(|id| numbers.get(id)).min()?;
         Some(json!({
             "number": wave.number, "first": first, "last": first + wave.count_of_steps() - 1, "title": plan.phases.get(&wave.phase)?,
+            "has_operations": !wave.operations.is_empty(),
             "zone": wave.zone, "pauses": wave.pauses_before, "workers": wave.workers.keys().collect::<Vec<_>>(),
         }))
     };
     plan.waves.iter().filter_map(row).collect()
 }
 
-/// Each import of `wave.yml` runs the steps before its wave, and then the wave.
-pub fn playbook(plan: &PlanDocument) -> Value {
-    let import = |wave: &WaveDocument| {
-        let variables = json!({ "replank_wave": wave.number, "replank_workers": wave.workers.keys().collect::<Vec<_>>() });
-        json!({ "import_playbook": "wave.yml", "vars": variables })
-    };
-    plan.waves.iter().map(import).chain([json!({ "import_playbook": "steps.yml" })]).collect()
+/// Each import of `wave.yml` runs the steps before a part of a wave, and then that part.
+pub fn playbook(places: &[Option<WavePlace<'_>>]) -> Value {
+    let mut parts = IndexMap::<String, IndexSet<&str>>::new();
+    for place in places.iter().flatten() {
+        parts.entry(place.label()).or_default().insert(place.worker);
+    }
+    let import = |(label, workers)| json!({ "import_playbook": "wave.yml", "vars": { "replank_wave": label, "replank_workers": workers } });
+    parts.iter().map(import).chain([json!({ "import_playbook": "steps.yml" })]).collect()
 }

@@ -55,7 +55,7 @@ fn an_etcd_member_in_a_wave_is_found() {
     let step = plan.steps.iter_mut().find(|step| step.id.as_str() == "30-grow-etcd/phy-1").unwrap();
     let worker = step.action.machine().unwrap().clone();
     let wave = Wave { number: 1, workers: vec![worker.clone()], zone: None, pauses_before: false };
-    step.in_wave = Some(InWave { wave: wave.into(), worker });
+    step.in_wave = Some(InWave { wave: wave.into(), worker, share: replank::ir::Share::Own });
     exactly_in(Code::V506, &story, &plan);
 }
 

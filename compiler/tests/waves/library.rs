@@ -74,3 +74,19 @@ fn a_longhorn_volume_may_have_several_replicas_in_a_wave_only_with_two_more_outs
     ran.says(97, &["problem: wave-replicas/two: one wave drains its replicas on a b, and leaves 1"]);
     assert_eq!(ran.err.matches("problem").count(), 1, "{}", ran.err);
 }
+
+#[test]
+fn the_drains_of_one_operation_run_in_parallel_and_all_end_before_a_failure_is_reported() {
+    let meet = "node_drain() { touch $1; wait_until 60 1 test -e a -a -e b -a -e c; [ $1 != a ]; touch $1.drained; }";
+    let shell = Shell::new(meet);
+    shell.run("wave_drain a,b,c 900").says(97, &["found failures for a;"]);
+    assert_eq!(["a", "b", "c"].map(|name| shell.path(&format!("{name}.drained")).exists()), [false, true, true]);
+    shell.run("wave_drain b,c 900").says(0, &[]);
+}
+
+#[test]
+fn one_operation_waits_for_the_workloads_of_all_its_workers() {
+    let pods = ["a", "b", "ab"].map(|node| format!("shop ReplicaSet on-{node} {node} <none> True\n")).concat();
+    let saved = shell("pods", &pods).run("wave_save_workloads 2 a,b; cat \"$(record_file workloads)\"").out;
+    assert_eq!(saved, "shop ReplicaSet on-a 1\nshop ReplicaSet on-b 1\n");
+}

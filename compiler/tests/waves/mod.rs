@@ -1,6 +1,7 @@
 //! Workers that change in parallel.
 
 mod library;
+mod operations;
 mod planned;
 mod rehearsed;
 mod run;
@@ -17,10 +18,16 @@ pub fn replaced(spec: Spec) -> Spec {
 
 /// The workers f, g, h and i are reinstalled; x and y stay as they are.
 fn rebuilt() -> Spec {
+    reinstalling(Spec::k3s("embedded", "a/fghixy", "a/fghixy"))
+}
+
+fn rebuilt_by_kubean() -> Spec {
+    reinstalling(Spec::kubean("kubeadm", "a/fghixy", "a/fghixy"))
+}
+
+fn reinstalling(spec: Spec) -> Spec {
     let os = json!({"source": "debian-12", "target": "debian-13"});
-    "fghi".chars().fold(replaced(Spec::k3s("embedded", "a/fghixy", "a/fghixy")), |spec, letter| {
-        spec.with(&format!("machines/m-{letter}/os"), os.clone())
-    })
+    "fghi".chars().fold(replaced(spec), |spec, letter| spec.with(&format!("machines/m-{letter}/os"), os.clone()))
 }
 
 fn document(spec: &Spec) -> PlanDocument {

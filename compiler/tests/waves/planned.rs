@@ -98,11 +98,16 @@ fn the_commands_of_a_wave_run_only_on_their_worker_and_on_the_workstation() {
     let moved = replaced(Spec::kubeadm(BALANCER, "a/fghixy", "a/fghpxy")).moving("fgh").succeeding('p', 'i');
     let first =
         six().with("policy/order", json!("removeThenAdd")).with("source/workers", json!(["m-f", "m-g", "m-h", "m-i", "m-p", "m-q"]));
-    for spec in [six(), rebuilt(), moved, first, apart("a/fghijk", "a/pqrstu"), replaced(Spec::k3s("embedded", "abc/fghi", "abc/pqrs"))] {
+    let kubean = |target| replaced(Spec::kubean("host", "a/fghixy", target));
+    let with_installer = [super::rebuilt_by_kubean().moving("h"), kubean("a/pqrs"), kubean("a/fghpxy").moving("fgh").succeeding('p', 'i')];
+    let others = [six(), rebuilt(), moved, first, apart("a/fghijk", "a/pqrstu"), replaced(Spec::k3s("embedded", "abc/fghi", "abc/pqrs"))];
+    for spec in others.into_iter().chain(with_installer) {
         let plan = document(&spec);
         let waves = plan.waves_of_steps();
         assert!(waves.len() > 3);
-        for step in plan.steps.iter().filter(|step| waves.contains_key(step.id.as_str())) {
+        for step in
+            plan.steps.iter().filter(|step| waves.get(step.id.as_str()).is_some_and(|(wave, _)| !wave.operations.contains(&step.id)))
+        {
             let own = |on: &str| on == "workstation" || step.impact().machines == [on];
             let commands = [&step.preconditions, &step.run, &step.verify, &step.rollback].into_iter().flatten();
             // One `ip route get` on a control plane holds the lock of that machine for a moment.
@@ -141,9 +146,4 @@ fn the_verifier_refuses_waves_that_the_policy_does_not_allow() {
         steps.chunk_by_mut(Step::shares_wave_with).for_each(|wave| wave.sort_by_key(|step| step.action.machine().cloned()));
     };
     assert!(rebuilt().codes_after(one_after_the_other).contains(&"V506"));
-}
-
-#[test]
-fn an_installer_with_an_inventory_has_no_waves() {
-    assert!(replaced(Spec::kubean("host", "a/fghi", "a/pqrs")).codes().contains("M213"));
 }

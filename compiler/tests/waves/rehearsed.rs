@@ -34,3 +34,9 @@ fn as_root_waves_of_ten_add_and_remove_fifty_workers() {
     }
     rehearse(&spec, &QUICK);
 }
+
+#[test]
+#[ignore = "some minutes: ./test release"]
+fn as_root_waves_of_kubean_are_one_operation_each() {
+    rehearse(&super::rebuilt_by_kubean(), &QUICK);
+}

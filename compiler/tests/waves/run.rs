@@ -20,6 +20,10 @@ fn id(step: &str) -> String {
 
 /// The two waves come before the last step. Each step `leave` of the second wave runs these commands.
 fn site(name: &str, commands: &[&str]) -> Site {
+    with_operations(name, commands, &[])
+}
+
+fn with_operations(name: &str, commands: &[&str], operations: &[&str]) -> Site {
     Site::of_plan(name, |plan| {
         let model = plan.steps[1].clone();
         let step = |step: &&str| {
@@ -32,8 +36,16 @@ fn site(name: &str, commands: &[&str]) -> Site {
         };
         plan.steps.splice(1..2, WAVES.concat().iter().map(step));
         for (steps, number) in WAVES.iter().zip(1..) {
-            let mut wave = WaveDocument { number, phase: id(""), zone: None, pauses_before: number == 2, workers: Default::default() };
+            let mut wave = WaveDocument {
+                number,
+                phase: id(""),
+                zone: None,
+                pauses_before: number == 2,
+                workers: Default::default(),
+                operations: Vec::new(),
+            };
             steps.iter().for_each(|step| wave.workers.entry(step[..6].to_owned()).or_default().push(id(step)));
+            wave.operations = steps.iter().filter(|step| operations.contains(step)).map(|step| id(step)).collect();
             plan.waves.push(wave);
         }
     })
@@ -108,4 +120,18 @@ fn the_playbook_runs_a_wave_in_its_forks_and_stops_after_a_failure() {
     site.playbook(&["-e", "approve=all"]).says(0, &[]);
     assert_eq!([work(&site, "node-2"), work(&site, "node-3")], ["leave, join", "leave, join"]);
     site.run(&[]).says(0, &["7 of 7 steps are done"]);
+}
+
+#[test]
+fn the_parts_of_a_wave_with_operations_run_one_after_the_other() {
+    let site = with_operations("parts", &[BREAKS], &["node-1/leave", "node-2/leave", "node-2/join"]);
+    site.run(&["until", LAST]).says(1, &["Wave 1 was a trial", "add --yes to run wave 2.1"]);
+    site.run(&[&id("node-3/leave")]).says(1, &["node-2/leave comes before"]);
+    fs::write(site.path("node-3.broken"), "").unwrap();
+    let rest = format!("--after {} --except {}\n", id("node-3/join"), id("node-3/leave"));
+    site.run(&["until", LAST, "--yes"]).says(1, &["min are left", "Wave 2.2 has stopped", &rest]);
+    site.run(&[&id("node-2/join")]).says(1, &["node-3/leave comes before"]);
+    fs::remove_file(site.path("node-3.broken")).unwrap();
+    site.playbook(&["-e", "approve=all", "-e", &format!("last={}", id("node-3/join"))]).says(0, &[]);
+    assert_eq!(site.read("work").lines().collect::<Vec<_>>(), WAVES.concat());
 }

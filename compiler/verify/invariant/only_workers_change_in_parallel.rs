@@ -4,7 +4,7 @@
 use std::collections::BTreeSet;
 
 use crate::diag::{Code, Diagnostic};
-use crate::ir::{Action, HostAction, NodeAction, Step, Wave};
+use crate::ir::{Action, HostAction, NodeAction, Share, Step, Wave};
 use crate::model::{MachineName, Migration};
 use crate::verify::scene::{Report, Whole, listed};
 
@@ -30,6 +30,9 @@ fn fault(migration: &Migration, wave: &Wave, steps: &[Step]) -> Option<String> {
     if let Some(step) = steps.iter().skip_while(|step| removes(step)).find(|step| removes(step)) {
         return Some(format!("all removals before the other steps, found {} later", step.id));
     }
+    if let Some(step) = outside_its_operation(migration, steps) {
+        return Some(format!("one operation for its removals and one for its joins, with an installer only; found {} otherwise", step.id));
+    }
     let takes_away = steps.iter().any(|step| step.action.is_destructive());
     let most = if takes_away { migration.policy.max_unavailable } else { migration.policy.max_surge };
     if wave.workers.len() > most {
@@ -37,6 +40,23 @@ fn fault(migration: &Migration, wave: &Wave, steps: &[Step]) -> Option<String> {
     }
     let zones: BTreeSet<_> = wave.workers.iter().filter_map(|name| migration.machines.get(name)).map(|machine| &machine.zone).collect();
     (zones.len() > 1).then(|| format!("workers of one zone, found {}", listed(&wave.workers)))
+}
+
+/// The simulation applies each action at its own step. That is right for an operation only if exactly its steps follow it.
+fn outside_its_operation<'a>(migration: &Migration, steps: &'a [Step]) -> Option<&'a Step> {
+    let has_operations = migration.architecture().has_inventory();
+    steps.chunk_by(|_, next| matches!(next.share(), Share::DoneBy(_))).find_map(|steps| {
+        let (first, others) = steps.split_first()?;
+        let is_right = match first.share() {
+            Share::Own => others.is_empty() && !(has_operations && first.membership_change().is_some()),
+            Share::All(actions) => {
+                let follows = |step: &Step| *step.share() == Share::DoneBy(first.id.clone()) && removes(step) == removes(first);
+                has_operations && others.iter().all(follows) && actions.iter().map(Some).eq(steps.iter().map(Step::membership_change))
+            }
+            Share::DoneBy(_) => false,
+        };
+        (!is_right).then_some(first)
+    })
 }
 
 fn removes(step: &Step) -> bool {

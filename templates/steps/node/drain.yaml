@@ -7,11 +7,11 @@ run:
     retryEverySeconds: 5
   - note: {en: "Record how many Ready pods the workloads on the node have", zh: "记录该节点上各工作负载的就绪 Pod 数量"}
     on: workstation
-    call: "{% if wave %}wave_save_workloads {{ wave.number }}{% else %}node_save_workloads{% endif %} {{ here.name }}"
+    call: "{% if wave %}wave_save_workloads {{ wave.number }}{% else %}node_save_workloads{% endif %} {{ wave.workers | names if wave and wave.is_one_operation else here.name }}"
     retryEverySeconds: 5
-  - note: {en: "Drain the node", zh: "排空该节点"}
+  - note: {en: "Drain {{ 'all nodes of the wave' if wave and wave.is_one_operation else 'the node' }}", zh: "排空{{ '本波次的全部节点' if wave and wave.is_one_operation else '该节点' }}"}
     on: workstation
-    call: node_drain {{ here.name }}{% if wave %} {{ 900 + wave.more_seconds }}{% endif %}
+    call: "{% if wave and wave.is_one_operation %}wave_drain {{ wave.workers | names }}{% else %}node_drain {{ here.name }}{% endif %}{% if wave %} {{ 900 + wave.more_seconds }}{% endif %}"
     timeout: "{{ 960 + (wave.more_seconds if wave else 0) }}"
   - note: {en: "Wait until the evicted workloads are as ready as before", zh: "等待被驱逐的工作负载恢复到排空前的就绪状态"}
     on: workstation

@@ -13,9 +13,10 @@ preconditions:
       {{ runner }}_assert_idle {{ operation.name }}{% if operation.changes_inventory_before %} own{% endif %}
     timeoutSeconds: 60
     retryEverySeconds: 5
-  - note: {en: "The machine is not yet registered in the cluster or in etcd", zh: "该机器尚未在集群与 etcd 中注册"}
+  - each: machines
+    note: {en: "{{ item.prefix }}The machine is not yet registered in the cluster or in etcd", zh: "{{ item.prefix }}该机器尚未在集群与 etcd 中注册"}
     on: workstation
-    call: kubespray_assert_unregistered {{ operation.name }} {{ here.name }} {{ etcd.witness.name }} {{ etcd.voters | names }}
+    call: kubespray_assert_unregistered {{ operation.name }} {{ item.name }} {{ etcd.witness.name }} {{ etcd.voters | names }}
     timeoutSeconds: 60
     retryEverySeconds: 5
   - note: {en: "All other etcd members are healthy voters", zh: "其余 etcd 成员均为投票成员且健康"}
@@ -28,8 +29,9 @@ preconditions:
     call: api_assert_ready {{ api.url }}
     timeoutSeconds: 60
     retryEverySeconds: 5
-  - note: {en: "The machine responds, has the address from the spec, and has Python", zh: "它可以响应，正是计划中的机器，且装有 Python"}
-    on: "{{ here.name }}"
+  - each: machines
+    note: {en: "The machine responds, has the address from the spec, and has Python", zh: "它可以响应，正是计划中的机器，且装有 Python"}
+    on: "{{ item.name }}"
     call: kubespray_assert_python
     timeoutSeconds: 60
 run:
@@ -39,10 +41,11 @@ run:
     call: etcd_snapshot
     timeoutSeconds: 600
     retryEverySeconds: 10
-  - note: {en: "Remove the leftovers of a failed join: because of them, kubespray would treat the machine as joined", zh: "清除上一次未成功的加入在该机器上的残留：否则 kubespray 会误认为它已加入"}
+  - each: machines
+    note: {en: "{{ item.prefix }}Remove the leftovers of a failed join: because of them, kubespray would treat the machine as joined", zh: "{{ item.prefix }}清除上一次未成功的加入在该机器上的残留：否则 kubespray 会误认为它已加入"}
     on: workstation
     call: |-
-      {% if is_stacked %}kubespray_clear_failed_stacked_join{% else %}kubespray_clear_failed_join{% endif %} {{ operation.name }} {{ here.name }} {% if is_control_plane %}{{ own_url }}{% elif is_stacked %}''{% endif %}{% if is_stacked %} {{ etcd.witness.name }} {{ etcd.voters | names }}{% endif %}
+      {% if is_stacked %}kubespray_clear_failed_stacked_join{% else %}kubespray_clear_failed_join{% endif %} {{ operation.name }} {{ item.name }} {% if is_control_plane %}{{ own_url }}{% elif is_stacked %}''{% endif %}{% if is_stacked %} {{ etcd.witness.name }} {{ etcd.voters | names }}{% endif %}
     timeoutSeconds: 600
   - when: is_member
     note: {en: "Remove the etcd member of a failed join, if it has never started or has lost its data", zh: "从 etcd 中移除上一次未成功的加入留下的成员（已注册但未启动，或数据已丢失）"}
@@ -50,41 +53,24 @@ run:
     call: kubespray_clear_failed_member {{ operation.name }} {{ here.name }} {{ etcd.witness.name }} {{ etcd.voters | names }}
     timeoutSeconds: 180
   - when: operation.changes_inventory_before
-    note: {en: "Add the machine to the inventory", zh: "将该机器写入主机清单"}
+    note: {en: "Add the machine{{ 's' if machines | length > 1 }} to the inventory", zh: "将该机器写入主机清单"}
     on: workstation
     call: "{{ runner }}_apply_inventory"
     timeoutSeconds: 120
   - {when: operation.cordons, include: playbooks/undo-cordon}
-  - note: {en: "Run the operation that adds it, and wait until it finishes", zh: "执行加入操作，并等待其完成"}
+  - note: {en: "Run the operation that adds {{ 'them' if machines | length > 1 else 'it' }}, and wait until it finishes", zh: "执行加入操作，并等待其完成"}
     on: workstation
     call: |-
       {{ runner }}_operate {{ operation.name }} {{ 7200 if is_control_plane or is_member else 5400 }} {{ operation.files | join(' ') }}
     timeout: "{% if is_control_plane or is_member %}7320{% else %}5520{% endif %}"
-  - when: comes_back
-    note: {en: "Restore its labels and taints (annotations are not restored: set those yourself)", zh: "恢复原有的标签与污点（注解不会恢复，请自行设置）"}
+  - each: with_labels
+    note: {en: "{{ item.prefix }}Restore its labels and taints (annotations are not restored: set those yourself)", zh: "{{ item.prefix }}恢复原有的标签与污点（注解不会恢复，请自行设置）"}
     on: workstation
-    call: kubespray_restore_labels {{ here.name }}
+    call: kubespray_restore_labels {{ item.name }}
     timeoutSeconds: 300
   - {when: self_reliant, include: playbooks/use-own-api-server}
 verify:
-  - when: is_node
-    note: {en: "The node is Ready and schedulable, and runs the cluster's Kubernetes release", zh: "节点就绪、可调度，且 Kubernetes 版本与集群一致"}
-    on: workstation
-    call: kubespray_assert_node {{ here.name }} {{ installation.kube_release }}
-    timeoutSeconds: 300
-    retryEverySeconds: 5
-  - when: comes_back
-    note: {en: "The machine has all the labels and taints that it had before", zh: "原有的标签与污点齐全"}
-    on: workstation
-    call: kubespray_assert_labels {{ here.name }}
-    timeoutSeconds: 120
-    retryEverySeconds: 5
-  - when: is_node
-    note: {en: "The node's pods of DaemonSets in kube-system are ready", zh: "该节点上 kube-system 中 DaemonSet 的 Pod 均就绪"}
-    on: workstation
-    call: kubespray_assert_daemonsets {{ here.name }}
-    timeoutSeconds: 900
-    retryEverySeconds: 15
+  - {when: is_node, include: playbooks/node-ready}
   - {when: is_node, include: node/joined}
   - when: is_member
     note: {en: "All etcd members, including the new one, are healthy voters and accept writes", zh: "包括新成员在内，所有 etcd 成员均为健康的投票成员，且可写入"}

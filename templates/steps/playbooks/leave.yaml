@@ -24,10 +24,10 @@ preconditions:
     timeoutSeconds: 60
     retryEverySeconds: 5
   - {include: playbooks/recent-backup}
-  - when: os
+  - each: with_old_system
     note: {en: "The machine still runs the operating system that is to be replaced", zh: "它仍在运行待更换的操作系统"}
-    on: "{{ here.name }}"
-    call: kubespray_assert_system is-not {{ os.id }} {{ os.version }}
+    on: "{{ item.name }}"
+    call: kubespray_assert_system is-not {{ item.os.id }} {{ item.os.version }}
     timeoutSeconds: 60
   - note: {en: "Every machine of the inventory responds: one that does not would stop every playbook", zh: "主机清单中每台机器均可响应：任何一台无响应都会使 playbook 中止"}
     on: workstation
@@ -46,27 +46,25 @@ preconditions:
     call: kubespray_assert_off {{ here.name }}
     timeoutSeconds: 120
     retryEverySeconds: 5
-  - when: drains
-    note: {en: "The other nodes have room for its pods", zh: "其余节点可容纳它的 Pod"}
+  - {when: drains, include: node/room}
+  - each: machines
+    when: drains
+    note: {en: "{{ item.prefix }}The machine runs no bare pods (pods without a controller): kubespray would delete them permanently", zh: "{{ item.prefix }}该节点上没有裸 Pod（不受控制器管理）：kubespray 会将其永久删除"}
     on: workstation
-    call: node_assert_capacity {{ here.name }} {{ here.name }}
+    call: kubespray_assert_no_bare_pods {{ item.name }}
     timeoutSeconds: 60
     retryEverySeconds: 5
-  - when: drains
-    note: {en: "The machine runs no bare pods (pods without a controller): kubespray would delete them permanently", zh: "该节点上没有裸 Pod（不受控制器管理）：kubespray 会将其永久删除"}
+  - each: machines
+    when: is_node
+    note: {en: "{{ item.prefix }}No local PersistentVolume is bound to the node", zh: "{{ item.prefix }}没有绑定到该节点的卷"}
     on: workstation
-    call: kubespray_assert_no_bare_pods {{ here.name }}
+    call: node_assert_no_volumes {{ item.name }}{% if recovered_later %} {{ recovered_later | names }}{% endif %}
     timeoutSeconds: 60
     retryEverySeconds: 5
-  - when: is_node
-    note: {en: "No local PersistentVolume is bound to the node", zh: "没有绑定到该节点的卷"}
-    on: workstation
-    call: node_assert_no_volumes {{ here.name }}{% if recovered_later %} {{ recovered_later | names }}{% endif %}
-    timeoutSeconds: 60
-    retryEverySeconds: 5
-  - when: "!has_failed"
+  - each: machines
+    when: "!has_failed"
     note: {en: "The machine runs no containers outside Kubernetes and no nginx service: the reset would delete them", zh: "该机器上没有 Kubernetes 以外的容器，也没有 nginx 服务：reset 会将其删除"}
-    on: "{{ here.name }}"
+    on: "{{ item.name }}"
     call: kubespray_assert_can_reset
     inAdvance: always
     timeoutSeconds: 60
@@ -77,11 +75,12 @@ run:
     on: workstation
     call: kubespray_save_pending_pods
     timeoutSeconds: 60
-  - when: keeps_labels
-    note: {en: "Save its labels and taints (annotations are not saved: write down those that you need)", zh: "保存其标签与污点（不含注解：需要的注解请自行记录）"}
+  - each: with_labels
+    note: {en: "{{ item.prefix }}Save its labels and taints (annotations are not saved: write down those that you need)", zh: "{{ item.prefix }}保存其标签与污点（不含注解：需要的注解请自行记录）"}
     on: workstation
-    call: kubespray_save_labels {{ here.name }}
+    call: kubespray_save_labels {{ item.name }}
     timeoutSeconds: 60
+  - {when: wave, include: node/cordon}
   - {when: drains_before_operation, include: node/drain}
   - when: is_member
     note: {en: "Take a snapshot of etcd before the change", zh: "变更前创建 etcd 快照"}
@@ -94,7 +93,7 @@ run:
     on: "{{ etcd.witness.name }}"
     call: etcd_move_leader {{ here.name }} {{ etcd.others | names }} {{ heir }}
     timeoutSeconds: 240
-  - note: {en: "Run the operation that removes it, and wait until it finishes", zh: "执行移除操作，并等待其完成"}
+  - note: {en: "Run the operation that removes {{ 'them' if wave else 'it' }}, and wait until it finishes", zh: "执行移除操作，并等待其完成"}
     on: workstation
     call: |-
       {{ runner }}_operate {{ operation.name }} {{ 7200 if is_control_plane or is_member else 5400 }} {{ operation.files | join(' ') }}

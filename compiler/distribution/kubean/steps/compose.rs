@@ -3,13 +3,15 @@
 //! Responsible for: the playbooks, their order, and for each the machines that it is kept to. Does not know how an operation looks as an
 //! object, nor whether it is right: `examine` reads it again without trusting this file.
 
+use indexmap::IndexMap;
+
 use super::api::{Call, SourceReference};
 use super::name::operation_name;
 use super::operation::{Operation, Origin, OwnPlaybook, Part};
 use super::packages;
 use super::playbook::{self, CLUSTER_INFO, DISABLE_FIREWALL, ENABLE_REPOSITORY, KUBECONFIG, PING};
 use crate::distribution::kubean::model::{Around, HookScope, Kubean, PlaybookHook, PlaybookMoment};
-use crate::distribution::playbooks::steps::calls::Calls;
+use crate::distribution::playbooks::steps::calls::{Calls, host_pattern};
 use crate::distribution::playbooks::steps::own_playbook;
 use crate::distribution::playbooks::steps::playbook::{FACTS, Scope};
 use crate::ir::{Action, MachineRole, NodeAction, Step};
@@ -38,6 +40,10 @@ impl Site<'_> {
         Some(composer.operation)
     }
 
+    fn hosts(self) -> String {
+        host_pattern(&self.step.operated_machines())
+    }
+
     /// Lines of package repositories for a machine that joins without internet.
     pub fn repository_lines(self, machine: &MachineName) -> Vec<String> {
         let os = self.migration.machines.get(machine).and_then(|machine| machine.os.target.as_ref());
@@ -49,10 +55,14 @@ impl Site<'_> {
 }
 
 fn join(composer: &mut Composer<'_>, machine: &MachineName, roles: &[MachineRole]) {
-    let limit = format!("--limit={machine}");
+    let limit = format!("--limit={}", composer.site.hosts());
     composer.call(LineMoment::Before, PING, &limit);
-    let lines = composer.site.repository_lines(machine);
-    if !lines.is_empty() {
+    let mut repositories = IndexMap::<_, Vec<_>>::new();
+    for machine in composer.site.step.operated_machines() {
+        repositories.entry(composer.site.repository_lines(machine)).or_default().push(machine);
+    }
+    for (lines, machines) in repositories.into_iter().filter(|(lines, _)| !lines.is_empty()) {
+        let limit = format!("--limit={}", host_pattern(&machines));
         composer.call(LineMoment::Before, ENABLE_REPOSITORY, &format!("{limit} {}", packages::repository_argument(&lines)));
     }
     composer.call(LineMoment::Before, DISABLE_FIREWALL, &limit);
@@ -70,7 +80,7 @@ fn leave(composer: &mut Composer<'_>, machine: &MachineName) {
     let site = composer.site;
     let is_control_plane = composer.operation.inventory.control_plane.contains(machine);
     composer.team(Around::Remove, PlaybookMoment::Before, machine);
-    let node = format!("-e node={machine}");
+    let node = format!("-e node={}", site.hosts());
     let leaves_static_pods = !site.migration.is_failed(machine) && site.kubean.installation.leaves_static_pods();
     if leaves_static_pods {
         composer.own(LineMoment::Before, own_playbook::gather_services(), "services", &node);
@@ -177,8 +187,8 @@ fn team_arguments(site: Site<'_>, hook: &PlaybookHook, machine: &MachineName) ->
         playbook::known(&hook.playbook.value, site.kubean.operator.value).is_some_and(|playbook| playbook.scope == Scope::Node);
     match (hook.scope, site.migration.is_failed(machine)) {
         (Some(HookScope::Machine), true) => None,
-        (Some(HookScope::Machine), false) if takes_node => Some(format!("-e node={machine}")),
-        (Some(HookScope::Machine), false) => Some(format!("--limit={machine}")),
+        (Some(HookScope::Machine), false) if takes_node => Some(format!("-e node={}", site.hosts())),
+        (Some(HookScope::Machine), false) => Some(format!("--limit={}", site.hosts())),
         (Some(HookScope::All), true) => Some(format!("--limit='all:!{machine}'")),
         (Some(HookScope::All), false) | (None, _) => Some(String::new()),
     }

@@ -159,7 +159,7 @@ impl Kubespray {
         }
         let listed = || Calls::of(migration, &self.installation, step).map(|calls| calls.inventory).filter(|list| list != before);
         let is_first = step.action == Action::Inventory(InventoryAction::PrepareInstaller);
-        steps::unlisted(before, &step.action).or_else(listed).or_else(|| is_first.then(|| before.clone()))
+        steps::unlisted(step).or_else(listed).or_else(|| is_first.then(|| before.clone()))
     }
 
     fn diff(&self, name: &'static str, before: &Version<'_>, after: &Version<'_>) -> Artifact {

@@ -4,7 +4,7 @@ use serde_json::{Map, Value, json};
 
 use crate::distribution::kubespray::model::Kubespray;
 use crate::distribution::playbooks::steps::arguments::command_line;
-use crate::distribution::playbooks::steps::calls::{Calls, Reach, reach, words};
+use crate::distribution::playbooks::steps::calls::{Calls, Reach, host_pattern, reach, words};
 use crate::distribution::playbooks::steps::own_playbook::{self, facts_path};
 use crate::distribution::playbooks::steps::playbook::{self, FACTS, REMOVE_NODE};
 use crate::ir::{Action, NodeAction};
@@ -66,9 +66,10 @@ fn runs(kubespray: &Kubespray, moment: &Moment<'_>, calls: &Calls<'_>, artifacts
         && installation.leaves_static_pods()
         && !moment.migration.is_failed(machine)
     {
+        let hosts = host_pattern(&moment.step.operated_machines());
         let mut own = |moment, (file, playbook, plays): own_playbook::Playbook| {
             artifacts.push(own_file(file, plays));
-            Run { moment, playbook, path: own_path(file), arguments: format!("-e node={machine}") }
+            Run { moment, playbook, path: own_path(file), arguments: format!("-e node={hosts}") }
         };
         runs.insert(0, own(LineMoment::Before, own_playbook::gather_services()));
         runs.extend(calls.inventory.control_plane.contains(machine).then(|| own(LineMoment::After, own_playbook::clean_api_server())));

@@ -1,4 +1,4 @@
-//! The calls of kubespray's playbooks with which a step adds a machine, removes one, or applies the inventory.
+//! The calls of kubespray's playbooks with which a step adds machines, removes them, or applies the inventory.
 
 use std::collections::BTreeSet;
 
@@ -18,6 +18,9 @@ const CORE: &str = "--limit=etcd,kube_control_plane";
 /// As JSON, because kubespray takes any text for true (`roles/upgrade/pre-upgrade`, v2.16.0 to v2.31.0).
 const CORE_UNDRAINED: &str = "--limit=etcd,kube_control_plane -e '{\"drain_nodes\": false}'";
 
+/// Ansible changes so many hosts at a time (`DEFAULT_FORKS` in lib/ansible/config/base.yml), and the `ansible.cfg` of kubespray keeps that.
+const DEFAULT_FORKS: usize = 5;
+
 /// A playbook, and its arguments as a shell reads them.
 pub type Call = (&'static str, String);
 
@@ -34,26 +37,29 @@ pub struct Calls<'a> {
 impl<'a> Calls<'a> {
     /// `None` for a step without playbooks.
     pub fn of(migration: &Migration, installation: &'a Installation, step: &Step) -> Option<Self> {
-        let mut inventory = step.standing.inventory.clone();
+        let machines = step.operated_machines();
+        if machines.is_empty() && step.action != Action::Inventory(InventoryAction::Apply) {
+            return None;
+        }
+        let (mut inventory, hosts) = (step.standing.inventory.clone(), host_pattern(&machines));
         let skipped = (!installation.skip_tags.is_empty()).then(|| format!("--skip-tags={}", installation.skip_tags.join(",")));
         let (playbook, arguments, skipped, changes_members) = if let Action::Node(NodeAction::Join { machine, roles, .. }) = &step.action {
-            inventory.list(machine, roles);
+            machines.iter().for_each(|machine| inventory.list(machine, roles));
             let is_listed = migration.source.is_etcd_member(machine) && !migration.changes_address(machine);
             let is_new_member = roles.contains(&MachineRole::EtcdMember) && !is_listed;
             let (playbook, limit) =
-                if roles == &[MachineRole::Worker] { (SCALE, format!("--limit={machine}")) } else { (CLUSTER, CORE.into()) };
+                if roles == &[MachineRole::Worker] { (SCALE, format!("--limit={hosts}")) } else { (CLUSTER, CORE.into()) };
             (playbook, limit, skipped, is_new_member)
         } else if let Action::Node(NodeAction::Leave { machine, .. }) = &step.action {
-            (REMOVE_NODE, removal(migration, &inventory, machine), None, false)
-        } else if step.action == Action::Inventory(InventoryAction::Apply) {
-            (CLUSTER, String::new(), skipped, settles_members(migration, step))
+            (REMOVE_NODE, removal(migration, &inventory, machine, &hosts), None, false)
         } else {
-            return None;
+            (CLUSTER, String::new(), skipped, settles_members(migration, step))
         };
         // `cluster.yml` does not rewrite `--etcd-servers` of API servers that run. With stacked etcd, each uses only its own member.
         let updates_endpoints = changes_members && installation.etcd_deployment == EtcdDeployment::Host;
         let mut calls = Self { installation, inventory, main: (playbook, String::new()), updates_endpoints };
-        calls.main.1 = words([Some(calls.arguments(playbook, &arguments)), skipped]);
+        let forks = (machines.len() > DEFAULT_FORKS).then(|| format!("--forks={}", machines.len()));
+        calls.main.1 = words([Some(calls.arguments(playbook, &arguments)), skipped, forks]);
         Some(calls)
     }
 
@@ -84,11 +90,17 @@ fn settles_members(migration: &Migration, step: &Step) -> bool {
     step.phase == Phase::SettleControlPlane && members(&migration.source) != members(&migration.target)
 }
 
-fn removal(migration: &Migration, inventory: &Inventory, name: &MachineName) -> String {
+/// The value of `--limit`, or of the variable `node` (kubespray, docs/getting_started/getting-started.md).
+pub fn host_pattern(machines: &[&MachineName]) -> String {
+    machines.iter().map(|name| name.as_str()).collect::<Vec<_>>().join(",")
+}
+
+/// `name` is the first of the `hosts`. A failed machine is removed alone.
+fn removal(migration: &Migration, inventory: &Inventory, name: &MachineName, hosts: &str) -> String {
     if !migration.is_failed(name) {
         // The reset would end by restarting the network, which fails on Enterprise Linux 7 after everything is wiped. As JSON: before
         // v2.24.0 kubespray takes any text for true (`roles/reset`).
-        return format!("-e node={name} -e '{{\"reset_restart_network\": false}}'");
+        return format!("-e node={hosts} -e '{{\"reset_restart_network\": false}}'");
     }
     // No pod of a dead node ends, so the drain always waits for its limit, by default six minutes (`roles/remove_node/pre_remove`).
     let arguments = format!("-e node={name} -e reset_nodes=false -e allow_ungraceful_removal=true -e drain_timeout=20s");

@@ -4,9 +4,9 @@ use std::collections::BTreeSet;
 
 use serde_json::{Map, Value, json};
 
-use super::{Runner, context, listed, target_system, with_operation};
+use super::{Runner, context, listed, target_system, unlisted_machines, with_operation};
 use crate::distribution::playbooks::installation::EtcdDeployment;
-use crate::ir::{Action, InventoryAction, MachineRole, NodeAction, Step};
+use crate::ir::{Action, InventoryAction, MachineRole, NodeAction, Step, StepId};
 use crate::lower::moment::Moment;
 use crate::lower::shared;
 use crate::lower::sheet::Sheet;
@@ -15,6 +15,7 @@ use crate::model::{EtcdJoin, MachineName};
 pub fn join(moment: &Moment<'_>, runner: &dyn Runner, machine: &MachineName, roles: &[MachineRole], how: EtcdJoin) -> Sheet {
     let mut context = context(moment);
     roles_of(&mut context, roles);
+    machines_of(&mut context, moment, roles);
     let is_voter_at_once = roles.contains(&MachineRole::EtcdMember) && how == EtcdJoin::Voter;
     context.insert("is_voter_at_once".into(), json!(is_voter_at_once));
     context.insert("stops_etcd".into(), json!(is_voter_at_once && moment.step.standing.etcd.len() == 1));
@@ -32,7 +33,38 @@ pub fn join(moment: &Moment<'_>, runner: &dyn Runner, machine: &MachineName, rol
     context.insert("bootstrap_step".into(), json!(bootstrap.map(|step| step.id.as_str())));
     let joining = roles.contains(&MachineRole::ControlPlane).then_some(machine);
     context.insert("self_reliant".into(), self_reliant(moment, joining.into_iter()));
-    with_operation(Sheet::new("playbooks/join", context), moment, runner)
+    with_operation(sheet(moment, ["playbooks/join", "playbooks/join-wave"], context), moment, runner)
+}
+
+/// The step of a worker that the operation of another step has added or removed.
+pub fn verify(moment: &Moment<'_>, operation: &StepId) -> Sheet {
+    let mut context = moment.context();
+    context.insert("operation_step".into(), json!(operation.as_str()));
+    context.insert("comes_back".into(), json!(moment.step.action.machine().is_some_and(|name| moment.migration.is_rebuilt(name))));
+    Sheet::new(if moment.step.action.is_destructive() { "playbooks/left" } else { "playbooks/joined" }, context)
+}
+
+/// The texts for a wave come first, and so replace those for one machine.
+fn sheet(moment: &Moment<'_>, [template, of_wave]: [&'static str; 2], context: Map<String, Value>) -> Sheet {
+    let sheet = Sheet::new(template, context);
+    if moment.step.operated().len() > 1 { Sheet::new(of_wave, Map::new()).join(sheet) } else { sheet }
+}
+
+/// The machines of the operation, those of them that keep their labels, and those whose operating system is checked. In a wave, `prefix` puts
+/// the name before a note.
+fn machines_of(context: &mut Map<String, Value>, moment: &Moment<'_>, roles: &[MachineRole]) {
+    let (migration, machines) = (moment.migration, moment.step.operated_machines());
+    let entry = |name: &&MachineName| {
+        let prefix = if machines.len() > 1 { format!("{name}: ") } else { String::new() };
+        json!({ "name": name, "prefix": prefix, "os": target_system(moment, name) })
+    };
+    let those = |is_one: &dyn Fn(&MachineName) -> bool| machines.iter().filter(|name| is_one(name)).map(entry).collect::<Value>();
+    let gets_another_system = |name: &MachineName| migration.machines.get(name).is_some_and(|machine| !machine.os.look_alike());
+    context.insert("machines".into(), those(&|_| true));
+    context.insert("with_labels".into(), those(&|name| migration.is_rebuilt(name) && is_node(roles)));
+    // The operating system of a failed machine cannot be read.
+    let is_checked = |name: &MachineName| migration.is_reinstalled(name) && !migration.is_failed(name) && gets_another_system(name);
+    context.insert("with_old_system".into(), those(&is_checked));
 }
 
 /// Control planes whose kubeconfigs must not name another machine, each with the URLs that are replaced by its own.
@@ -55,13 +87,7 @@ fn joined(moment: &Moment<'_>, machine: &MachineName, roles: &[MachineRole]) -> 
     members
 }
 
-pub fn leave(
-    moment: &Moment<'_>,
-    runner: &dyn Runner,
-    machine: &MachineName,
-    leader_to: Option<&MachineName>,
-    unlisted: &[MachineName],
-) -> Sheet {
+pub fn leave(moment: &Moment<'_>, runner: &dyn Runner, machine: &MachineName, leader_to: Option<&MachineName>) -> Sheet {
     let mut context = context(moment);
     let source = &moment.step.standing;
     let mut roles = Vec::new();
@@ -75,12 +101,13 @@ pub fn leave(
         roles.push(MachineRole::EtcdMember);
     }
     roles_of(&mut context, &roles);
+    machines_of(&mut context, moment, &roles);
+    context.insert("leaving".into(), json!(moment.step.operated_machines()));
     let rest: Vec<MachineName> = source.etcd.iter().filter(|name| *name != machine).cloned().collect();
     context.insert("after".into(), moment.members(rest.iter()));
     context.insert("heir".into(), json!(leader_to));
     context.insert("comes_back".into(), json!(moment.migration.is_rebuilt(machine)));
-    context.insert("keeps_labels".into(), json!(moment.migration.is_rebuilt(machine) && is_node(&roles)));
-    context.insert("unlisted".into(), json!(unlisted));
+    context.insert("unlisted".into(), json!(unlisted_machines(moment.step).collect::<Vec<_>>()));
     let is_member_joining =
         |step: &Step| matches!(&step.action, Action::Node(NodeAction::Join { roles, .. }) if roles.contains(&MachineRole::EtcdMember));
     let later = if roles.contains(&MachineRole::EtcdMember) { moment.later } else { &[] };
@@ -88,10 +115,6 @@ pub fn leave(
     advice(&mut context, moment, runner, &roles);
     let has_failed = moment.migration.is_failed(machine);
     context.insert("has_failed".into(), json!(has_failed));
-    // The operating system of a failed machine cannot be read.
-    let systems = moment.migration.machines.get(machine).map(|machine| &machine.os);
-    let checks_system = moment.migration.is_reinstalled(machine) && !has_failed && systems.is_some_and(|systems| !systems.look_alike());
-    context.insert("os".into(), if checks_system { target_system(moment, machine) } else { Value::Null });
     // The declared volumes of a running machine have been moved in an earlier step.
     context.insert("recovered_later".into(), json!(shared::storage::recovered_later(moment, machine)));
     let staying = source.api.iter().filter(|name| *name != machine && (has_failed || roles.contains(&MachineRole::ControlPlane)));
@@ -102,7 +125,7 @@ pub fn leave(
     let has_playbook_before = runner.has_playbook_before_removal();
     context.insert("drains_before_operation".into(), json!(drains && !has_playbook_before));
     context.insert("at_once".into(), json!(shared::workstation::ASKED_AT_ONCE));
-    let sheet = Sheet::new("playbooks/leave", context).with(shared::workstation::machines(listed(moment)));
+    let sheet = sheet(moment, ["playbooks/leave", "playbooks/leave-wave"], context).with(shared::workstation::machines(listed(moment)));
     with_operation(sheet, moment, runner)
 }
 

@@ -11,7 +11,7 @@ mod rewritten;
 use serde_json::{Map, Value, json};
 
 use super::installation::{EtcdDeployment, Installation};
-use crate::ir::{Action, HostAction, Inventory, InventoryAction, NodeAction, Phase, Step};
+use crate::ir::{Action, HostAction, Inventory, InventoryAction, NodeAction, Phase, Share, Step};
 use crate::lower::moment::Moment;
 use crate::lower::shared;
 use crate::lower::sheet::Sheet;
@@ -79,9 +79,12 @@ pub fn host_step(moment: &Moment<'_>, runner: &dyn Runner, action: &HostAction) 
 }
 
 pub fn node_step(moment: &Moment<'_>, runner: &dyn Runner, action: &NodeAction) -> Option<Sheet> {
+    if let Share::DoneBy(operation) = moment.step.share() {
+        return Some(membership::verify(moment, operation));
+    }
     Some(match action {
         NodeAction::Join { machine, roles, join: how } => membership::join(moment, runner, machine, roles, *how),
-        NodeAction::Leave { machine, leader_to, unlisted, .. } => membership::leave(moment, runner, machine, leader_to.as_ref(), unlisted),
+        NodeAction::Leave { machine, leader_to, .. } => membership::leave(moment, runner, machine, leader_to.as_ref()),
         NodeAction::AddControlPlane { .. }
         | NodeAction::RepointControlPlane { .. }
         | NodeAction::DemoteControlPlane { .. }
@@ -126,7 +129,7 @@ fn prepare_installer(moment: &Moment<'_>, runner: &dyn Runner) -> Sheet {
 fn with_operation(mut sheet: Sheet, moment: &Moment<'_>, runner: &dyn Runner) -> Sheet {
     let Some(calls) = Calls::of(moment.migration, runner.installation(), moment.step) else { return sheet };
     let standing = &moment.step.standing.inventory;
-    let rest = unlisted(standing, &moment.step.action);
+    let rest = unlisted(moment.step);
     let changes_before = calls.inventory != *standing;
     if let Some(list) = changes_before.then_some(&calls.inventory).or(rest.as_ref()) {
         sheet = runner.with_list(sheet, moment, list);
@@ -141,11 +144,14 @@ fn with_operation(mut sheet: Sheet, moment: &Moment<'_>, runner: &dyn Runner) ->
 }
 
 /// The inventory after a removal, if that changes it.
-pub fn unlisted(before: &Inventory, action: &Action) -> Option<Inventory> {
-    let Action::Node(NodeAction::Leave { unlisted, .. }) = action else { return None };
-    let mut rest = (!unlisted.is_empty()).then(|| before.clone())?;
-    unlisted.iter().for_each(|name| rest.unlist(name));
+pub fn unlisted(step: &Step) -> Option<Inventory> {
+    let mut rest = unlisted_machines(step).next().map(|_| step.standing.inventory.clone())?;
+    unlisted_machines(step).for_each(|name| rest.unlist(name));
     Some(rest)
+}
+
+fn unlisted_machines(step: &Step) -> impl Iterator<Item = &MachineName> {
+    step.operated().iter().flat_map(|action| if let NodeAction::Leave { unlisted, .. } = action { unlisted.as_slice() } else { &[] })
 }
 
 fn prepare_machine(moment: &Moment<'_>, runner: &dyn Runner, machine: &MachineName) -> Sheet {

@@ -33,7 +33,7 @@ class Run:
         parser.add_argument("-i", "--inventory", required=True)
         parser.add_argument("-e", "--extra-vars", action="append", default=[])
         parser.add_argument("-b", action="store_true")
-        for names in ("-l --limit", "--skip-tags", "--become-user", "--private-key", "playbook"):
+        for names in ("-l --limit", "--forks", "--skip-tags", "--become-user", "--private-key", "playbook"):
             parser.add_argument(*names.split())
         given = parser.parse_args(arguments)
         self.variables, self.limit, self.playbook = {}, given.limit, os.path.basename(given.playbook)

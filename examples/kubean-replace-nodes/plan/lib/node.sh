@@ -80,12 +80,12 @@ node_uncordon() {
   rm -f "$file"
 }
 
-# node_workloads NAME: prints namespace, kind, name, Ready pods, and pods on this node, for each workload that replaces evicted pods.
+# node_workloads NAMES: prints namespace, kind, name, Ready pods, and pods on these nodes, for each workload that replaces evicted pods.
 node_workloads() {
   local columns='NAMESPACE:.metadata.namespace,KIND:.metadata.ownerReferences[0].kind,OWNER:.metadata.ownerReferences[0].name,NODE:.spec.nodeName'
   kube get pods -A --no-headers -o "custom-columns=$columns"',DELETED:.metadata.deletionTimestamp,READY:.status.conditions[?(@.type=="Ready")].status' |
-    awk -v name="$1" '$2 ~ /^(ReplicaSet|StatefulSet|ReplicationController)$/ {
-        key = $1 " " $2 " " $3; ready[key] += $5 == "<none>" && $6 == "True"; on_node[key] += $4 == name
+    awk -v names=",$1," '$2 ~ /^(ReplicaSet|StatefulSet|ReplicationController)$/ {
+        key = $1 " " $2 " " $3; ready[key] += $5 == "<none>" && $6 == "True"; on_node[key] += (index(names, "," $4 ",") > 0)
       }
       END { for (key in ready) print key, ready[key], on_node[key] }'
 }

@@ -68,11 +68,12 @@ fn look_at(subject: &Subject<'_>, report: &mut Report) {
     objects::look_at(subject, report);
 }
 
-/// Etcd and the API bear one machine less, not two.
+/// Etcd and the API bear one machine less, not two. Only the workers of a wave leave together.
 fn removals(subject: &Subject<'_>, report: &mut Report) {
     let removals = subject.operation.parts.iter().filter(|part| part.call.action == REMOVE_NODE);
     let removed: Vec<String> = removals.flat_map(|part| call::meant(subject, &part.call)).collect();
-    if removed.len() > 1 {
+    let wave = subject.step.wave().into_iter().flat_map(|wave| &wave.workers);
+    if removed.len() > 1 && !wave.map(|name| name.as_str()).eq(&removed) {
         let text = format!("expected each operation to remove one machine, found {}", removed.join(", "));
         let why = "this plan is verified for removing one machine at a time, with checks of the cluster in between.";
         report.push(subject.finding(Code::L102, &Origin::Plan, text).why(why));
