@@ -77,8 +77,8 @@ pub(super) fn step(moment: &Moment<'_>, distribution: &dyn Lowering) -> Option<S
         Action::Node(action @ NodeAction::Join { machine, .. }) => {
             Some(distribution.node(moment, action)?.join(shared::address::after_the_join(moment, machine)))
         }
-        Action::Node(action @ NodeAction::Leave { machine, .. }) => {
-            let marks = shared::machine::mark_installation(moment, machine).join(shared::address::before_the_change(moment, machine));
+        Action::Node(action @ NodeAction::Leave { .. }) => {
+            let marks = shared::machine::mark_installation(moment).join(shared::address::before_the_change(moment));
             Some(distribution.node(moment, action)?.join(marks))
         }
         Action::Node(action) => distribution.node(moment, action),

@@ -11,11 +11,19 @@ fn moving<'m>(moment: &Moment<'m>, machine: &MachineName) -> Option<&'m Machine>
     moment.migration.machines.get(machine).filter(|machine| machine.new_address.is_some())
 }
 
-/// Part of the step that removes a running machine: checks of its new address, and the mark by which it is recognized there.
-pub fn before_the_change(moment: &Moment<'_>, machine: &MachineName) -> Sheet {
-    let Some(moving) = moving(moment, machine).filter(|_| !moment.migration.is_failed(machine)) else { return Sheet::default() };
-    let context = json!({ "new_address": moving.target_address(), "keeps_its_disk": !moving.is_installed_anew() });
-    Sheet::new("machine/before-new-address", object(context))
+/// Part of the step that removes running machines: checks of their new addresses, and the marks by which they are recognized there.
+pub fn before_the_change(moment: &Moment<'_>) -> Sheet {
+    let running = moment.step.operated_machines().into_iter().filter(|name| !moment.migration.is_failed(name));
+    let machines: Vec<&Machine> = running.filter_map(|name| moving(moment, name)).collect();
+    if machines.is_empty() {
+        return Sheet::default();
+    }
+    let entry = |machine: &&Machine| json!({ "name": machine.name, "new_address": machine.target_address() });
+    let keeping: Value = machines.iter().filter(|machine| !machine.is_installed_anew()).map(entry).collect();
+    Sheet::new(
+        "machine/before-new-address",
+        object(json!({ "readdressed": Value::from_iter(machines.iter().map(entry)), "keeping_their_disks": keeping })),
+    )
 }
 
 pub fn change(moment: &Moment<'_>, machine: &MachineName) -> Sheet {

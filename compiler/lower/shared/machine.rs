@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use serde_json::{Map, Value, json};
+use serde_json::{Value, json};
 
 use super::etcd::object;
 use super::recipe::KUBELET_PORT;
@@ -61,12 +61,12 @@ pub fn reinstall(moment: &Moment<'_>, machine: &MachineName, os: &OperatingSyste
     Sheet::new("machine/reinstall", context).join(super::address::after_the_change(moment, machine))
 }
 
-/// Ends the step that removes a running machine, if /etc/os-release would not show that it was reinstalled afterwards.
-pub fn mark_installation(moment: &Moment<'_>, machine: &MachineName) -> Sheet {
-    let migration = moment.migration;
-    let look_alike = migration.machines.get(machine).is_some_and(|machine| machine.os.look_alike());
-    let is_needed = look_alike && migration.is_reinstalled(machine) && !migration.is_failed(machine);
-    if is_needed { Sheet::new("machine/mark-installation", Map::new()) } else { Sheet::default() }
+/// Ends the step that removes running machines, for those whose /etc/os-release would not show that they were reinstalled afterwards.
+pub fn mark_installation(moment: &Moment<'_>) -> Sheet {
+    let (migration, mut marked) = (moment.migration, moment.step.operated_machines());
+    let look_alike = |name: &MachineName| migration.machines.get(name).is_some_and(|machine| machine.os.look_alike());
+    marked.retain(|name| look_alike(name) && migration.is_reinstalled(name) && !migration.is_failed(name));
+    if marked.is_empty() { Sheet::default() } else { Sheet::new("machine/mark-installation", object(json!({ "marked": marked }))) }
 }
 
 /// An operating system as `/etc/os-release` calls it.

@@ -85,3 +85,12 @@ fn a_continuation_takes_an_operation_for_all_its_workers_or_for_none() {
     assert_eq!(without("h/remove"), "g/add h/add h/reinstall i/add");
     assert_eq!(without("g/remove").split(' ').count(), 9);
 }
+
+#[test]
+fn the_new_address_of_every_worker_is_checked_before_the_operation() {
+    let plan = replaced(Spec::kubean("host", "a/fghixy", "a/fghixy")).moving("fghi").plan();
+    let checks = plan.calls(&id("g/remove"), "preconditions");
+    assert_eq!(["address_assert_route", "address_assert_free"].map(|call| checks.matches(call).count()), [3, 3]);
+    assert_eq!(plan.calls(&id("g/remove"), "run").matches("address_mark").count(), 3);
+    assert_eq!(plan.calls(&id("h/remove"), "run"), "");
+}
