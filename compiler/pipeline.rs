@@ -7,7 +7,7 @@ use crate::distribution::{self, Backend};
 use crate::format::Changes;
 use crate::ir::{Ledger, Plan};
 use crate::model::Migration;
-use crate::render::{self, Input, Language, Tree};
+use crate::render::{self, Input, Language, Rendered, Tree};
 use crate::source::SourceFile;
 use crate::{lower, plan, spec, verify};
 
@@ -92,19 +92,20 @@ fn judge_with_backend(source: &SourceFile) -> Result<(Judged, Box<dyn Backend>),
 /// # Errors
 /// A refusal says whether the spec, the plan or replank itself is wrong.
 pub fn compile(source: &SourceFile, languages: &[Language]) -> Result<Compiled, Refusal> {
-    compile_and_summarize(source, languages).map(|(compiled, _)| compiled)
+    let (Judged { migration, plan, ledger, warnings }, files, _) = compile_and_summarize(source, languages)?;
+    Ok(Compiled { migration, plan, ledger, tree: files.into_tree().map_err(|error| Refusal::Bug(error.0))?, warnings })
 }
 
-/// As `compile`, with a summary of what the plan changes.
+/// As `compile`, in less memory, and with a summary of what the plan changes.
 ///
 /// # Errors
 /// As for `compile`.
-pub fn compile_and_summarize(source: &SourceFile, languages: &[Language]) -> Result<(Compiled, Changes), Refusal> {
+pub fn compile_and_summarize(source: &SourceFile, languages: &[Language]) -> Result<(Judged, Rendered, Changes), Refusal> {
     let (Judged { migration, plan, ledger, warnings }, backend) = judge_with_backend(source)?;
     let (lowered, distribution) = (lower::lower(&migration, &*backend, &plan, &ledger), backend.document());
     let input =
         Input { source, migration: &migration, distribution: &distribution, plan: &plan, ledger: &ledger, lowered: &lowered, languages };
-    let tree = render::render(&input).map_err(|error| Refusal::Bug(error.0))?;
+    let files = render::render(&input).map_err(|error| Refusal::Bug(error.0))?;
     let changes = render::summary(&migration, distribution, &plan);
-    Ok((Compiled { migration, plan, ledger, tree, warnings }, changes))
+    Ok((Judged { migration, plan, ledger, warnings }, files, changes))
 }

@@ -4,13 +4,13 @@ use std::collections::BTreeMap;
 use std::path::Path;
 
 use crate::diff::{self, Files, Side};
-use crate::pipeline::{self, Compiled};
-use crate::render::Language;
+use crate::pipeline;
+use crate::render::{Language, Rendered, is_artifact};
 use crate::source::SourceFile;
 use crate::write::{self, Force, Outcome, WriteError, Written};
 
 use super::arguments::CompileArguments;
-use super::{Exit, Output, input, progress, report, several, side, verify};
+use super::{Exit, Output, input, progress, report, several, verify};
 
 pub fn run(arguments: &CompileArguments, output: &Output) -> Exit {
     match arguments.specs.as_slice() {
@@ -26,18 +26,20 @@ fn one(spec: &Path, arguments: &CompileArguments, output: &Output) -> Exit {
     };
     let languages = report::languages(&arguments.lang);
     let compiled = progress::while_working(output, file.name(), || pipeline::compile_and_summarize(&file, &languages));
-    let (mut compiled, cluster_changes) = match compiled {
+    let (judged, mut files, cluster_changes) = match compiled {
         Ok(compiled) => compiled,
         Err(refusal) => return report::refusal(&refusal, &file, output),
     };
-    report::findings(&compiled.warnings, &file, output);
+    report::findings(&judged.warnings, &file, output);
     let force = if arguments.force { Force::Yes } else { Force::No };
-    write::add_git_files(&arguments.output, &mut compiled.tree);
-    match write::replace(&arguments.output, &compiled.tree, force) {
+    write::add_git_files(&arguments.output, &mut files.others);
+    let result = report::outcome(&cluster_changes, &judged.plan, &judged.ledger);
+    drop(judged);
+    match write::replace(&arguments.output, &files, force) {
         Ok(mut outcome) => {
             let directory = arguments.output.display().to_string();
-            output.result(&report::outcome(&cluster_changes, &compiled.plan, &compiled.ledger));
-            let changes = changes(&mut outcome, &directory, &file, compiled);
+            output.result(&result);
+            let changes = changes(&mut outcome, &directory, &file, files);
             output.result(&summary(&outcome, changes.as_deref(), &directory, &languages));
             Exit::Done
         }
@@ -45,18 +47,22 @@ fn one(spec: &Path, arguments: &CompileArguments, output: &Output) -> Exit {
     }
 }
 
-/// What the new plan does otherwise than the one that it replaces; none where there was no plan that can be read. Of both the texts are
-/// gone before they are compared: with them, two plans of ten thousand machines would take as much memory as five.
-fn changes(outcome: &mut Outcome, directory: &str, file: &SourceFile, compiled: Compiled) -> Option<String> {
+/// What the new plan does otherwise than the one that it replaces; none where there was no plan that can be read.
+fn changes(outcome: &mut Outcome, directory: &str, file: &SourceFile, rendered: Rendered) -> Option<String> {
     let Outcome::Written(Written { replaced: Some(replaced), .. }) = outcome else {
         // The process ends after this. To free what ten thousand steps are made of, piece by piece, would take it a twentieth of its time.
-        std::mem::forget(compiled);
+        std::mem::forget(rendered);
         return None;
     };
-    let before = Side::read(directory, Files::of(std::mem::take(&mut replaced.files)), BTreeMap::new()).ok()?;
-    let after = side::of(file, compiled).ok()?;
+    let before = Files::of_packed(std::mem::take(&mut replaced.files));
+    let artifacts = rendered.others.files.into_iter().filter(|(path, _)| is_artifact(path)).map(|(path, text)| (path, text.into_bytes()));
+    let after = Files { plan: Some(rendered.plan), files: artifacts.collect(), pages: BTreeMap::new() };
+    let [old, new] = diff::read_differing(&before, &after);
+    let before = Side::with_document(directory, before, BTreeMap::new(), old).ok()?;
+    let after = Side::with_document(file.name(), after, BTreeMap::new(), new).ok()?;
     // The spec of the older plan is not known: no edit is asked for.
     let found = diff::compare(&before, &after, &|_| None);
+    std::mem::forget((before, after));
     Some(diff::show::text::summary(&found).trim_end().to_owned())
 }
 

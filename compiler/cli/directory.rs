@@ -3,6 +3,7 @@
 use std::path::Path;
 
 use crate::format::{FORMAT_VERSION, PlanDocument};
+use crate::render::packed::Packed;
 use crate::render::{PLAN, digest};
 use crate::write::{self, Condition};
 
@@ -15,9 +16,9 @@ pub struct Plan {
 }
 
 /// What is wrong has been said when this fails.
-pub fn read(directory: &Path, output: &Output) -> Result<Plan, Exit> {
+pub fn read(directory: &Path, parse: fn(&Packed) -> serde_json::Result<PlanDocument>, output: &Output) -> Result<Plan, Exit> {
     let name = directory.display().to_string();
-    let found = write::read_existing(directory).map_err(|error| compile::failure(&error, output))?;
+    let mut found = write::read_existing(directory).map_err(|error| compile::failure(&error, output))?;
     if !found.present {
         output.error(&format!("there is no directory `{name}`"));
         return Err(Exit::Machine);
@@ -34,11 +35,12 @@ pub fn read(directory: &Path, output: &Output) -> Result<Plan, Exit> {
         output.notice("help: restore these files from the reviewed plan, or compile the spec into another directory");
         return Err(Exit::Stale);
     }
-    let content = |path: &str| found.ours.get(path).map_or(&[][..], |ours| &ours.content);
-    let document = serde_json::from_slice(content(PLAN)).map_err(|error| {
+    let [plan, sums] = [PLAN, digest::SUMS].map(|path| found.ours.remove(path).map_or_else(|| Packed::of(&[]), |ours| ours.content));
+    drop(found);
+    let document = parse(&plan).map_err(|error| {
         output.error(&format!("`{name}/{PLAN}` is not of format {FORMAT_VERSION}: {error}"));
         output.notice("help: compile the plan again with this replank");
         Exit::Stale
     })?;
-    Ok(Plan { document, id: digest::plan_id(content(digest::SUMS)) })
+    Ok(Plan { document, id: digest::plan_id(&sums.bytes()) })
 }

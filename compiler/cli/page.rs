@@ -24,8 +24,9 @@ pub fn run(arguments: &PageArguments, output: &Output) -> Exit {
 
 fn written(arguments: &PageArguments, output: &Output) -> Result<(), Exit> {
     let earlier_runs = arguments.earlier_run.iter().map(|path| record(path, output)).collect::<Result<Vec<_>, _>>()?;
-    let read = if write::is_directory(&arguments.plan) { directory::read } else { from_spec };
-    let Plan { mut document, id } = read(&arguments.plan, output)?;
+    let path = &arguments.plan;
+    let Plan { mut document, id } =
+        if write::is_directory(path) { directory::read(path, page::read, output) } else { from_spec(path, output) }?;
     let language = report::languages(&[arguments.lang]).pop().unwrap_or(Language::English);
     let page = page::upgrade(&mut document)
         .and_then(|()| page::page(&Input { plan: &document, plan_id: &id, language, earlier_runs: &earlier_runs }));
@@ -50,11 +51,12 @@ fn from_spec(path: &Path, output: &Output) -> Result<Plan, Exit> {
     }
     let file = input::read(path, output)?;
     let refused = |refusal| report::refusal(&refusal, &file, output);
-    let compiled = progress::while_working(output, file.name(), || pipeline::compile(&file, &[Language::English, Language::Chinese]));
-    let compiled = compiled.map_err(refused)?;
-    report::findings(&compiled.warnings, &file, output);
-    let id = digest::plan_id(compiled.tree.files.get(digest::SUMS).map_or(&[], |sums| sums.as_bytes()));
-    Ok(Plan { document: compiled.tree.document().map_err(|error| refused(Refusal::Bug(error.0)))?, id })
+    let compiled =
+        progress::while_working(output, file.name(), || pipeline::compile_and_summarize(&file, &[Language::English, Language::Chinese]));
+    let (judged, files, _) = compiled.map_err(refused)?;
+    report::findings(&judged.warnings, &file, output);
+    let id = digest::plan_id(files.others.files.get(digest::SUMS).map_or(&[], |sums| sums.as_bytes()));
+    Ok(Plan { document: page::read(&files.plan).map_err(|error| refused(Refusal::Bug(error.to_string())))?, id })
 }
 
 fn record(path: &Path, output: &Output) -> Result<Record, Exit> {

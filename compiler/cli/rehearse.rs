@@ -19,7 +19,7 @@ pub fn run(arguments: &RehearseArguments, output: &Output) -> Exit {
         output.error("a rehearsal needs the network namespaces of Linux: copy the plan directory to a Linux machine, and run it there");
         return Exit::Machine;
     }
-    let plan = match directory::read(&arguments.directory, output) {
+    let plan = match directory::read(&arguments.directory, |text| serde_json::from_slice(&text.bytes()), output) {
         Ok(plan) => plan.document,
         Err(exit) => return exit,
     };

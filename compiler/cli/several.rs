@@ -7,7 +7,8 @@ use std::path::PathBuf;
 
 use rayon::prelude::*;
 
-use crate::pipeline::{self, Compiled, Refusal};
+use crate::pipeline::{self, Judged, Refusal};
+use crate::render::Rendered;
 use crate::source::SourceFile;
 use crate::write::{self, Force, Outcome};
 
@@ -70,8 +71,12 @@ impl Round<'_> {
     }
 
     /// The plan of a spec, and the directory that it shall have.
-    fn take(&mut self, file: &SourceFile, compiled: Result<(Compiled, Changes), Refusal>) -> Option<(PathBuf, Compiled, Changes)> {
-        let (mut compiled, changes) = match compiled {
+    fn take(
+        &mut self,
+        file: &SourceFile,
+        compiled: Result<(Judged, Rendered, Changes), Refusal>,
+    ) -> Option<(PathBuf, Judged, Rendered, Changes)> {
+        let (compiled, mut files, changes) = match compiled {
             Ok(compiled) => compiled,
             Err(refusal) => {
                 let exit = report::refusal(&refusal, file, self.output);
@@ -89,14 +94,14 @@ impl Round<'_> {
         }
         let directory = self.arguments.output.join(&name);
         self.written.insert(name, file.name().to_owned());
-        write::add_git_files(&directory, &mut compiled.tree);
-        Some((directory, compiled, changes))
+        write::add_git_files(&directory, &mut files.others);
+        Some((directory, compiled, files, changes))
     }
 
-    fn write(&mut self, plans: &[(PathBuf, Compiled, Changes)]) {
+    fn write(&mut self, plans: &[(PathBuf, Judged, Rendered, Changes)]) {
         let force = if self.arguments.force { Force::Yes } else { Force::No };
-        let trees: Vec<_> = plans.iter().map(|(directory, compiled, _)| (directory.clone(), &compiled.tree)).collect();
-        for ((directory, compiled, changes), outcome) in plans.iter().zip(write::replace_each(&trees, force)) {
+        let trees: Vec<_> = plans.iter().map(|(directory, _, files, _)| (directory.clone(), files)).collect();
+        for ((directory, compiled, _, changes), outcome) in plans.iter().zip(write::replace_each(&trees, force)) {
             let done = match outcome {
                 Ok(Outcome::Unchanged) => {
                     self.counts.unchanged += 1;

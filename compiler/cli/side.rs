@@ -8,7 +8,8 @@ use std::path::Path;
 use std::thread;
 
 use super::{Exit, Output, compile, input, progress, report};
-use crate::diff::{Files, Side};
+use crate::diff::{Files, Side, read_differing};
+use crate::format::PlanDocument;
 use crate::pipeline::{self, Compiled, Refusal};
 use crate::render::digest::{self, Sums};
 use crate::render::{self, Language};
@@ -27,7 +28,11 @@ pub fn fetch_both(before: &str, after: &str, output: &Output) -> Result<(Side, S
         let new = scope.spawn(|| from_directory(after));
         (from_directory(before), new.join().unwrap_or_else(|panic| resume_unwind(panic)))
     });
-    Ok((old.map_err(|problem| problem.said(before, output))?, new.map_err(|problem| problem.said(after, output))?))
+    let [old_plan, new_plan] = if let (Ok((old, _)), Ok((new, _))) = (&old, &new) { read_differing(old, new) } else { [None, None] };
+    let side = |name: &str, found: Result<_, Problem>, document| {
+        found.and_then(|found| from_files(name, found, document)).map_err(|problem| problem.said(name, output))
+    };
+    Ok((side(before, old, old_plan)?, side(after, new, new_plan)?))
 }
 
 fn fetch(argument: &str, output: &Output) -> Result<Side, Exit> {
@@ -38,7 +43,7 @@ fn fetch(argument: &str, output: &Output) -> Result<Side, Exit> {
     if !is_plan_directory(argument) {
         return from_spec(&input::read(Path::new(argument), output)?, output);
     }
-    from_directory(argument).map_err(|problem| problem.said(argument, output))
+    from_directory(argument).and_then(|found| from_files(argument, found, None)).map_err(|problem| problem.said(argument, output))
 }
 
 fn is_plan_directory(argument: &str) -> bool {
@@ -63,16 +68,16 @@ impl Problem {
     }
 }
 
-fn from_directory(argument: &str) -> Result<Side, Problem> {
+fn from_directory(argument: &str) -> Result<(Files, Sums), Problem> {
     match write::read_listed(Path::new(argument)) {
-        Ok(Some(Listed { files, pages, sums })) => from_files(argument, Files { files, pages }, sums),
+        Ok(Some(Listed { plan, files, pages, sums })) => Ok((Files { plan, files, pages }, sums)),
         Ok(None) => Err(Problem::NoPlan),
         Err(error) => Err(Problem::Unreadable(error)),
     }
 }
 
-fn from_files(argument: &str, files: Files, sums: Sums) -> Result<Side, Problem> {
-    Side::read(argument, files, sums.digests).map_err(Problem::NotComparable)
+fn from_files(argument: &str, (files, sums): (Files, Sums), document: Option<PlanDocument>) -> Result<Side, Problem> {
+    Side::with_document(argument, files, sums.digests, document).map_err(Problem::NotComparable)
 }
 
 fn from_git(argument: &str, output: &Output) -> Result<Side, Exit> {
@@ -90,7 +95,7 @@ fn from_git(argument: &str, output: &Output) -> Result<Side, Exit> {
             let side = listed.and_then(|sums| {
                 // As of a directory, only what is listed is the plan.
                 let files = files.into_iter().filter(|(path, _)| sums.digests.contains_key(path)).collect();
-                from_files(argument, Files::of(files), sums)
+                from_files(argument, (Files::of(files), sums), None)
             });
             side.map_err(|problem| problem.said(argument, output))
         }
@@ -132,7 +137,7 @@ const LANGUAGES: &[Language] = &[];
 ///
 /// # Errors
 /// Only for a bug of ours.
-pub fn of(file: &SourceFile, Compiled { tree, .. }: Compiled) -> Result<Side, Refusal> {
+fn of(file: &SourceFile, Compiled { tree, .. }: Compiled) -> Result<Side, Refusal> {
     let plan = tree.document().map_err(|error| Refusal::Bug(error.0))?;
     let artifacts = tree.files.into_iter().filter(|(path, _)| render::is_artifact(path)).collect();
     let spec = Some(file.text().to_owned());

@@ -5,6 +5,7 @@
 
 mod align;
 mod cause;
+mod differing;
 pub mod document;
 mod fact;
 mod ledger;
@@ -25,6 +26,7 @@ use std::collections::BTreeMap;
 use crate::format::{Changes, Generator};
 
 pub use cause::Compile;
+pub use differing::read_differing;
 pub use document::{DiffDocument, schema};
 pub use side::{Files, Side};
 

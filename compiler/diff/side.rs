@@ -8,6 +8,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::net::IpAddr;
 
 use crate::format::PlanDocument;
+use crate::render::packed::Packed;
 use crate::render::{self, PLAN, digest};
 
 /// A plan as it is compared.
@@ -29,7 +30,8 @@ pub struct Side {
 /// The files of a plan, wherever they lie: path below the plan directory, and content.
 #[derive(Debug, Default)]
 pub struct Files {
-    /// `plan.json`, and what steps install or apply.
+    pub plan: Option<Packed>,
+    /// What steps install or apply.
     pub files: BTreeMap<String, Vec<u8>>,
     /// The digests of the others.
     pub pages: BTreeMap<String, String>,
@@ -38,9 +40,21 @@ pub struct Files {
 impl Files {
     /// Files that were read whole.
     pub fn of(files: BTreeMap<String, Vec<u8>>) -> Self {
-        let (files, pages): (BTreeMap<_, _>, BTreeMap<_, _>) =
-            files.into_iter().partition(|(path, _)| render::is_artifact(path) || path == PLAN);
-        Self { files, pages: pages.into_iter().map(|(path, content)| (path, digest::sha256(&content))).collect() }
+        Self::of_packed(files.into_iter().map(|(path, content)| (path, Packed::of(&content))))
+    }
+
+    pub fn of_packed(files: impl IntoIterator<Item = (String, Packed)>) -> Self {
+        let mut sorted = Self::default();
+        for (path, content) in files {
+            if path == PLAN {
+                sorted.plan = Some(content);
+            } else if render::is_artifact(&path) {
+                sorted.files.insert(path, content.bytes().into_owned());
+            } else {
+                sorted.pages.insert(path, content.digest().to_owned());
+            }
+        }
+        sorted
     }
 }
 
@@ -50,16 +64,30 @@ impl Side {
     /// # Errors
     /// Says what is wrong with `plan.json`, without the name of the side.
     pub fn read(name: &str, files: Files, listed: BTreeMap<String, BTreeSet<String>>) -> Result<Self, String> {
-        let Files { mut files, mut pages } = files;
+        Self::with_document(name, files, listed, None)
+    }
+
+    /// The same with the document from `read_differing`, if that has returned one.
+    ///
+    /// # Errors
+    /// As for `read`.
+    pub fn with_document(
+        name: &str,
+        files: Files,
+        listed: BTreeMap<String, BTreeSet<String>>,
+        document: Option<PlanDocument>,
+    ) -> Result<Self, String> {
+        let Files { plan: packed, files, mut pages } = files;
         if let Some(path) = files.keys().chain(pages.keys()).find(|path| path.chars().any(char::is_control)) {
             return Err(format!("no file of a plan is called {path:?}"));
         }
-        let bytes = files.remove(PLAN).ok_or_else(|| format!("there is no `{PLAN}` in it"))?;
+        let packed = packed.ok_or_else(|| format!("there is no `{PLAN}` in it"))?;
         // Every minor version of format 1 is read; what a newer one adds is not compared.
-        let plan = serde_json::from_slice(&bytes).map_err(|error| format!("its `{PLAN}` is not one of format 1: {error}"))?;
+        let plan = document.map_or_else(|| serde_json::from_slice(&packed.bytes()), Ok);
+        let plan = plan.map_err(|error| format!("its `{PLAN}` is not one of format 1: {error}"))?;
         is_sound(&plan).map_err(|what| format!("its `{PLAN}` was not written by replank: {what}"))?;
         if listed.contains_key(PLAN) {
-            pages.insert(PLAN.to_owned(), digest::sha256(&bytes));
+            pages.insert(PLAN.to_owned(), packed.digest().to_owned());
         }
         let artifacts = files.into_iter().map(|(path, content)| (path, text(content))).collect();
         Ok(Self { name: name.to_owned(), plan, artifacts, pages, spec: None, listed })

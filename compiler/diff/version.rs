@@ -28,9 +28,13 @@ pub(super) struct Artifact<'a> {
 
 impl<'a> Version<'a> {
     pub(super) fn of(side: &'a Side, step: &'a StepDocument) -> Self {
+        Self::with_texts(step, |path| side.artifacts.get(path).map(String::as_str))
+    }
+
+    pub(super) fn with_texts(step: &'a StepDocument, text_of: impl Fn(&str) -> Option<&'a str>) -> Self {
         let mut artifacts: BTreeMap<Cow<'a, str>, Artifact<'a>> = BTreeMap::new();
         for claimed in &step.artifacts {
-            let text = side.artifacts.get(&claimed.path).map(|text| Cow::Borrowed(text.as_str()));
+            let text = text_of(&claimed.path).map(Cow::Borrowed);
             let artifact = artifacts.entry(Cow::Borrowed(&claimed.path)).or_insert(Artifact { places: Vec::new(), text });
             artifact.places.push(place(claimed));
         }

@@ -229,7 +229,7 @@ pub struct Because {
     pub column: usize,
 }
 
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 pub struct ArtifactDocument {
     /// Relative to the plan directory.
     pub path: String,

@@ -13,6 +13,7 @@ mod steps;
 use serde_json::json;
 
 use crate::format::{Changes, PlanDocument};
+use crate::render::packed::{Packed, StepText};
 use crate::render::timetable::{Chart, Timetable};
 use crate::render::{self, Language, RenderError};
 
@@ -41,6 +42,25 @@ pub struct Page {
     pub html: String,
     /// How many steps have their duration from an earlier run.
     pub measured: usize,
+}
+
+/// As much of a `plan.json` as its page shows. Of a large plan, only the first step of each column has commands.
+///
+/// # Errors
+/// The text is not a plan.
+pub fn read(text: &Packed) -> serde_json::Result<PlanDocument> {
+    read_large(text).map_or_else(|| serde_json::from_slice(&text.bytes()), Ok)
+}
+
+fn read_large(text: &Packed) -> Option<PlanDocument> {
+    let texts = text.steps()?;
+    let mut plan = serde_json::from_slice::<PlanDocument>(&texts.head).ok().filter(|plan| plan.has_format(9))?;
+    plan.steps = texts.map(StepText::outline)?;
+    let shown: Vec<usize> = Timetable::of(&plan, &plan.steps).columns.iter().map(|column| column.start).collect();
+    for index in shown {
+        *plan.steps.get_mut(index)? = texts.get(index)?.whole()?;
+    }
+    Some(plan)
 }
 
 /// # Errors

@@ -126,7 +126,7 @@ impl Part {
     /// The part of a step. None where the step differs in more than its own words.
     fn of(&self, step: &StepDocument, own: &Own) -> Result<Option<String>, RenderError> {
         let own = own.in_plan(step);
-        Ok(self.facts.is_said_by(&json::step(step)?, &own).then(|| self.whole.fill(&own)))
+        Ok(self.facts.is_said_by(json::step(step)?, &own).then(|| self.whole.fill(&own)))
     }
 }
 

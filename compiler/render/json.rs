@@ -3,12 +3,11 @@
 //! Knows that `steps`, `scripts` and `requirements` are the last fields of the document, and how those words of a step stand there that may differ between steps that are
 //! alike. Does not know which steps are.
 
-use std::ops::Range;
-
 use indexmap::IndexMap;
 use serde::Serialize;
 
 use super::RenderError;
+use super::packed::{Chunk, Packed, Packer};
 use crate::format::{PlanDocument, Requirements, StepDocument};
 
 /// Most steps have no more bytes than this.
@@ -18,7 +17,7 @@ const USUAL: usize = 16 * 1024;
 const NO_STEPS: &str = "]\n}";
 
 /// What stands before and after the only step of a list.
-const BEFORE: &str = "{\n  \"steps\": [\n";
+const BEFORE: &str = "{\n  \"steps\": [";
 const AFTER: &str = "\n  ]\n}";
 
 #[derive(Serialize)]
@@ -33,7 +32,7 @@ struct End<'a> {
     requirements: &'a [Requirements],
 }
 
-/// A step as it stands among the others, without the comma.
+/// A step as it stands among the others, with the line break before it and without the comma.
 pub fn step(step: &StepDocument) -> Result<String, RenderError> {
     let mut text = pretty(&Steps { steps: [step] })?;
     if !text.starts_with(BEFORE) || !text.ends_with(AFTER) {
@@ -83,52 +82,33 @@ pub fn schedulable_nodes(count: usize) -> String {
     format!("\"schedulableNodes\": {count},")
 }
 
-/// The text as far as it is there, and where in it each step stands.
+/// The text as far as it is there, and the part of each step.
 pub struct PlanText {
-    text: String,
-    steps: Vec<Range<usize>>,
+    packer: Packer,
+    pub steps: Vec<Chunk>,
 }
 
 impl PlanText {
     /// `head` is the document without its steps.
     pub fn begin(head: &PlanDocument) -> Result<Self, RenderError> {
-        let mut text = pretty(head)?;
-        let without_end = text.strip_suffix(NO_STEPS).map(str::len);
-        text.truncate(without_end.ok_or_else(|| RenderError("plan.json does not end with its steps".into()))?);
-        Ok(Self { text, steps: Vec::new() })
+        let (text, mut packer) = (pretty(head)?, Packer::default());
+        packer.push(text.strip_suffix(NO_STEPS).ok_or_else(|| RenderError("plan.json does not end with its steps".into()))?.as_bytes());
+        Ok(Self { packer, steps: Vec::new() })
     }
 
     pub fn push(&mut self, step: &str) {
-        self.text.push_str(if self.steps.is_empty() { "\n" } else { ",\n" });
-        let start = self.text.len();
-        self.text.push_str(step);
-        self.steps.push(start..self.text.len());
-    }
-
-    /// The part of each step.
-    pub fn steps(&self) -> impl Iterator<Item = &str> {
-        self.steps.iter().filter_map(|range| self.text.get(range.clone()))
+        if !self.steps.is_empty() {
+            self.packer.push(b",");
+        }
+        self.steps.push(self.packer.push(step.as_bytes()));
     }
 
     /// After the last step. The fields that follow are written only where there are steps.
-    pub fn end(mut self, scripts: &IndexMap<String, String>, requirements: &[Requirements]) -> Result<Self, RenderError> {
-        if self.steps.is_empty() {
-            self.text.push_str("]\n}\n");
-            return Ok(self);
-        }
-        let scripts = pretty(&End { scripts, requirements })?;
-        self.text.push_str("\n  ],");
-        self.text.push_str(scripts.trim_start_matches('{'));
-        self.text.push('\n');
-        Ok(self)
-    }
-
-    pub fn text(&self) -> &str {
-        &self.text
-    }
-
-    pub fn into_text(self) -> String {
-        self.text
+    pub fn end(mut self, scripts: &IndexMap<String, String>, requirements: &[Requirements]) -> Result<Packed, RenderError> {
+        let fields = pretty(&End { scripts, requirements })?;
+        let end = if self.steps.is_empty() { format!("{NO_STEPS}\n") } else { format!("\n  ],{}\n", fields.trim_start_matches('{')) };
+        self.packer.push(end.as_bytes());
+        Ok(self.packer.finish())
     }
 }
 

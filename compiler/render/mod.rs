@@ -14,6 +14,7 @@ pub mod filters;
 mod fleet;
 mod json;
 pub mod library;
+pub mod packed;
 mod pages;
 mod pattern;
 mod phases;
@@ -36,6 +37,7 @@ pub use assemble::{Input, summary};
 use engine::{Context, Engine};
 use example::Marks;
 use fleet::Prepared;
+use packed::Packed;
 pub use pages::is_artifact;
 pub use phases::phase_titles;
 use words::Renderer;
@@ -58,6 +60,24 @@ impl Tree {
     pub fn document(&self) -> Result<PlanDocument, RenderError> {
         let text = self.files.get(PLAN).ok_or_else(|| RenderError(format!("a plan without a {PLAN}")))?;
         serde_json::from_str(text).map_err(|error| RenderError(format!("{PLAN}: {error}")))
+    }
+}
+
+/// The same files as in a `Tree`, in less memory.
+#[derive(Debug)]
+pub struct Rendered {
+    /// Without `plan.json`.
+    pub others: Tree,
+    pub plan: Packed,
+}
+
+impl Rendered {
+    /// # Errors
+    /// Only for a bug of ours.
+    pub fn into_tree(mut self) -> Result<Tree, RenderError> {
+        let text = String::from_utf8(self.plan.bytes().into_owned()).map_err(|error| RenderError(format!("{PLAN}: {error}")))?;
+        self.others.files.insert(PLAN.into(), text);
+        Ok(self.others)
     }
 }
 
@@ -134,26 +154,18 @@ const AT_ONCE: usize = 256;
 ///
 /// # Errors
 /// Only for a bug in our own templates.
-pub fn render(input: &Input<'_>) -> Result<Tree, RenderError> {
+pub fn render(input: &Input<'_>) -> Result<Rendered, RenderError> {
     let engine = Engine::shared()?;
     let head = assemble::document(input)?;
     let Gathered { mut tree, plan_text, outlines } = steps(Renderer { engine, plan: &head }, input, json::PlanText::begin(&head)?)?;
-    // One text of hundreds of megabytes: its digest takes as long as all that is found out about it meanwhile.
-    let begun = plan_text.text().len();
-    let divide = || pages::divide(&head, &outlines, &plan_text.steps().collect::<Vec<_>>());
-    let (divided, digest) = rayon::join(divide, || digest::Begun::with(plan_text.text().as_bytes()));
-    let divided = divided?;
-    let plan_text = plan_text.end(&pages::scripts(&outlines, &divided.sections), &divided.advance.requirements)?;
-    let digest = digest.end(plan_text.text().as_bytes().get(begun..).unwrap_or_default());
-    let texts: Vec<&str> = plan_text.steps().collect();
-    let pages = pages::render(engine, &head, &outlines, &texts, &divided, input.languages);
-    tree.files.extend(pages?);
+    let divided = pages::divide(&head, &outlines, &plan_text.steps)?;
+    tree.files.extend(pages::render(engine, &head, &outlines, &plan_text.steps, &divided, input.languages)?);
+    let plan = plan_text.end(&pages::scripts(&outlines, &divided.sections), &divided.advance.requirements)?;
     // Outlines of ten thousand steps are a million pieces of memory: they are freed meanwhile.
     let (mut digests, ()) = rayon::join(|| digest::of(&tree.files), || drop(outlines));
-    digests.insert(PLAN.to_owned(), digest);
+    digests.insert(PLAN.to_owned(), plan.digest().to_owned());
     tree.files.insert(digest::SUMS.into(), digest::list(&digests));
-    tree.files.insert(PLAN.into(), plan_text.into_text());
-    Ok(tree)
+    Ok(Rendered { others: tree, plan })
 }
 
 /// Renders only `plan.json`, without its `scripts` and `requirements`, and the files of the steps.
@@ -163,9 +175,8 @@ pub fn render(input: &Input<'_>) -> Result<Tree, RenderError> {
 pub fn render_steps(input: &Input<'_>) -> Result<Tree, RenderError> {
     let head = assemble::document(input)?;
     let renderer = Renderer { engine: Engine::shared()?, plan: &head };
-    let Gathered { mut tree, plan_text, .. } = steps(renderer, input, json::PlanText::begin(&head)?)?;
-    tree.files.insert(PLAN.into(), plan_text.end(&indexmap::IndexMap::new(), &[])?.into_text());
-    Ok(tree)
+    let Gathered { tree, plan_text, .. } = steps(renderer, input, json::PlanText::begin(&head)?)?;
+    Rendered { others: tree, plan: plan_text.end(&indexmap::IndexMap::new(), &[])? }.into_tree()
 }
 
 /// What is there of a plan while its steps are written.
@@ -187,7 +198,7 @@ impl Gathered {
 
 /// All cores write. What they wrote is put together in the plan's order, while they write what follows.
 fn steps(renderer: Renderer<'_>, input: &Input<'_>, plan_text: json::PlanText) -> Result<Gathered, RenderError> {
-    let mut gathered = Gathered { tree: Tree::default(), plan_text, outlines: Vec::new() };
+    let mut gathered = Gathered { tree: Tree::default(), plan_text, outlines: Vec::with_capacity(input.plan.steps.len()) };
     let surroundings = Context::all(input.lowered.surroundings());
     let marks = Marks::of(input.source.text());
     let pieces: Vec<(usize, &[Context])> = surroundings.chunks(AT_ONCE).enumerate().map(|(at, piece)| (at * AT_ONCE, piece)).collect();

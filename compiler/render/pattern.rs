@@ -39,11 +39,13 @@ impl Pattern {
     }
 
     /// Whether a text is this one with its own words in the gaps.
-    pub fn is_said_by(&self, text: &str, words: &[String]) -> bool {
+    pub fn is_said_by(&self, text: impl AsRef<[u8]>, words: &[String]) -> bool {
         let word = |number: usize| words.get(number).map_or("", String::as_str);
-        let rest =
-            self.pieces.iter().try_fold(text, |text, (piece, number)| text.strip_prefix(piece.as_str())?.strip_prefix(word(*number)));
-        rest == Some(self.rest.as_str())
+        let rest = self
+            .pieces
+            .iter()
+            .try_fold(text.as_ref(), |text, (piece, number)| text.strip_prefix(piece.as_bytes())?.strip_prefix(word(*number).as_bytes()));
+        rest == Some(self.rest.as_bytes())
     }
 
     /// The text with these words in the gaps.

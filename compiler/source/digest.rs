@@ -1,6 +1,5 @@
 //! SHA-256 as text.
 
-use std::fmt::Write;
 use std::io::{self, Read};
 
 use sha2::{Digest, Sha256};
@@ -11,15 +10,16 @@ pub fn sha256(bytes: &[u8]) -> String {
 }
 
 /// A digest of which the last bytes are not known yet.
+#[derive(Default)]
 pub struct Begun(Sha256);
 
 impl Begun {
-    pub fn with(bytes: &[u8]) -> Self {
-        Self(Sha256::new_with_prefix(bytes))
+    pub fn add(&mut self, bytes: &[u8]) {
+        self.0.update(bytes);
     }
 
-    pub fn end(self, rest: &[u8]) -> String {
-        hexadecimal(&self.0.chain_update(rest).finalize())
+    pub fn end(self) -> String {
+        hexadecimal(&self.0.finalize())
     }
 }
 
@@ -44,9 +44,7 @@ pub fn sha256_of(reader: &mut impl Read) -> io::Result<String> {
 }
 
 fn hexadecimal(digest: &[u8]) -> String {
-    digest.iter().fold(String::with_capacity(64), |mut text, byte| {
-        // Writing into a `String` cannot fail.
-        let _ = write!(text, "{byte:02x}");
-        text
-    })
+    let mut text = String::with_capacity(64);
+    text.extend(digest.iter().flat_map(|byte| [byte >> 4, byte & 15]).filter_map(|digit| char::from_digit(digit.into(), 16)));
+    text
 }

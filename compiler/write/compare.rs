@@ -5,8 +5,9 @@
 use std::collections::BTreeMap;
 use std::fmt;
 
-use crate::render::{Tree, is_artifact};
+use crate::render::is_artifact;
 
+use super::contents::{Content, Contents};
 use super::existing::{Condition, Existing};
 use super::git_files;
 
@@ -50,29 +51,30 @@ impl Difference {
 }
 
 /// What a new plan changes against the one that was there.
-pub fn compare(old: &Existing, new: &Tree) -> FileChanges {
+pub fn compare(old: &Existing, new: &Contents<'_>) -> FileChanges {
     let present = |path: &str| old.ours.get(path).filter(|ours| ours.condition != Condition::Missing);
-    let count = |is_one: &dyn Fn(&str, &str) -> bool| new.files.iter().filter(|(path, content)| is_one(path, content)).count();
-    let removed = old.ours.keys().filter(|path| present(path).is_some() && !new.files.contains_key(*path));
+    let count = |is_one: &dyn Fn(&str, &Content<'_>) -> bool| new.files.iter().filter(|(path, content)| is_one(path, content)).count();
+    let removed = old.ours.keys().filter(|path| present(path).is_some() && !new.files.contains_key(path.as_str()));
     FileChanges {
         added: count(&|path, _| present(path).is_none()),
         removed: removed.count(),
-        changed: count(&|path, content| present(path).is_some_and(|ours| ours.content != content.as_bytes())),
+        changed: count(&|path, content| present(path).is_some_and(|ours| !content.is(&ours.content))),
     }
 }
 
 /// Every file in which a directory is not what a spec compiles to; first those that are installed, which tell most.
-pub fn differences(found: &Existing, expected: &Tree) -> Vec<Difference> {
+pub fn differences<'a>(found: &Existing, expected: impl Into<Contents<'a>>) -> Vec<Difference> {
+    let expected = expected.into();
     let present = |path: &str| found.ours.get(path).filter(|ours| ours.condition != Condition::Missing);
     let extra = found
         .ours
         .keys()
-        .filter(|path| !git_files::contains(path) && !expected.files.contains_key(*path) && present(path).is_some())
+        .filter(|path| !git_files::contains(path) && !expected.files.contains_key(path.as_str()) && present(path).is_some())
         .map(|path| Difference::Extra { path: path.clone() });
     let differs = expected.files.iter().filter_map(|(path, content)| match present(path) {
-        None => Some(Difference::Missing { path: path.clone() }),
-        Some(ours) if ours.content == content.as_bytes() => None,
-        Some(ours) => Some(lines(path, content, &String::from_utf8_lossy(&ours.content))),
+        None => Some(Difference::Missing { path: (*path).to_owned() }),
+        Some(ours) if content.is(&ours.content) => None,
+        Some(ours) => Some(lines(path, &content.text(), &String::from_utf8_lossy(&ours.content.bytes()))),
     });
     let mut all: Vec<Difference> = differs.chain(extra).collect();
     all.sort_by_key(|difference| !is_artifact(difference.path()));

@@ -2,11 +2,16 @@
 //!
 //! Only looks; changes nothing. Follows no symbolic link.
 
+use std::borrow::Borrow;
 use std::collections::{BTreeMap, BTreeSet};
 use std::ffi::OsStr;
+use std::ops::Bound;
 use std::path::{Path, PathBuf};
 
+use serde::Deserialize;
+
 use crate::render::digest;
+use crate::render::packed::Packed;
 
 use super::WriteError;
 use super::folder::{Entries, Folder};
@@ -27,7 +32,7 @@ pub struct Existing {
 pub struct Ours {
     pub condition: Condition,
     /// What is on the disk now; empty for a file that is missing.
-    pub content: Vec<u8>,
+    pub content: Packed,
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -76,9 +81,12 @@ impl Existing {
 }
 
 /// Whether a path is that of a folder above one of these files.
-pub(super) fn is_above_one<T>(folder: &str, files: &BTreeMap<String, T>) -> bool {
+pub(super) fn is_above_one<T>(folder: &str, files: &BTreeMap<impl Borrow<str> + Ord, T>) -> bool {
     let within = format!("{folder}/");
-    files.range(within.clone()..).next().is_some_and(|(path, _)| path.starts_with(&within))
+    files
+        .range::<str, _>((Bound::Included(within.as_str()), Bound::Unbounded))
+        .next()
+        .is_some_and(|(path, _)| path.borrow().starts_with(&within))
 }
 
 /// How often a directory is read again when another takes its place meanwhile.
@@ -106,12 +114,12 @@ fn read_ours(folder: &Folder, found: &Entries) -> Result<BTreeMap<String, Ours>,
     let contents = each(&paths, |(path, expected)| match found.get(OsStr::new(path)).map(|entry| entry.kind) {
         Some(Kind::File) => {
             // It may have gone since the walk.
-            let content = folder.read(path)?.unwrap_or_default();
-            let condition = if expected.contains(&digest::sha256(&content)) { Condition::Unchanged } else { Condition::Edited };
+            let content = folder.packed(path)?.unwrap_or_else(|| Packed::of(&[]));
+            let condition = if expected.contains(content.digest()) { Condition::Unchanged } else { Condition::Edited };
             Ok(Ours { condition, content })
         }
-        Some(Kind::Directory | Kind::Link | Kind::Other) => Ok(Ours { condition: Condition::Edited, content: Vec::new() }),
-        None => Ok(Ours { condition: Condition::Missing, content: Vec::new() }),
+        Some(Kind::Directory | Kind::Link | Kind::Other) => Ok(Ours { condition: Condition::Edited, content: Packed::of(&[]) }),
+        None => Ok(Ours { condition: Condition::Missing, content: Packed::of(&[]) }),
     })?;
     let mut ours: BTreeMap<String, Ours> = paths.into_iter().map(|(path, _)| path).zip(contents).collect();
     if !ours.get("plan.json").is_some_and(was_generated) {
@@ -119,18 +127,22 @@ fn read_ours(folder: &Folder, found: &Entries) -> Result<BTreeMap<String, Ours>,
     }
     // A merge that left its conflict in the list edited it.
     let condition = if listed.is_conflicted { Condition::Edited } else { Condition::Unchanged };
-    ours.insert(digest::SUMS.to_owned(), Ours { condition, content: sums });
+    ours.insert(digest::SUMS.to_owned(), Ours { condition, content: Packed::of(&sums) });
     for (path, text) in git_files::unedited(folder) {
-        ours.entry(path.to_owned()).or_insert(Ours { condition: Condition::Unchanged, content: text.into() });
+        ours.entry(path.to_owned()).or_insert(Ours { condition: Condition::Unchanged, content: Packed::of(text.as_bytes()) });
     }
     Ok(ours)
 }
 
 /// An edited or missing `plan.json` counts: it is listed, and who edits a plan must not thereby lose its protection.
 fn was_generated(plan: &Ours) -> bool {
+    #[derive(Deserialize)]
+    struct Head {
+        generator: serde_json::Value,
+    }
     match plan.condition {
         Condition::Edited | Condition::Missing => true,
-        Condition::Unchanged => serde_json::from_slice::<serde_json::Value>(&plan.content)
-            .is_ok_and(|plan| plan.pointer("/generator/name").and_then(serde_json::Value::as_str) == Some("replank")),
+        Condition::Unchanged => serde_json::from_slice::<Head>(&plan.content.head())
+            .is_ok_and(|plan| plan.generator.get("name").and_then(serde_json::Value::as_str) == Some("replank")),
     }
 }

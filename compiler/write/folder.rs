@@ -17,8 +17,9 @@ use rustix::io::Errno;
 
 use super::WriteError;
 use super::existing::Kind;
+use crate::render::packed::Packed;
 
-/// The plan.json of ten thousand machines has 650 megabytes. What is larger than this is no file of a plan.
+/// The plan.json of ten thousand machines has more than a gigabyte. What is larger than this is no file of a plan.
 const LARGEST: u64 = 4 << 30;
 
 const FOLDER: OFlags = OFlags::RDONLY.union(OFlags::DIRECTORY).union(OFlags::CLOEXEC);
@@ -153,14 +154,24 @@ impl Folder {
 
     /// What a file holds; `None` as above.
     pub fn read(&self, path: &str) -> Result<Option<Vec<u8>>, WriteError> {
+        self.read_with(path, |mut file, size| {
+            let mut content = Vec::with_capacity(size);
+            file.read_to_end(&mut content).map(|_| content)
+        })
+    }
+
+    /// The same with its digest, for a file that may be large.
+    pub fn packed(&self, path: &str) -> Result<Option<Packed>, WriteError> {
+        self.read_with(path, Packed::read)
+    }
+
+    fn read_with<T>(&self, path: &str, read: impl FnOnce(io::Take<File>, usize) -> io::Result<T>) -> Result<Option<T>, WriteError> {
         let Some((file, size)) = self.file(path)? else { return Ok(None) };
         let doing = |error| WriteError::io("read", &self.path.join(path))(error);
         if size > LARGEST {
             return Err(doing(io::Error::other(format!("it is larger than {} MiB, which no file of a plan is", LARGEST >> 20))));
         }
-        let mut content = Vec::with_capacity(usize::try_from(size).unwrap_or_default());
-        file.take(LARGEST).read_to_end(&mut content).map_err(doing)?;
-        Ok(Some(content))
+        read(file.take(LARGEST), usize::try_from(size).unwrap_or_default()).map(Some).map_err(doing)
     }
 
     /// Makes a second name for one of its files.

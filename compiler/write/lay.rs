@@ -7,13 +7,14 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::ffi::{OsStr, OsString};
 use std::fs::{self, DirBuilder, File, OpenOptions, Permissions};
-use std::io::{self, Write};
+use std::io;
 use std::os::unix::fs::{DirBuilderExt, OpenOptionsExt, PermissionsExt, symlink};
 use std::path::Path;
 
-use crate::render::{Tree, digest};
+use crate::render::digest;
 
 use super::WriteError;
+use super::contents::{Content, Contents};
 use super::existing::Kind;
 use super::folder::{Folder, Standing};
 use super::halves::each;
@@ -51,9 +52,9 @@ impl<'a> Layer<'a> {
 
     /// Puts every file of the plan there. One that the plan before has, too, as it would be made now, gets a second name instead of
     /// being written: it keeps its time, and costs a tenth. The list of digests is always written, and shows how files are made here.
-    pub fn plan(&mut self, tree: &Tree, unchanged: &Unchanged<'_>) -> Result<(), WriteError> {
+    pub fn plan(&mut self, tree: &Contents<'_>, unchanged: &Unchanged<'_>) -> Result<(), WriteError> {
         let mut last = "";
-        for path in tree.files.keys() {
+        for &path in tree.files.keys() {
             if !digest::is_inside(path) && path != digest::SUMS {
                 return Err(WriteError::io("write", Path::new(path))(io::Error::other("the path leads out of the plan")));
             }
@@ -63,12 +64,12 @@ impl<'a> Layer<'a> {
                 last = folder;
             }
         }
-        let sums = tree.files.get(digest::SUMS).map(String::as_str).unwrap_or_default();
+        let sums = tree.files.get(digest::SUMS).copied().unwrap_or(Content::Text(""));
         let (mode, own) = self.first_file(digest::SUMS, sums)?;
-        let files: Vec<_> = tree.files.iter().filter(|(path, _)| *path != digest::SUMS).collect();
-        each(&files, |(path, content)| {
+        let files: Vec<_> = tree.files.iter().filter(|(path, _)| **path != digest::SUMS).collect();
+        each(&files, |&(&path, &content)| {
             let full = self.root.join(path);
-            let old = unchanged.folder.filter(|_| unchanged.files.get(path.as_str()) == Some(&own));
+            let old = unchanged.folder.filter(|_| unchanged.files.get(path) == Some(&own));
             // Where it cannot have a second name (file systems without them, too many links), it is written.
             if old.is_some_and(|folder| folder.link(path, &full).is_ok()) {
                 return Ok(());
@@ -78,7 +79,7 @@ impl<'a> Layer<'a> {
         Ok(())
     }
 
-    fn first_file(&self, path: &str, content: &str) -> Result<(Mode, Standing), WriteError> {
+    fn first_file(&self, path: &str, content: Content<'_>) -> Result<(Mode, Standing), WriteError> {
         let full = self.root.join(path);
         let made = || {
             let file = write(&full, content)?;
@@ -152,9 +153,9 @@ impl Mode {
     }
 }
 
-fn write(path: &Path, content: &str) -> io::Result<File> {
+fn write(path: &Path, content: Content<'_>) -> io::Result<File> {
     let mut file = OpenOptions::new().write(true).create_new(true).mode(FILE).open(path)?;
-    file.write_all(content.as_bytes())?;
+    content.write_to(&mut file)?;
     Ok(file)
 }
 

@@ -10,6 +10,7 @@ use std::fs;
 use std::path::Path;
 
 use crate::render::digest::{self, Sums};
+use crate::render::packed::Packed;
 use crate::render::{self, PLAN};
 
 use super::WriteError;
@@ -19,7 +20,8 @@ use super::folder::Folder;
 /// A plan directory as it is compared.
 #[derive(Debug)]
 pub struct Listed {
-    /// `plan.json` and the artifacts: path below the directory, and content. What is listed and not there is left out.
+    pub plan: Option<Packed>,
+    /// The artifacts: path below the directory, and content. What is listed and not there is left out.
     pub files: BTreeMap<String, Vec<u8>>,
     /// The digests of the pages that are made from them.
     pub pages: BTreeMap<String, String>,
@@ -49,15 +51,17 @@ pub fn read_listed(directory: &Path) -> Result<Option<Listed>, WriteError> {
 fn read(folder: &Folder) -> Result<Option<Listed>, WriteError> {
     let Some(sums) = folder.read(digest::SUMS)? else { return Ok(None) };
     let Some(sums) = std::str::from_utf8(&sums).ok().and_then(digest::read_sums) else { return Ok(None) };
-    let (mut files, mut pages) = (BTreeMap::new(), BTreeMap::new());
+    let (mut plan, mut files, mut pages) = (None, BTreeMap::new(), BTreeMap::new());
     for path in folder.reached(sums.digests.keys().map(String::as_str))? {
-        if !render::is_artifact(path) && path != PLAN {
+        if path == PLAN {
+            plan = folder.packed(path)?;
+        } else if !render::is_artifact(path) {
             pages.extend(page(folder, path)?.map(|digest| (path.to_owned(), digest)));
         } else if let Some(content) = folder.read(path)? {
             files.insert(path.to_owned(), content);
         }
     }
-    Ok(Some(Listed { files, pages, sums }))
+    Ok(Some(Listed { plan, files, pages, sums }))
 }
 
 fn page(folder: &Folder, path: &str) -> Result<Option<String>, WriteError> {

@@ -4,6 +4,7 @@
 //! did not write. Does not know: what a plan means. It sees paths and bytes.
 
 mod compare;
+mod contents;
 mod existing;
 mod folder;
 mod git_files;
@@ -17,7 +18,8 @@ mod replace;
 mod single;
 mod workshop;
 
-pub use compare::{Difference, FileChanges, compare, differences};
+pub use compare::{Difference, FileChanges, differences};
+pub use contents::Contents;
 pub use existing::{Condition, Existing, Kind, Ours, read_existing};
 pub use git_files::add_git_files;
 pub use listed::{Listed, is_directory, read_listed};

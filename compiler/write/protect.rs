@@ -8,9 +8,10 @@ use std::collections::BTreeSet;
 use std::fs;
 use std::path::{Path, PathBuf};
 
-use crate::render::Tree;
+use crate::render::Rendered;
 
 use super::Force;
+use super::contents::Contents;
 use super::existing::{Condition, Existing, Kind, is_above_one};
 
 #[derive(Debug, Default)]
@@ -22,15 +23,15 @@ pub(super) struct AtStake {
 }
 
 /// Whether a plan can be written over a directory as it is, or only by force.
-pub fn needed_force(directory: &Path, existing: &Existing, tree: &Tree) -> Force {
-    let stake = at_stake(directory, existing, tree);
+pub fn needed_force(directory: &Path, existing: &Existing, rendered: &Rendered) -> Force {
+    let stake = at_stake(directory, existing, &rendered.into());
     if stake.edited.is_empty() && stake.colliding.is_empty() { Force::No } else { Force::Yes }
 }
 
-pub(super) fn at_stake(directory: &Path, existing: &Existing, tree: &Tree) -> AtStake {
+pub(super) fn at_stake(directory: &Path, existing: &Existing, tree: &Contents<'_>) -> AtStake {
     let mut stake = AtStake::default();
     for (path, ours) in &existing.ours {
-        let is_new_content = tree.files.get(path).is_some_and(|content| content.as_bytes() == ours.content);
+        let is_new_content = tree.files.get(path.as_str()).is_some_and(|content| content.is(&ours.content));
         if ours.condition == Condition::Edited && !is_new_content {
             stake.edited.push(path.clone());
         }
@@ -45,7 +46,7 @@ pub(super) fn at_stake(directory: &Path, existing: &Existing, tree: &Tree) -> At
         let is_same = file.is_some_and(|(new_path, content)| {
             Path::new(new_path) == path
                 && kind == Kind::File
-                && fs::read(directory.join(path)).is_ok_and(|found| found == content.as_bytes())
+                && fs::read(directory.join(path)).is_ok_and(|found| content.is_in(found.as_slice(), found.len() as u64))
         });
         if !is_same {
             stake.colliding.push(path.display().to_string());

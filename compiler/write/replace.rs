@@ -7,13 +7,14 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::ffi::OsStr;
 use std::fs;
-use std::io::Read;
 use std::path::{Path, PathBuf};
 
-use crate::render::{Tree, digest};
+use crate::render::packed::Packed;
+use crate::render::{Rendered, digest};
 
 use super::WriteError;
 use super::compare::{FileChanges, compare};
+use super::contents::Contents;
 use super::existing::{Condition, Existing, Ours};
 use super::folder::{Entries, Folder, is_as_it_was};
 use super::halves::each;
@@ -53,18 +54,18 @@ pub struct Written {
 pub struct Replaced {
     pub changes: FileChanges,
     /// Its files as they were on the disk, by their paths.
-    pub files: BTreeMap<String, Vec<u8>>,
+    pub files: BTreeMap<String, Packed>,
 }
 
 /// Makes `output` hold exactly the plan, and what others put beside it.
-pub fn replace(output: &Path, tree: &Tree, force: Force) -> Result<Outcome, WriteError> {
-    finish(draft(output, tree, force)?, &mut BTreeSet::new())
+pub fn replace<'a>(output: &Path, tree: impl Into<Contents<'a>>, force: Force) -> Result<Outcome, WriteError> {
+    finish(draft(output, &tree.into(), force)?, &mut BTreeSet::new())
 }
 
 /// The same for several plans, with one sync for all that lie on one file system: it takes longer than to write a small plan. Each is
 /// exchanged for itself, and none waits for another.
-pub fn replace_each(plans: &[(PathBuf, &Tree)], force: Force) -> Vec<Result<Outcome, WriteError>> {
-    let drafts: Vec<_> = plans.iter().map(|(output, tree)| draft(output, tree, force)).collect();
+pub fn replace_each(plans: &[(PathBuf, &Rendered)], force: Force) -> Vec<Result<Outcome, WriteError>> {
+    let drafts: Vec<_> = plans.iter().map(|(output, tree)| draft(output, &(*tree).into(), force)).collect();
     let mut synced = BTreeSet::new();
     drafts.into_iter().map(|draft| finish(draft?, &mut synced)).collect()
 }
@@ -84,7 +85,7 @@ struct Built {
     changes: Option<FileChanges>,
 }
 
-fn draft(output: &Path, tree: &Tree, force: Force) -> Result<Draft, WriteError> {
+fn draft(output: &Path, tree: &Contents<'_>, force: Force) -> Result<Draft, WriteError> {
     let place = Place::of(output)?;
     let there = Folder::open(&place.directory)?;
     if !Workshop::is_left_over(&place) && there.is_some_and(|folder| holds(&folder, tree)) {
@@ -151,8 +152,8 @@ impl Seen {
     }
 
     /// The files of ours that hold what they shall hold.
-    fn unchanged(&self, tree: &Tree) -> Unchanged<'_> {
-        let holds = |path: &str, ours: &Ours| tree.files.get(path).is_some_and(|content| content.as_bytes() == ours.content);
+    fn unchanged(&self, tree: &Contents<'_>) -> Unchanged<'_> {
+        let holds = |path: &str, ours: &Ours| tree.files.get(path).is_some_and(|content| content.is(&ours.content));
         let present = self.existing.ours.iter().filter(|(path, ours)| ours.condition != Condition::Missing && holds(path, ours));
         let files = present.filter_map(|(path, _)| Some((path.as_str(), self.entries.get(OsStr::new(path))?.standing)));
         Unchanged { folder: self.folder.as_ref(), files: files.collect() }
@@ -163,7 +164,7 @@ impl Seen {
 fn build(
     place: &Place,
     workshop: &Workshop,
-    tree: &Tree,
+    tree: &Contents<'_>,
     force: Force,
 ) -> Result<Option<(Seen, Written, Option<FileChanges>)>, WriteError> {
     let seen = Seen::look(&place.directory)?;
@@ -208,18 +209,13 @@ fn undo_if_it_changed(place: &Place, workshop: &Workshop, judged: &Entries) -> R
 
 /// Whether the files of the plan are there, all of them, with these bytes, and no other of ours. What cannot be read is looked at
 /// closely later.
-fn holds(folder: &Folder, tree: &Tree) -> bool {
+fn holds(folder: &Folder, tree: &Contents<'_>) -> bool {
     let is_same = |path: &str| {
-        let content = tree.files.get(path).map(String::as_bytes).unwrap_or_default();
-        let found = folder.file(path).ok().flatten().filter(|(_, size)| *size == content.len() as u64);
-        found.is_some_and(|(file, size)| {
-            let mut bytes = Vec::with_capacity(content.len());
-            file.take(size).read_to_end(&mut bytes).is_ok() && bytes == content
-        })
+        tree.files.get(path).zip(folder.file(path).ok().flatten()).is_some_and(|(content, (file, size))| content.is_in(file, size))
     };
     // The list names what is ours.
     is_same(digest::SUMS)
         && folder
-            .reached(tree.files.keys().map(String::as_str))
+            .reached(tree.files.keys().copied())
             .is_ok_and(|paths| paths.len() == tree.files.len() && each(&paths, |path| if is_same(path) { Ok(()) } else { Err(()) }).is_ok())
 }

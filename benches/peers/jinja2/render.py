@@ -1,4 +1,4 @@
-"""The files of the workers by Jinja2: render.py FLEET OUTPUT, where FLEET is JSON or YAML."""
+"""The files of the workers by Jinja2: render.py FLEET OUTPUT, where FLEET is JSON."""
 import json
 import pathlib
 import sys
@@ -9,13 +9,7 @@ FILES = [("10-prepare", "hosts"), ("60-add-workers", "config.yaml"), ("60-add-wo
 
 
 def main(source, output):
-    text = pathlib.Path(source).read_text(encoding="utf-8")
-    if source.endswith(".yaml"):
-        import yaml
-
-        fleet = yaml.load(text, Loader=yaml.CSafeLoader)
-    else:
-        fleet = json.loads(text)
+    fleet = json.loads(pathlib.Path(source).read_text(encoding="utf-8"))
     loader = jinja2.FileSystemLoader(pathlib.Path(__file__).parent.parent / "templates")
     environment = jinja2.Environment(loader=loader, trim_blocks=True, keep_trailing_newline=True, undefined=jinja2.StrictUndefined)
     templates = [(phase, name, environment.get_template(f"{name}.j2")) for phase, name in FILES]

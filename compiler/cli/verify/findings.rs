@@ -6,8 +6,8 @@ use serde::Deserialize;
 
 use crate::diag::{Code, Diagnostic};
 use crate::format::Generator;
-use crate::pipeline::Compiled;
-use crate::render::{PLAN, digest};
+use crate::render::packed::Packed;
+use crate::render::{PLAN, Rendered, digest};
 use crate::source::{SourceFile, Span};
 use crate::write::{Condition, Difference, Existing};
 
@@ -34,8 +34,8 @@ struct Origin {
 }
 
 impl Origin {
-    fn of(plan: &[u8]) -> Option<Self> {
-        serde_json::from_slice(plan).ok()
+    fn of(plan: &Packed) -> Option<Self> {
+        serde_json::from_slice(&plan.head()).ok()
     }
 
     /// The digest of the inventory, if the spec names one.
@@ -59,7 +59,7 @@ impl Directory<'_> {
     }
 
     /// Every file that is not what the spec compiles to.
-    pub fn against_spec(&self, compiled: &Compiled) -> Vec<Part> {
+    pub fn against_spec(&self, compiled: &Rendered) -> Vec<Part> {
         let reason = self.reason(compiled);
         let because = |path: &str| match self.found.ours.get(path).map(|ours| ours.condition) {
             Some(Condition::Edited) if path == digest::SUMS => (Code::W101, "It contains a merge conflict of git.".to_owned()),
@@ -76,12 +76,12 @@ impl Directory<'_> {
                 self.part(path, |text| Diagnostic::new(code, span(text, *line), label(difference)).why(why))
             }
         };
-        crate::write::differences(self.found, &compiled.tree).iter().map(part).collect()
+        crate::write::differences(self.found, compiled).iter().map(part).collect()
     }
 
     fn part(&self, path: &str, finding: impl FnOnce(&str) -> Diagnostic) -> Part {
-        let content = self.found.ours.get(path).map_or(&[][..], |ours| &ours.content);
-        let text = String::from_utf8_lossy(content).into_owned();
+        let content = self.found.ours.get(path).map(|ours| ours.content.bytes()).unwrap_or_default();
+        let text = String::from_utf8_lossy(&content).into_owned();
         let finding = finding(&text);
         (SourceFile::new(format!("{}/{path}", self.name), text), finding.into())
     }
@@ -95,9 +95,9 @@ impl Directory<'_> {
     }
 
     /// Why a directory that nobody edited is not what the spec compiles to, as far as its `plan.json` tells.
-    fn reason(&self, compiled: &Compiled) -> String {
+    fn reason(&self, compiled: &Rendered) -> String {
         let found = self.found.ours.get(PLAN).and_then(|plan| Origin::of(&plan.content));
-        let expected = compiled.tree.files.get(PLAN).and_then(|plan| Origin::of(plan.as_bytes()));
+        let expected = Origin::of(&compiled.plan);
         let (Some(found), Some(expected)) = (found, expected) else {
             return "Its `plan.json` cannot be read, so the spec of this plan is not known.".to_owned();
         };

@@ -82,22 +82,22 @@ fn against_spec(directory: &Directory<'_>, spec: &Path, path: &Path, output: &Ou
     };
     let Directory { name, found } = directory;
     let languages = mend::languages(found);
-    let compiled = match progress::while_working(output, file.name(), || pipeline::compile(&file, &languages)) {
+    let (judged, rendered, _) = match progress::while_working(output, file.name(), || pipeline::compile_and_summarize(&file, &languages)) {
         Ok(compiled) => compiled,
         Err(refusal) => return report::refusal(&refusal, &file, output),
     };
-    let parts = directory.against_spec(&compiled);
+    let parts = directory.against_spec(&rendered);
     let differing = parts.len();
-    tell(vec![(file.clone(), compiled.warnings)], parts, output);
+    tell(vec![(file.clone(), judged.warnings)], parts, output);
     if differing == 0 {
-        let files = report::counted(compiled.tree.files.len(), "file");
+        let files = report::counted(rendered.others.files.len() + 1, "file");
         output.result(&format!("{name}: {files}, each what {} compiles to", file.name()));
         return Exit::Done;
     }
     let differ = if differing == 1 { "differs" } else { "differ" };
     let files = report::counted(differing, "file");
     output.conclusion(&format!("`{name}` is not what {} compiles to: {files} {differ}", file.name()));
-    let force = write::needed_force(path, found, &compiled.tree);
+    let force = write::needed_force(path, found, &rendered);
     output.notice(&format!("mend it with:\n  {}", mend::command(spec, name, &languages, force)));
     Exit::Stale
 }

@@ -7,6 +7,7 @@ use std::collections::BTreeSet;
 
 use crate::format::{MachineDocument, PlanDocument, StepDocument};
 use crate::render::json;
+use crate::render::packed::{Chunk, without_scripts};
 use crate::render::pattern::Pattern;
 
 /// The words that stand for a machine's own.
@@ -18,7 +19,7 @@ pub const LOGIN: &str = "«ssh»";
 pub struct Said<'a> {
     /// Without its words, which stand in its part alone.
     pub outline: &'a StepDocument,
-    text: &'a str,
+    text: &'a Chunk,
     /// The id of the step right before; empty for the first.
     previous: &'a str,
     machine: Option<(&'a str, &'a MachineDocument)>,
@@ -33,7 +34,7 @@ pub struct Alike<'a> {
 
 impl<'a> Said<'a> {
     /// The steps of a plan. `texts` are their parts of plan.json. A step at which a risk was accepted is like no other.
-    pub fn all(plan: &'a PlanDocument, outlines: &'a [StepDocument], texts: &[&'a str]) -> Vec<Self> {
+    pub fn all(plan: &'a PlanDocument, outlines: &'a [StepDocument], texts: &'a [Chunk]) -> Vec<Self> {
         let risky: BTreeSet<&str> = plan.verdict.accepted_risks.iter().map(|risk| risk.step.as_str()).collect();
         let previous = std::iter::once("").chain(outlines.iter().map(|step| step.id.as_str()));
         let said = outlines.iter().zip(texts).zip(previous).map(|((outline, text), previous)| {
@@ -49,14 +50,14 @@ impl<'a> Said<'a> {
         self.machine
     }
 
-    /// The whole step.
+    /// The step without the `shell` of its calls.
     pub fn whole(&self) -> Option<StepDocument> {
         self.read()
     }
 
     /// Some fields of the step.
     pub fn read<T: serde::de::DeserializeOwned>(&self) -> Option<T> {
-        serde_json::from_str(self.text).ok()
+        serde_json::from_slice(&without_scripts(&self.text.bytes())).ok()
     }
 
     fn own(&self) -> [String; 8] {
@@ -67,8 +68,10 @@ impl<'a> Said<'a> {
 
     /// None for a step that is not about one machine, and for one that uses the marks of such words itself.
     pub fn alike(&'a self) -> Option<Alike<'a>> {
-        let (_, machine) = self.machine.filter(|_| !self.text.contains('«'))?;
-        Some(Alike { pattern: Pattern::of(self.text, &self.own()), first: self, machine })
+        let bytes = self.text.bytes();
+        let text = std::str::from_utf8(&bytes).ok()?;
+        let (_, machine) = self.machine.filter(|_| !text.contains('«'))?;
+        Some(Alike { pattern: Pattern::of(text, &self.own()), first: self, machine })
     }
 }
 
@@ -76,7 +79,8 @@ impl Alike<'_> {
     pub fn is_said_by(&self, other: &Said<'_>) -> bool {
         // The pages say how a machine is reached, whether a command does or not.
         let login = |machine: &MachineDocument| (machine.ssh.user.clone(), machine.ssh.port, machine.ssh.address.is_some());
-        other.machine.is_some_and(|(_, machine)| login(machine) == login(self.machine)) && self.pattern.is_said_by(other.text, &other.own())
+        other.machine.is_some_and(|(_, machine)| login(machine) == login(self.machine))
+            && self.pattern.is_said_by(other.text.bytes(), &other.own())
     }
 
     /// The first step with the words that stand for a machine's own.
@@ -84,6 +88,6 @@ impl Alike<'_> {
         let mut words = self.first.own();
         let [name, address, login, ..] = &mut words;
         (*name, *address, *login) = (NAME.to_owned(), ADDRESS.to_owned(), LOGIN.to_owned());
-        serde_json::from_str(&self.pattern.fill(&words)).ok()
+        serde_json::from_slice(&without_scripts(self.pattern.fill(&words).as_bytes())).ok()
     }
 }

@@ -12,6 +12,7 @@ mod waves;
 use std::collections::BTreeMap;
 
 use super::engine::Engine;
+use super::packed::Chunk;
 use super::{Language, RenderError};
 use crate::format::{PlanDocument, StepDocument};
 use advance::Advance;
@@ -29,7 +30,7 @@ pub struct Divided {
 ///
 /// # Errors
 /// Only for a bug of ours.
-pub fn divide(head: &PlanDocument, outlines: &[StepDocument], texts: &[&str]) -> Result<Divided, RenderError> {
+pub fn divide(head: &PlanDocument, outlines: &[StepDocument], texts: &[Chunk]) -> Result<Divided, RenderError> {
     let said = Said::all(head, outlines, texts);
     let sections = sections::divide(&said, &head.before);
     Ok(Divided { advance: Advance::of(head, &said, &sections)?, sections })
@@ -40,7 +41,7 @@ pub fn render(
     engine: &Engine,
     head: &PlanDocument,
     outlines: &[StepDocument],
-    texts: &[&str],
+    texts: &[Chunk],
     Divided { sections, advance }: &Divided,
     languages: &[Language],
 ) -> Result<BTreeMap<String, String>, RenderError> {
@@ -74,7 +75,7 @@ pub fn run_files(engine: &Engine, plan: &PlanDocument) -> Result<BTreeMap<String
     }
     let plan = &plan;
     let texts = plan.steps.iter().map(super::json::step).collect::<Result<Vec<_>, _>>()?;
-    let texts: Vec<&str> = texts.iter().map(String::as_str).collect();
+    let texts: Vec<Chunk> = texts.iter().map(|text| Chunk::Whole(text.as_bytes().into())).collect();
     let Divided { sections, advance } = divide(plan, &plan.steps, &texts)?;
     run::render(engine, plan, &Said::all(plan, &plan.steps, &texts), &sections, &advance)
 }

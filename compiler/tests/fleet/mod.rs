@@ -1,5 +1,6 @@
 //! Fleets: many machines of which the steps are alike. They are told once and written down together, and each says what it would alone.
 
+mod large;
 mod pages;
 mod reach;
 mod review;

@@ -62,6 +62,7 @@ const PACKAGES: &[(&str, &[&str])] = &[
     ("indexmap", ANYWHERE),
     ("jsonschema", &["spec/"]),
     ("minijinja", &["render/"]),
+    ("memchr", &["render/packed/"]),
     ("rayon", &["render/", "cli/several.rs"]),
     ("rustix", &["write/"]),
     ("saphyr_parser", &["spec/yaml.rs", "external/yaml.rs"]),

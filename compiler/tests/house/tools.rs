@@ -26,8 +26,6 @@ fn the_scripts_are_accepted_by_shellcheck() {
             "release/build",
             "release/check",
             "benches/run",
-            "benches/diff.sh",
-            "benches/page.sh",
             "docs/make-picture",
             "fuzz/build",
             "fuzz/run",

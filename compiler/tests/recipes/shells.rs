@@ -21,7 +21,6 @@ fn the_scripts_to_copy_are_accepted() {
     for name in ["comment.sh", "pre-commit"] {
         accepted("bash", name, &recipe(name));
     }
-    accepted("bash", "benches/diff.sh", include_str!("../../../benches/diff.sh"));
     accepted("bash", "benches/run", include_str!("../../../benches/run"));
 }
 

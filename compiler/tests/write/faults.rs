@@ -107,7 +107,7 @@ fn every_system_call_of_the_write_phase_is_in_the_table_and_no_other() {
 }
 
 fn holds(found: &Existing, tree: &Tree) -> bool {
-    found.ours.len() == tree.files.len() && found.ours.iter().all(|(path, ours)| tree.files[path].as_bytes() == ours.content)
+    found.ours.len() == tree.files.len() && found.ours.iter().all(|(path, ours)| ours.content.bytes() == tree.files[path].as_bytes())
 }
 
 /// The plan that a directory holds, and that nothing of others was lost; then that the next run succeeds and leaves nothing beside it.

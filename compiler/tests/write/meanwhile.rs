@@ -112,7 +112,7 @@ fn a_reader_sees_one_plan_or_is_told_that_it_was_replaced() {
     let steps: Vec<&str> = steps.iter().map(String::as_str).collect();
     let plans = ["first", "second"].map(|edition| plan(edition, &steps));
     scene.write(&plans[0], Force::Yes).unwrap();
-    let is_one = |files: Vec<(&String, &[u8])>| {
+    let is_one = |files: Vec<(&String, Vec<u8>)>| {
         let is = |plan: &replank::render::Tree| {
             files.len() == plan.files.len() && files.iter().all(|(path, content)| plan.files[*path].as_bytes() == *content)
         };
@@ -124,7 +124,7 @@ fn a_reader_sees_one_plan_or_is_told_that_it_was_replaced() {
         while !writer.is_finished() {
             match read_existing(&scene.output()) {
                 Ok(found) => {
-                    let files = found.ours.iter().map(|(path, ours)| (path, ours.content.as_slice())).collect();
+                    let files = found.ours.iter().map(|(path, ours)| (path, ours.content.bytes().into_owned())).collect();
                     seen[is_one(files).expect("`verify` took a mix of two plans for one")] += 1;
                 }
                 Err(WriteError::Replaced(_)) => told += 1,
@@ -132,7 +132,8 @@ fn a_reader_sees_one_plan_or_is_told_that_it_was_replaced() {
             }
             match read_listed(&scene.output()) {
                 Ok(found) => {
-                    let found = found.unwrap();
+                    let mut found = found.unwrap();
+                    found.files.insert("plan.json".into(), found.plan.unwrap().bytes().into_owned());
                     // The list itself is neither a file nor a page.
                     let whole = found.files.len() + found.pages.len() + 1 == plans[0].files.len();
                     let of =

@@ -81,7 +81,7 @@ impl Scene {
 pub fn assert_holds(directory: &Path, tree: &Tree) {
     let found = read_existing(directory).unwrap();
     let files: BTreeMap<String, String> =
-        found.ours.iter().map(|(path, ours)| (path.clone(), String::from_utf8(ours.content.clone()).unwrap())).collect();
+        found.ours.iter().map(|(path, ours)| (path.clone(), String::from_utf8(ours.content.bytes().into_owned()).unwrap())).collect();
     assert_eq!(files, tree.files);
     assert_eq!(found.in_condition(Condition::Edited).chain(found.in_condition(Condition::Missing)).count(), 0);
 }

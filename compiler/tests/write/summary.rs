@@ -12,7 +12,8 @@ fn files_are_counted_and_the_plan_that_was_there_is_handed_on() {
     let replaced = written.replaced.unwrap();
     assert_eq!(replaced.changes, FileChanges { added: 2, removed: 2, changed: 4 });
     let before = plan("first", STEPS);
-    let files: std::collections::BTreeMap<_, _> = before.files.into_iter().map(|(path, text)| (path, text.into_bytes())).collect();
+    let files: std::collections::BTreeMap<_, _> =
+        before.files.into_iter().map(|(path, text)| (path, replank::render::packed::Packed::of(text.as_bytes()))).collect();
     assert_eq!(replaced.files, files);
 }
 

@@ -84,8 +84,8 @@ pub fn run(bytes: &[u8]) {
 /// A plan directory as `diff` fetches it, before it compares; none where it says that there is nothing to compare. The command itself gives
 /// its memory back by ending.
 fn side(directory: &str) -> Option<Side> {
-    let Listed { files, pages, sums } = write::read_listed(Path::new(directory)).ok()??;
-    Side::read(directory, Files { files, pages }, sums.digests).ok()
+    let Listed { plan, files, pages, sums } = write::read_listed(Path::new(directory)).ok()??;
+    Side::read(directory, Files { plan, files, pages }, sums.digests).ok()
 }
 
 fn show(found: &DiffDocument) {

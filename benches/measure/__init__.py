@@ -1,0 +1,1 @@
+"""What `benches/run` measures. benches/README.md has the method."""

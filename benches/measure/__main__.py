@@ -1,0 +1,74 @@
+"""Measures all sizes, and prints the tables. Without `--quick` it also writes them into docs/performance.md."""
+
+from __future__ import annotations
+
+import os
+import subprocess
+import sys
+import tempfile
+from importlib.metadata import version
+
+from . import specs
+from .rounds import ANSIBLE, CHANGED, CHECK, COMMANDS, COPY, FIRST, PAGE, SYNCED_COPY, Results, measure
+
+# By the number of machines.
+ROUNDS = {10: 15, 100: 5, 1_000: 5, 10_000: 3}
+BEGIN, END = "<!-- measured: begin, by benches/run -->\n", "<!-- measured: end -->\n"
+
+
+def table(title: str, head: list[str], rows: list[list[str]]) -> str:
+    lines = [head, ["---", *["---:"] * (len(head) - 1)], *rows]
+    return f"\n## {title}\n\n" + "".join(f"| {' | '.join(line)} |\n" for line in lines)
+
+
+def cell(results: Results, name: str) -> str:
+    if name not in results.runs:
+        return ""
+    seconds = results.seconds(name)
+    return (f"{seconds * 1000:.0f} ms" if seconds < 1 else f"{seconds:.1f} s") + f", {results.memory(name):,.0f} MB"
+
+
+def size(results: Results) -> str:
+    return f"{results.files:,} files, {results.megabytes:,.0f} MB"
+
+
+def targets(sizes: dict[int, Results]) -> str:
+    most = max(sizes)
+    ten, tenth, large = sizes[10], sizes[most // 10], sizes[most]
+    seconds, memory = large.seconds(FIRST), large.memory(FIRST)
+    rows = [
+        ("10 machines: `check`, ms", 10, ten.seconds(CHECK) * 1000),
+        ("10 machines: first plan, ms", 50, ten.seconds(FIRST) * 1000),
+        (f"{most:,} machines: time of the first plan, to {COPY}", 1.2, seconds / large.seconds(COPY)),
+        (f"the same, to {SYNCED_COPY}", 1.2, seconds / large.seconds(SYNCED_COPY)),
+        ("memory of the first plan, MB", 400, memory),
+    ]
+    for name in (CHANGED, PAGE):
+        rows += [(f"{name}: time, to the first plan", 2, large.seconds(name) / seconds), (f"{name}: memory, likewise", 1, large.memory(name) / memory)]
+    rows += [("ten times the machines: time", 11, seconds / tenth.seconds(FIRST)), ("ten times the machines: memory", 11, memory / tenth.memory(FIRST))]
+    lines = [[name, str(limit), f"{found:.3g}", "met" if found <= limit else "**missed**"] for name, limit, found in rows]
+    return table("Targets", ["", "at most", "measured", ""], lines)
+
+
+def environment() -> str:
+    replank = subprocess.check_output(["replank", "--version"], text=True).strip()
+    file_system = subprocess.check_output(["findmnt", "-no", "FSTYPE", "-T", tempfile.gettempdir()], text=True).split()[-1]
+    peers = f"Jinja2 {version('Jinja2')} and ansible-core {version('ansible-core')}"
+    return f"\nMeasured with {replank}, {peers}, on {os.cpu_count()} cores ({os.uname().machine}) and {file_system}.\n\n"
+
+
+def main(is_quick: bool) -> None:
+    sizes = {count: measure(specs.k3s(count), list(COMMANDS), rounds) for count, rounds in ROUNDS.items() if count <= 1_000 or not is_quick}
+    rows = [[name, *(cell(results, name) for results in sizes.values())] for name in [*COMMANDS, ANSIBLE]]
+    text = table("Time and memory", ["machines", *(f"{count:,}" for count in sizes)], [["the plan", *map(size, sizes.values())], *rows])
+    others = [(spec, count, measure(spec(count), [CHECK, FIRST], 1)) for spec in (specs.kubeadm, specs.kubean) for count in list(sizes)[-2:]]
+    rows = [[str(spec.__doc__), f"{count:,}", size(results), cell(results, CHECK), cell(results, FIRST)] for spec, count, results in others]
+    text += table("Other migrations", ["", "machines", "the plan", CHECK, FIRST], rows) + targets(sizes) + environment()
+    print(text)
+    if not is_quick:
+        page = specs.REPOSITORY / "docs/performance.md"
+        old = page.read_text()
+        page.write_text(old[: old.index(BEGIN)] + BEGIN + text + old[old.index(END) :])
+
+
+main("--quick" in sys.argv)
