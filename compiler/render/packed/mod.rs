@@ -15,7 +15,7 @@ use memchr::memmem;
 
 use super::digest::Begun;
 use delta::{Delta, LEAST_RATIO};
-pub use steps::{StepText, Steps, without_scripts};
+pub use steps::{StepText, Steps};
 
 /// A file of up to so many bytes is kept as it is.
 pub const SMALL: usize = 8 << 20;

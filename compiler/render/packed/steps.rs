@@ -110,16 +110,3 @@ impl StepDocument {
         Self { words, artifacts, settings: Default::default(), ..self }.clone()
     }
 }
-
-/// The text of a step that this release has written, with an empty `shell` after each `call`. Those are most of its bytes.
-pub fn without_scripts(mut text: &[u8]) -> Vec<u8> {
-    const AFTER_A_CALL: &[u8] = b"],\n          \"shell\": ";
-    let (finder, mut kept) = (memmem::Finder::new(AFTER_A_CALL), Vec::with_capacity(text.len() / 4));
-    while let Some(before) = finder.find(text).and_then(|at| text.split_off(..at + AFTER_A_CALL.len())) {
-        kept.extend_from_slice(before);
-        kept.extend_from_slice(b"\"\",");
-        text = memchr::memchr(b'\n', text).and_then(|end| text.get(end..)).unwrap_or_default();
-    }
-    kept.extend_from_slice(text);
-    kept
-}

@@ -7,7 +7,7 @@ use std::collections::BTreeSet;
 
 use crate::format::{MachineDocument, PlanDocument, StepDocument};
 use crate::render::json;
-use crate::render::packed::{Chunk, without_scripts};
+use crate::render::packed::Chunk;
 use crate::render::pattern::Pattern;
 
 /// The words that stand for a machine's own.
@@ -50,14 +50,14 @@ impl<'a> Said<'a> {
         self.machine
     }
 
-    /// The step without the `shell` of its calls.
+    /// The whole step.
     pub fn whole(&self) -> Option<StepDocument> {
         self.read()
     }
 
     /// Some fields of the step.
     pub fn read<T: serde::de::DeserializeOwned>(&self) -> Option<T> {
-        serde_json::from_slice(&without_scripts(&self.text.bytes())).ok()
+        serde_json::from_slice(&self.text.bytes()).ok()
     }
 
     fn own(&self) -> [String; 8] {
@@ -88,6 +88,6 @@ impl Alike<'_> {
         let mut words = self.first.own();
         let [name, address, login, ..] = &mut words;
         (*name, *address, *login) = (NAME.to_owned(), ADDRESS.to_owned(), LOGIN.to_owned());
-        serde_json::from_slice(&without_scripts(self.pattern.fill(&words).as_bytes())).ok()
+        serde_json::from_str(&self.pattern.fill(&words)).ok()
     }
 }
