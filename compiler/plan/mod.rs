@@ -3,6 +3,7 @@
 //! The lists of rules are the table of contents: read aloud from top to bottom each is the order of a migration. Does not know
 //! who judges the plan, nor which tools carry it out.
 
+mod aside;
 mod change;
 mod draft;
 mod estimates;

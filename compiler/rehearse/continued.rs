@@ -10,9 +10,10 @@ use std::time::Instant;
 use crate::format::PlanDocument;
 
 use super::finding::{Kind, Result, Stop};
+use super::options::{Event, Options};
 use super::report::Report;
 use super::stage::Stage;
-use super::walk::{self, Event, Options};
+use super::walk;
 use super::witness::Witness;
 use super::world::WORKSTATION;
 use super::{runner, source};

@@ -3,10 +3,11 @@
 
 use crate::ir::Phase;
 use crate::model::MachineName;
+use crate::plan::aside::step_aside;
 use crate::plan::change::Change;
 use crate::plan::draft::Draft;
 use crate::plan::rule::grow_the_control_plane_before_it_shrinks::{joining, leaving, old_goes_first};
-use crate::plan::together::{Next, join, leave, step_aside};
+use crate::plan::together::{Next, join, leave};
 use crate::source::Located;
 
 const PHASE: Phase = Phase::SwapControlPlane;
