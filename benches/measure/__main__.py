@@ -61,7 +61,9 @@ def main(is_quick: bool) -> None:
     sizes = {count: measure(specs.k3s(count), list(COMMANDS), rounds) for count, rounds in ROUNDS.items() if count <= 1_000 or not is_quick}
     rows = [[name, *(cell(results, name) for results in sizes.values())] for name in [*COMMANDS, ANSIBLE]]
     text = table("Time and memory", ["machines", *(f"{count:,}" for count in sizes)], [["the plan", *map(size, sizes.values())], *rows])
-    others = [(spec, count, measure(spec(count), [CHECK, FIRST], 1)) for spec in (specs.kubeadm, specs.kubean) for count in list(sizes)[-2:]]
+    # Kubernetes supports 5,000 nodes, and the inventory of kubean holds few more.
+    counts = [500] if is_quick else [500, 5_000]
+    others = [(spec, count, measure(spec(count), [CHECK, FIRST], 1)) for spec in (specs.kubeadm, specs.kubean) for count in counts]
     rows = [[str(spec.__doc__), f"{count:,}", size(results), cell(results, CHECK), cell(results, FIRST)] for spec, count, results in others]
     text += table("Other migrations", ["", "machines", "the plan", CHECK, FIRST], rows) + targets(sizes) + environment()
     print(text)

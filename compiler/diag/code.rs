@@ -299,6 +299,7 @@ codes! {
     L111 Error "ocboot-told-wrongly" "ocboot would get a configuration with which it fails",
     L112 Error "needed-thing-taken-away" "a step would remove something that a machine still needs",
     L113 Error "inventory-not-editable" "a step cannot edit the inventory",
+    L114 Error "inventory-too-large" "the inventory does not fit into a ConfigMap",
     // The rest of a plan that was carried out in part.
     C101 Error "not-describable" "a spec cannot describe the cluster after this step",
     C102 Error "not-editable" "a value of the spec cannot be changed where it is written",

@@ -10,6 +10,7 @@ mod plan;
 mod standing;
 mod step;
 mod wave;
+mod workers;
 
 pub use action::{Action, ConfigAction, CutoverAction, EndpointAction, EtcdAction, HostAction, InventoryAction, MachineRole, NodeAction};
 pub use inventory::Inventory;
@@ -19,3 +20,4 @@ pub use plan::Plan;
 pub use standing::Standing;
 pub use step::{Step, StepId};
 pub use wave::{InWave, Share, Wave};
+pub use workers::Workers;

@@ -61,7 +61,7 @@ impl Draft {
         let inventory = match migration.architecture().membership() {
             Membership::Separate | Membership::Stacked => Inventory::default(),
             Membership::Inventory => {
-                Inventory { control_plane: names(&source.control_plane), workers: names(&source.workers), etcd: names(&source.etcd) }
+                Inventory { control_plane: names(&source.control_plane), workers: names(&source.workers).into(), etcd: names(&source.etcd) }
             }
         };
         let standing =

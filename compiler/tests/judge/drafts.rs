@@ -71,7 +71,7 @@ fn at_source(migration: &Migration) -> Standing {
     let inventory = match migration.architecture().membership() {
         Membership::Separate | Membership::Stacked => Inventory::default(),
         Membership::Inventory => {
-            Inventory { control_plane: names(&source.control_plane), workers: names(&source.workers), etcd: names(&source.etcd) }
+            Inventory { control_plane: names(&source.control_plane), workers: names(&source.workers).into(), etcd: names(&source.etcd) }
         }
     };
     Standing { etcd: alive(&source.etcd), api: alive(&source.control_plane), virtual_ip: alive(&source.virtual_ip), inventory }

@@ -17,7 +17,7 @@ pub fn check(scene: &Scene<'_>, report: &mut Report) {
     compare(scene, "the listed members of etcd", &standing.inventory.etcd, || listed.etcd.iter(), report);
     // Lists of workers are long, and most steps share one.
     if standing.inventory.workers.len() != listed.workers.len() {
-        compare(scene, "the listed workers", &standing.inventory.workers, || listed.workers.iter(), report);
+        compare(scene, "the listed workers", &standing.inventory.workers.to_vec(), || listed.workers.iter(), report);
     }
 }
 

@@ -62,7 +62,7 @@ impl Reached<'_> {
         let members = self.state.etcd.voters().chain(self.state.etcd.learners()).cloned().collect();
         Roles {
             control_plane: listed(&inventory.control_plane, self.servers()),
-            workers: listed(&inventory.workers, self.workers()),
+            workers: listed(&inventory.workers.to_vec(), self.workers()),
             etcd: listed(&inventory.etcd, members),
             virtual_ip: self.candidates(),
         }

@@ -30,7 +30,7 @@ impl Installer {
         let inventory = match migration.architecture().membership() {
             Membership::Separate | Membership::Stacked => Inventory::default(),
             Membership::Inventory => {
-                Inventory { control_plane: control_plane.clone(), workers: names(&source.workers), etcd: names(&source.etcd) }
+                Inventory { control_plane: control_plane.clone(), workers: names(&source.workers).into(), etcd: names(&source.etcd) }
             }
         };
         let (proxies, bootstrap) = match migration.architecture().worker_access() {

@@ -10,7 +10,7 @@ use crate::distribution::playbooks::steps::arguments::nodes;
 use crate::ir::Inventory;
 use crate::lower::artifact::{Artifact, ArtifactKind, Body, Destination};
 use crate::lower::moment::Moment;
-use crate::model::{Machine, MachineName};
+use crate::model::{Machine, MachineName, Migration};
 
 pub const HOSTS_FILE: &str = "hosts-conf.yaml";
 pub const VARIABLES_FILE: &str = "vars-conf.yaml";
@@ -22,6 +22,21 @@ const SSH_PORT: u16 = 22;
 pub fn hosts_conf(moment: &Moment<'_>, kubean: &Kubean, inventory: &Inventory) -> Artifact {
     let entries = vec![("hosts.yml", hosts(inventory.machines().filter_map(|name| moment.located(name)), kubean, inventory))];
     config_map(HOSTS_FILE, kubean.hosts_conf.as_str(), kubean, entries)
+}
+
+/// The bytes of `hosts.yml`, without comments and quotes.
+pub fn size(migration: &Migration, kubean: &Kubean, inventory: &Inventory) -> usize {
+    size_as_yaml(&hosts(inventory.machines().filter_map(|name| migration.machines.get(name)), kubean, inventory), 0)
+}
+
+/// The bytes after the colon of a key, without the last line break.
+fn size_as_yaml(value: &Value, indentation: usize) -> usize {
+    match value.as_object().filter(|fields| !fields.is_empty()) {
+        Some(fields) => {
+            fields.iter().map(|(key, value)| indentation + key.len() + ":\n".len() + size_as_yaml(value, indentation + 2)).sum()
+        }
+        None => 1 + value.as_str().map_or_else(|| value.to_string().len(), str::len),
+    }
 }
 
 /// The ConfigMap with the variables.
@@ -92,8 +107,11 @@ mod tests {
     #[test]
     fn a_list_keeps_the_order_that_it_is_given_and_has_every_group() {
         let (migration, section) = fixture::resolved(IN_PLACE);
-        let list =
-            Inventory { control_plane: names("master-2 master-3 master-1"), workers: names("worker"), etcd: names("master-3 master-1") };
+        let list = Inventory {
+            control_plane: names("master-2 master-3 master-1"),
+            workers: names("worker").into(),
+            etcd: names("master-3 master-1"),
+        };
         let text = json!(hosts(list.machines().map(|name| &migration.machines[name]), &section, &list)).to_string();
         let groups = concat!(
             r#""children":{"kube_control_plane":{"hosts":{"master-2":null,"master-3":null,"master-1":null}},"#,
@@ -104,6 +122,14 @@ mod tests {
         assert!(text.contains(groups), "{text}");
         let first = r#""hosts":{"master-2":{"ip":"10.6.1.12","access_ip":"10.6.1.12","ansible_host":"10.6.1.12","ansible_connection":"ssh","ansible_user":"root"},"#;
         assert!(text.contains(first) && text.contains(r#""ansible_user":"ops","ansible_port":2222"#), "{text}");
+    }
+
+    #[test]
+    fn the_size_is_that_of_the_written_file() {
+        let (migration, section) = fixture::resolved(IN_PLACE);
+        let list = &fixture::plan(&migration).steps[0].standing.inventory;
+        let written = crate::render::yaml::write(&hosts(list.machines().map(|name| &migration.machines[name]), &section, list)).unwrap();
+        assert_eq!(size(&migration, &section, list), written.len());
     }
 
     #[test]

@@ -83,7 +83,7 @@ impl<'a> Editor<'a> {
         let (content, are_all_nodes) = (&self.file.content, self.file.control_planes_are_nodes());
         let is_node =
             |name: &&MachineName| are_all_nodes || content.has(Role::ControlPlane, name.as_str()) && content.has(Role::Node, name.as_str());
-        let nodes = list.control_plane.iter().filter(is_node).chain(&list.workers);
+        let nodes = list.control_plane.iter().filter(is_node).chain(list.workers.iter());
         IndexMap::from([
             (Role::ControlPlane, list.control_plane.iter().map(MachineName::as_str).collect()),
             (Role::Etcd, list.etcd.iter().map(MachineName::as_str).collect()),

@@ -12,7 +12,7 @@ use crate::distribution::playbooks::installation::Installation;
 use crate::distribution::playbooks::steps::arguments::command_line;
 use crate::distribution::playbooks::steps::calls::{self, Calls};
 use crate::distribution::playbooks::steps::footprint::PlaybookFootprint;
-use crate::distribution::playbooks::steps::{self, Runner, context};
+use crate::distribution::playbooks::steps::{self, Runner, counted_context};
 use crate::ir::{Action, HostAction, Inventory, InventoryAction, Ledger, NodeAction, Plan, Step};
 use crate::lower::Lowering;
 use crate::lower::artifact::{Artifact, ArtifactKind};
@@ -94,7 +94,7 @@ impl Runner for Kubespray {
     }
 
     fn prepare_workstation(&self, moment: &Moment<'_>) -> Sheet {
-        Sheet::new("kubespray/prepare-workstation", context(moment)).with(expected::variables(self, moment.migration))
+        Sheet::new("kubespray/prepare-workstation", counted_context(moment)).with(expected::variables(self, moment.migration))
     }
 
     fn prepare_installer(&self, moment: &Moment<'_>, context: Map<String, Value>) -> Sheet {
@@ -123,7 +123,7 @@ impl Runner for Kubespray {
             }
         }
         let diff = self.diff_from_original("trial.diff", &self.editor(moment), &with_machine);
-        let mut sheet = sheet.join(Sheet::new("kubespray/prepare-machine", Map::new())).with(diff);
+        let mut sheet = sheet.join(Sheet::new("kubespray/prepare-machine", counted_context(moment))).with(diff);
         sheet.artifacts.extend(operation::login(self, machine.as_str(), moment.located(machine).into_iter()));
         sheet
     }

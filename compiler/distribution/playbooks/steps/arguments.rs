@@ -72,7 +72,7 @@ pub fn matching<'i>(pattern: &str, installation: &Installation, inventory: &'i I
 /// The members of `kube_node`: a control plane that is one of them takes pods.
 pub fn nodes<'i>(installation: &Installation, inventory: &'i Inventory) -> Vec<&'i MachineName> {
     let control_planes = if installation.control_plane_takes_pods { inventory.control_plane.as_slice() } else { &[] };
-    control_planes.iter().chain(&inventory.workers).collect()
+    control_planes.iter().chain(inventory.workers.iter()).collect()
 }
 
 fn is_node(name: &MachineName, inventory: &Inventory) -> bool {

@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use serde_json::{Map, Value, json};
 
-use super::{Runner, context, listed, target_system, unlisted_machines, with_operation};
+use super::{Runner, context, counted_context, listed, target_system, unlisted_machines, with_operation};
 use crate::distribution::playbooks::installation::EtcdDeployment;
 use crate::ir::{Action, InventoryAction, MachineRole, NodeAction, Step, StepId};
 use crate::lower::moment::Moment;
@@ -88,7 +88,7 @@ fn joined(moment: &Moment<'_>, machine: &MachineName, roles: &[MachineRole]) -> 
 }
 
 pub fn leave(moment: &Moment<'_>, runner: &dyn Runner, machine: &MachineName, leader_to: Option<&MachineName>) -> Sheet {
-    let mut context = context(moment);
+    let mut context = counted_context(moment);
     let source = &moment.step.standing;
     let mut roles = Vec::new();
     if source.inventory.control_plane.contains(machine) {

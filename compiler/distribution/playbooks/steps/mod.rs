@@ -116,7 +116,7 @@ fn prepare_workstation(moment: &Moment<'_>, runner: &dyn Runner) -> Sheet {
 }
 
 fn prepare_installer(moment: &Moment<'_>, runner: &dyn Runner) -> Sheet {
-    let mut context = context(moment);
+    let mut context = counted_context(moment);
     context.insert("rewritten_dns".into(), json!(rewritten::dns(moment, runner.installation())));
     let machines = rewritten::containerd(moment, runner.installation());
     context.insert("rewrites_containerd".into(), json!(!machines.is_empty()));
@@ -190,7 +190,7 @@ fn apply(moment: &Moment<'_>, runner: &dyn Runner) -> Sheet {
     // Only `upgrade-cluster.yml` takes a removed member out of `--etcd-servers`. It runs when a new member joins, and with the last inventory.
     let removes_member = |step: &Step| matches!(&step.action, Action::Node(NodeAction::Leave { machine, .. }) if step.standing.inventory.etcd.contains(machine));
     let may_list_former_member = moment.step.phase != Phase::SettleControlPlane && moment.before.iter().any(removes_member);
-    let mut context = context(moment);
+    let mut context = counted_context(moment);
     context.insert(
         "uses_only_members".into(),
         json!(runner.installation().etcd_deployment == EtcdDeployment::Host && !may_list_former_member),
@@ -217,10 +217,14 @@ fn clean_up(moment: &Moment<'_>, runner: &dyn Runner, machine: &MachineName) -> 
 
 pub fn context(moment: &Moment<'_>) -> Map<String, Value> {
     let mut context = moment.context();
-    context.insert("count_of_listed".into(), json!(listed(moment).count()));
     let servers: Vec<String> = moment.step.standing.api.iter().map(|name| moment.api_url(name)).collect();
     context.insert("api_servers".into(), json!(servers));
     context
+}
+
+/// For steps whose time limits grow with the inventory.
+pub fn counted_context(moment: &Moment<'_>) -> Map<String, Value> {
+    context(moment).into_iter().chain([("count_of_listed".into(), json!(listed(moment).count()))]).collect()
 }
 
 /// The running machines of the inventory at this moment.

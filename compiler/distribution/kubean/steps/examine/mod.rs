@@ -10,6 +10,7 @@ mod objects;
 use std::collections::BTreeMap;
 
 use super::compose::Site;
+use super::inventory;
 use super::operation::{Operation, Origin};
 use crate::diag::{Code, Diagnostic, Findings};
 use crate::distribution::kubean::model::Kubean;
@@ -23,6 +24,10 @@ pub fn examine(migration: &Migration, kubean: &Kubean, plan: &Plan) -> Findings 
     let composed: Vec<(&Step, Operation)> =
         plan.steps.iter().filter_map(|step| Some((step, Site { migration, kubean, step }.operation()?))).collect();
     let mut report = Report { findings: Findings::default() };
+    inventory_fits(migration, kubean, &composed, &mut report);
+    if report.findings.has_errors() {
+        return report.findings;
+    }
     for (step, operation) in &composed {
         look_at(&Subject { kubean, step, operation }, &mut report);
     }
@@ -85,6 +90,24 @@ fn checks_are_on(composed: &[(&Step, Operation)], report: &mut Report) {
     let without = composed.iter().filter(|(_, operation)| call::ignores_checks(operation));
     let without: Vec<_> = without.map(|(step, operation)| (*step, operation.inventory.etcd.len())).collect();
     calls::without_checks(&without).into_iter().for_each(|finding| report.push(finding));
+}
+
+/// The values of a ConfigMap have at most 1 MiB (Kubernetes, `ValidateConfigMap` in pkg/apis/core/validation). The rest is for comments and quotes.
+const LARGEST_INVENTORY: usize = 1_000_000;
+
+/// An inventory is largest at one end of the plan, or between the joins and the removals.
+fn inventory_fits(migration: &Migration, kubean: &Kubean, composed: &[(&Step, Operation)], report: &mut Report) {
+    let longest = composed.iter().rev().max_by_key(|(_, operation)| operation.inventory.workers.len());
+    let candidates = [composed.first(), longest, composed.last()].into_iter().flatten();
+    let mut sizes =
+        candidates.map(|(step, operation)| (step, &operation.inventory, inventory::size(migration, kubean, &operation.inventory)));
+    let Some((step, list, size)) = sizes.find(|(.., size)| *size > LARGEST_INVENTORY) else { return };
+    let text = format!("expected a hosts.yml of at most {LARGEST_INVENTORY} bytes, found {size} for {} machines", list.machines().count());
+    let finding = Diagnostic::at(Code::L114, &kubean.place, text)
+        .at_step(step.id.as_str())
+        .why("kubean keeps the inventory in a ConfigMap, and the API server refuses one of more than 1 MiB.")
+        .help("replace the workers in several migrations, so that fewer old and new machines are listed together");
+    report.push(finding);
 }
 
 fn look_at_all(kubean: &Kubean, composed: &[(&Step, Operation)], report: &mut Report) {
@@ -200,6 +223,25 @@ mod tests {
     #[test]
     fn checks_are_off_only_while_the_number_of_members_is_even_and_that_is_said() {
         exactly(Code::L103, &whole(REPLACED), REPLACED);
+    }
+
+    #[test]
+    fn an_inventory_above_the_limit_of_a_config_map_is_refused() {
+        let with_workers = |count: usize| {
+            let name = |number| format!("w-{number:060}");
+            let machine = |number| {
+                format!(
+                    "    {}: {{address: 10.7.{}.{}, os: {{source: ubuntu-22.04, target: ubuntu-22.04}}}}\n",
+                    name(number),
+                    number / 250,
+                    number % 250 + 1
+                )
+            };
+            let (machines, names): (String, String) = (0..count).map(|number| (machine(number), name(number) + ", ")).unzip();
+            IN_PLACE.replace("  machines:\n", &format!("  machines:\n{machines}")).replace("workers: [", &format!("workers: [{names}"))
+        };
+        assert_eq!(shown(&whole(&with_workers(3_500)), &with_workers(3_500)), "");
+        exactly(Code::L114, &whole(&with_workers(3_800)), &with_workers(3_800));
     }
 
     #[test]
