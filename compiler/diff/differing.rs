@@ -15,13 +15,14 @@ pub fn read_differing(before: &Files, after: &Files) -> [Option<PlanDocument>; 2
 
 fn read(before: &Files, after: &Files) -> Option<[PlanDocument; 2]> {
     let (old, new) = (before.plan.as_ref()?.steps()?, after.plan.as_ref()?.steps()?);
-    let mut outlines = old.map(StepText::outline)?;
+    // Each of these has the commands of a new step, or is read again whole.
+    let mut outlines = old.map(|text| text.around_commands().map(StepDocument::into_outline))?;
     // The first step of each kind is read whole, so that the library functions of unchanged steps are compared with those of the others.
     let mut kinds = BTreeSet::new();
     let repeated = outlines.iter().enumerate().filter(|(_, step)| !kinds.insert((&step.phase, step.verb())));
     let indexes: BTreeMap<&String, usize> = repeated.map(|(index, step)| (&step.id, index)).collect();
     let is_unchanged = |index: usize, text: &StepText<'_>, step: &StepDocument| {
-        let earlier = old.get(index).filter(|earlier| earlier.commands() == text.commands()).and_then(|earlier| earlier.without_commands());
+        let earlier = old.get(index).filter(|earlier| earlier.commands() == text.commands()).and_then(|earlier| earlier.around_commands());
         let versions = earlier.as_ref().and_then(|earlier| version(before, earlier)).zip(version(after, step));
         versions.is_some_and(|(old, new)| is_same(&old, &new))
     };

@@ -37,6 +37,7 @@ const SHORTEST: usize = 512;
 pub struct Packed {
     chunks: Vec<Chunk>,
     length: usize,
+    is_large: bool,
     digest: String,
 }
 
@@ -58,7 +59,7 @@ impl Chunk {
 
 impl Packed {
     pub fn of(bytes: &[u8]) -> Self {
-        Self { chunks: vec![Chunk::Whole(bytes.into())], length: bytes.len(), digest: super::digest::sha256(bytes) }
+        Self { chunks: vec![Chunk::Whole(bytes.into())], length: bytes.len(), is_large: false, digest: super::digest::sha256(bytes) }
     }
 
     /// `size` is the expected number of bytes.
@@ -66,7 +67,8 @@ impl Packed {
     /// # Errors
     /// Those of the reader.
     pub fn read(mut reader: impl Read, size: usize) -> io::Result<Self> {
-        let (mut packer, mut pending) = (Packer::default(), Vec::with_capacity(size.min(SMALL)));
+        let (mut packer, mut pending) =
+            (Packer { is_large: true, ..Packer::default() }, Vec::with_capacity(if size <= SMALL { size } else { BLOCK }));
         if size <= SMALL {
             return reader.read_to_end(&mut pending).map(|_| Self::of(&pending));
         }
@@ -141,6 +143,7 @@ fn around_a_step(bytes: &[u8]) -> Option<[&[u8]; 3]> {
 pub struct Packer {
     chunks: Vec<Chunk>,
     length: usize,
+    is_large: bool,
     digest: Begun,
     /// The latest whole chunks, the newest first.
     bases: VecDeque<Arc<[u8]>>,
@@ -150,7 +153,8 @@ impl Packer {
     pub fn push(&mut self, bytes: &[u8]) -> Chunk {
         self.digest.add(bytes);
         self.length += bytes.len();
-        let chunk = if self.length <= SMALL || bytes.len() < SHORTEST { Chunk::Whole(bytes.into()) } else { self.pack(bytes) };
+        self.is_large |= self.length > SMALL;
+        let chunk = if !self.is_large || bytes.len() < SHORTEST { Chunk::Whole(bytes.into()) } else { self.pack(bytes) };
         self.chunks.push(chunk.clone());
         chunk
     }
@@ -168,7 +172,7 @@ impl Packer {
     }
 
     pub fn finish(self) -> Packed {
-        Packed { chunks: self.chunks, length: self.length, digest: self.digest.end() }
+        Packed { chunks: self.chunks, length: self.length, is_large: self.is_large, digest: self.digest.end() }
     }
 }
 
@@ -185,8 +189,8 @@ mod tests {
 
     #[test]
     fn alternating_kinds_of_steps_are_kept_as_differences() {
-        let text = "x".repeat(SMALL) + &(0..120).map(step).collect::<String>();
-        let packed = Packed::read(text.as_bytes(), text.len()).unwrap();
+        let text = (0..120).map(step).collect::<String>();
+        let packed = Packed::read(text.as_bytes(), usize::MAX).unwrap();
         assert_eq!(packed.chunks.iter().filter(|chunk| matches!(chunk, Chunk::Similar(_))).count(), 118);
         assert!(packed.bytes() == text.as_bytes() && packed == Packed::of(text.as_bytes()));
     }

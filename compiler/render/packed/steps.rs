@@ -4,12 +4,14 @@
 //! layout or is invalid, and the caller parses it whole.
 
 use std::borrow::Cow;
+use std::collections::BTreeMap;
 
 use memchr::memmem;
 use rayon::prelude::*;
 use serde::Deserialize;
+use serde::de::IgnoredAny;
 
-use super::{Chunk, Packed, SMALL};
+use super::{Chunk, Packed};
 use crate::format::{ArtifactDocument, StepDocument, Words};
 
 pub struct Steps<'a> {
@@ -28,7 +30,7 @@ impl Packed {
             steps: [String; 1],
         }
         let is_before_steps = |chunk: &Chunk| chunk.bytes().ends_with(b"\n  \"steps\": [");
-        let start = self.chunks.iter().position(is_before_steps).filter(|_| self.length > SMALL)?;
+        let start = self.chunks.iter().position(is_before_steps).filter(|_| self.is_large)?;
         let (before, rest) = self.chunks.split_at_checked(start + 1)?;
         let commas = rest.iter().skip(1).step_by(2).take_while(|chunk| *chunk.bytes() == *b",").count();
         let (steps, after) = rest.split_at_checked(2 * commas + 1)?;
@@ -59,6 +61,8 @@ impl<'a> Steps<'a> {
     }
 }
 
+const LEFT_OUT: [&str; 6] = ["checks", "preconditions", "run", "verify", "rollback", "rollbackLeaves"];
+
 pub struct StepText<'a> {
     bytes: Cow<'a, [u8]>,
     mark: &'a str,
@@ -81,20 +85,26 @@ impl StepText<'_> {
         Some([before, commands, after])
     }
 
-    /// The text that `without_commands` does not parse.
+    /// The text that `without_commands` leaves out.
     pub fn commands(&self) -> Option<&[u8]> {
         self.parts().map(|[_, commands, _]| commands)
     }
 
     /// Also without `rollbackLeaves`.
     pub fn without_commands(&self) -> Option<StepDocument> {
+        let object = [b"{", self.commands()?.strip_suffix(b",")?, b"}"].concat();
+        let fields: BTreeMap<&str, IgnoredAny> = serde_json::from_slice(&object).ok()?;
+        fields.keys().all(|field| LEFT_OUT.contains(field)).then(|| self.around_commands())?
+    }
+
+    /// The same, many times faster. The result is valid only if `without_commands` accepts a step with the same `commands`.
+    pub fn around_commands(&self) -> Option<StepDocument> {
         let [before, _, after] = self.parts()?;
         let empty = format!(r#""checks":[],"preconditions":[],"run":[],"verify":[],"rollback":[],"rollbackLeaves":["{}"],"#, self.mark);
         let mut step: StepDocument = serde_json::from_slice(&[before, empty.as_bytes(), after].concat()).ok()?;
         (std::mem::take(&mut step.rollback_leaves) == [self.mark]).then_some(step)
     }
 
-    /// The same as an outline.
     pub fn outline(&self) -> Option<StepDocument> {
         self.without_commands().map(StepDocument::into_outline)
     }

@@ -82,3 +82,10 @@ fn a_field_with_the_usual_indentation_inside_another_one_is_not_taken_for_it() {
     let first = commands.steps().unwrap().get(0).unwrap();
     assert!(first.whole().unwrap().preconditions.is_empty() && first.without_commands().is_none());
 }
+
+#[test]
+fn a_field_between_the_commands_is_read() {
+    let text = BEFORE.files[PLAN].replacen("\n      \"destructive\": false,", "", 1);
+    let text = text.replacen("\n      \"verify\": ", "\"destructive\": true,\n      \"verify\": ", 1);
+    assert!(page::read(&packed(&text)).unwrap().steps[0].destructive);
+}
