@@ -25,7 +25,7 @@ fn one(spec: &Path, arguments: &CompileArguments, output: &Output) -> Exit {
         Err(exit) => return exit,
     };
     let languages = report::languages(&arguments.lang);
-    let compiled = progress::while_working(output, file.name(), || pipeline::compile_and_summarize(&file, &languages));
+    let compiled = progress::while_working(output, file.name(), || in_the_pool(|| pipeline::compile_and_summarize(&file, &languages)));
     let (judged, mut files, cluster_changes) = match compiled {
         Ok(compiled) => compiled,
         Err(refusal) => return report::refusal(&refusal, &file, output),
@@ -39,12 +39,18 @@ fn one(spec: &Path, arguments: &CompileArguments, output: &Output) -> Exit {
         Ok(mut outcome) => {
             let directory = arguments.output.display().to_string();
             output.result(&result);
-            let changes = changes(&mut outcome, &directory, &file, files);
+            let changes = in_the_pool(|| changes(&mut outcome, &directory, &file, files));
             output.result(&summary(&outcome, changes.as_deref(), &directory, &languages));
             Exit::Done
         }
         Err(error) => failure(&error, output),
     }
+}
+
+/// glibc keeps freed memory for the thread that allocated it (mallopt(3), `M_ARENA_MAX`). On the threads that have rendered a plan, the
+/// comparison uses that memory again.
+fn in_the_pool<T: Send>(work: impl FnOnce() -> T + Send) -> T {
+    rayon::scope(|_| work())
 }
 
 /// What the new plan does otherwise than the one that it replaces; none where there was no plan that can be read.

@@ -117,7 +117,12 @@ impl Renaming {
     }
 
     pub(super) fn is_empty(&self) -> bool {
-        self.names.is_empty() && self.addresses.is_empty() && self.identities.is_empty()
+        self.keeps_names() && self.addresses.is_empty()
+    }
+
+    /// Of machines and of steps.
+    pub(super) fn keeps_names(&self) -> bool {
+        self.names.is_empty() && self.identities.is_empty()
     }
 
     /// Whether a step of the newer plan was done in another phase before.

@@ -5,6 +5,8 @@
 
 use indexmap::IndexMap;
 
+use std::borrow::Cow;
+
 use crate::format::{
     ArtifactDocument, CandidateDocument, Command, EtcdFrame, ExposureDocument, FrameDocument, OperationDocument, OperationLine,
     PlanDocument, StepDocument, StorageFrameDocument, Text, Trouble, VerdictDocument, VirtualIpFrameDocument, VolumeDocument, Words,
@@ -37,9 +39,13 @@ impl Renaming {
         read
     }
 
-    /// What a plan comes to: all that is weighed, and nothing of what its steps say and do.
-    pub(super) fn outline(&self, plan: &PlanDocument) -> PlanDocument {
-        PlanDocument {
+    /// The verdict and the rows of a plan, with the new names and addresses. Its commands may be left out.
+    pub(super) fn outline<'p>(&self, plan: &'p PlanDocument) -> Cow<'p, PlanDocument> {
+        let mut texts = plan.steps.iter().flat_map(|step| [&step.title.en, &step.title.zh].into_iter().chain(&step.no_way_back));
+        if self.keeps_names() && self.verdict(&plan.verdict) == plan.verdict && texts.all(|text| self.apply(text) == *text) {
+            return Cow::Borrowed(plan);
+        }
+        Cow::Owned(PlanDocument {
             spec_version: None,
             settings: indexmap::IndexMap::new(),
             format_version: plan.format_version.clone(),
@@ -63,7 +69,7 @@ impl Renaming {
             scripts: IndexMap::new(),
             requirements: Vec::new(),
             accepted_findings: plan.accepted_findings.clone(),
-        }
+        })
     }
 
     /// A step without what it says and does.

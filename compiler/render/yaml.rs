@@ -13,11 +13,16 @@ use super::RenderError;
 pub fn write(value: &Value) -> Result<String, RenderError> {
     let mut marks = Marks { prefix: unused_prefix(value), written: Vec::new() };
     let marked = marks.mark(value);
-    let mut yaml = serde_yaml::to_string(&marked).map_err(|error| RenderError(error.to_string()))?;
+    let yaml = serde_yaml::to_string(&marked).map_err(|error| RenderError(error.to_string()))?;
+    // The tokens are in the order of their numbers. An inventory with IPv6 addresses has thousands.
+    let (mut text, mut rest) = (String::with_capacity(yaml.len()), yaml.as_str());
     for (index, written) in marks.written.iter().enumerate() {
-        yaml = yaml.replacen(&marks.token(index), written, 1);
+        let (before, after) =
+            rest.split_once(&marks.token(index)).ok_or_else(|| RenderError("a quoted value is missing in YAML".into()))?;
+        text.extend([before, written]);
+        rest = after;
     }
-    Ok(yaml)
+    Ok(text + rest)
 }
 
 /// The library writes by version 1.2 and cannot be told otherwise: what the older version reads differently is replaced by words that need

@@ -16,7 +16,7 @@ use crate::render::packed::Packed;
 use super::WriteError;
 use super::folder::{Entries, Folder};
 use super::git_files;
-use super::halves::each;
+use super::parallel::each;
 
 /// A directory as it was found. A directory that is absent looks like an empty one, with `present` false.
 #[derive(Debug, Default)]

@@ -17,7 +17,7 @@ use super::WriteError;
 use super::contents::{Content, Contents};
 use super::existing::Kind;
 use super::folder::{Folder, Standing};
-use super::halves::each;
+use super::parallel::each;
 
 const FILE: u32 = 0o644;
 const DIRECTORY: u32 = 0o755;

@@ -10,7 +10,7 @@ use serde_json::json;
 
 use super::alike::Said;
 use super::sections::Section;
-use crate::format::{FrameDocument, PlanDocument, StepDocument};
+use crate::format::{PlanDocument, StepDocument};
 use crate::render::engine::{Context, Engine};
 use crate::render::{Language, RenderError, filters};
 
@@ -54,12 +54,14 @@ pub fn render(
     sections: &[Section],
     languages: &[Language],
 ) -> Result<BTreeMap<String, String>, RenderError> {
-    let mut pages = BTreeMap::new();
     let book = Book { engine, plan, said, sections };
+    let pages = sections.par_iter().map(|section| book.section(section, languages)).collect::<Result<Vec<_>, _>>()?;
+    let mut pages: Vec<_> = pages.into_iter().map(Vec::into_iter).collect();
+    let mut files = BTreeMap::new();
     for language in languages {
-        book.write(*language, &mut pages)?;
+        book.write(*language, &pages.iter_mut().filter_map(Iterator::next).collect::<Vec<_>>(), &mut files)?;
     }
-    Ok(pages)
+    Ok(files)
 }
 
 struct Book<'a> {
@@ -71,12 +73,11 @@ struct Book<'a> {
 }
 
 impl Book<'_> {
-    fn write(&self, language: Language, files: &mut BTreeMap<String, String>) -> Result<(), RenderError> {
-        let pages = self.sections.par_iter().map(|section| self.section(section, language)).collect::<Result<Vec<_>, _>>()?;
+    fn write(&self, language: Language, pages: &[Page], files: &mut BTreeMap<String, String>) -> Result<(), RenderError> {
         let is_small = pages.iter().map(|page| page.text.len()).sum::<usize>() <= MOST_BYTES;
-        let parts = if is_small { Vec::new() } else { self.parts(&pages, language) };
+        let parts = if is_small { Vec::new() } else { self.parts(pages, language) };
         let mut lines = Vec::with_capacity(self.sections.len());
-        for (at, (section, page)) in self.sections.iter().zip(&pages).enumerate() {
+        for (at, (section, page)) in self.sections.iter().zip(pages).enumerate() {
             let part = parts.iter().rev().find(|part| part.first <= at);
             lines.extend(self.line(section, &page.title, part, language));
         }
@@ -143,45 +144,46 @@ impl Book<'_> {
         })
     }
 
-    fn section(&self, section: &Section, language: Language) -> Result<Page, RenderError> {
+    /// A page for each language.
+    fn section(&self, section: &Section, languages: &[Language]) -> Result<Vec<Page>, RenderError> {
         let bug = || RenderError(format!("a section of the runbook has no step: {section:?}"));
         let said = self.said.get(section.first()).ok_or_else(bug)?;
-        let before = section.first().checked_sub(1).and_then(|last| self.said.get(last));
-        let before = before.map_or(&self.plan.before, |said| &said.outline.after);
-        let (step, text) = match section {
-            Section::Step(_) => {
-                let step = said.whole().ok_or_else(bug)?;
-                let origin = [&(section.first() + 1).to_string(), step.because.pointer.as_str()];
-                let text = self.step(&step, before, origin, language)?;
-                (step, text)
-            }
+        let (step, batch) = match section {
+            Section::Step(_) => (said.whole().ok_or_else(bug)?, None),
             Section::Batch(range) => {
                 let example = said.alike().and_then(|alike| alike.example()).ok_or_else(bug)?;
-                let page = self.step(&example, before, [&format!("{}–{}", range.start + 1, range.end), "«pointer»"], language)?;
                 let rows: Vec<_> = self.said.get(range.clone()).into_iter().flatten().zip(range.start + 1..).filter_map(row).collect();
-                let title = json!({ "en": example.title.en, "zh": example.title.zh });
-                let own = json!({ "rows": rows, "page": page, "stepTitle": title });
-                let text = self.engine.render("runbook/batch.md.j2", &Context::new(&own).over(&self.head(language)))?;
-                (example, text)
+                let batch = Context::named([("rows", Context::new(&rows)), ("stepTitle", Context::new(&example.title))]);
+                (example, Some(batch))
             }
         };
-        let title = match language {
-            Language::English => step.title.en,
-            Language::Chinese => step.title.zh,
+        let values = self.values(section, &step);
+        let page = |language: &Language| {
+            let head = self.head(*language);
+            let mut text = self.engine.render("runbook/section.md.j2", &values.clone().over(&head))?;
+            if let Some(batch) = &batch {
+                text =
+                    self.engine.render("runbook/batch.md.j2", &Context::named([("page", Context::new(&text))]).over(batch).over(&head))?;
+            }
+            Ok(Page { title: step.title.get(*language).to_owned(), text })
         };
-        Ok(Page { title, text })
+        languages.iter().map(page).collect()
     }
 
-    fn step(
-        &self,
-        step: &StepDocument,
-        before: &FrameDocument,
-        [number, pointer]: [&str; 2],
-        language: Language,
-    ) -> Result<String, RenderError> {
+    fn values(&self, section: &Section, step: &StepDocument) -> Context {
+        let before = section.first().checked_sub(1).and_then(|last| self.said.get(last));
+        let (number, pointer) = match section {
+            Section::Step(index) => ((index + 1).to_string(), step.because.pointer.as_str()),
+            Section::Batch(range) => (format!("{}–{}", range.start + 1, range.end), "«pointer»"),
+        };
         let risks: Vec<_> = self.plan.verdict.accepted_risks.iter().filter(|risk| risk.step == step.id).collect();
-        let own = json!({ "step": step, "before": before, "number": number, "pointer": pointer, "risks": risks, "lang": language.code() });
-        self.engine.render("runbook/section.md.j2", &Context::new(&own))
+        Context::named([
+            ("step", Context::new(step)),
+            ("before", Context::new(before.map_or(&self.plan.before, |said| &said.outline.after))),
+            ("number", Context::new(&number)),
+            ("pointer", Context::new(&pointer)),
+            ("risks", Context::new(&risks)),
+        ])
     }
 }
 

@@ -47,7 +47,7 @@ pub fn render(engine: &Engine, plan: &PlanDocument, steps: &[Said<'_>], head: &C
     let linked = link(plan, &step);
     let id = &first.outline.id;
     let rows: Vec<Value> = batch.iter().filter_map(row).collect();
-    let mut values = json!({ "step": step, "first": id, "rows": rows, "root": "../".repeat(id.split('/').count() + 1), "library": "" });
+    let mut values = json!({ "first": id, "rows": rows, "root": "../".repeat(id.split('/').count() + 1), "library": "" });
     if let Some(values) = values.as_object_mut().filter(|_| !loads_library(plan)) {
         let named = step.commands().flat_map(|command| library::names_in(&command.on, command.call.as_deref().unwrap_or_default()));
         let names = named.chain(batch.iter().filter_map(Said::machine).map(|(name, _)| name));
@@ -62,7 +62,7 @@ pub fn render(engine: &Engine, plan: &PlanDocument, steps: &[Said<'_>], head: &C
         step.words.trouble.iter().map(|entry| format!("{}\t{}\t{}", step.id, one_line(&entry.symptom.en), one_line(&entry.action.en)));
     Ok(Script {
         first: id.clone(),
-        text: engine.render("run/step.sh.j2", &Context::new(&values).over(head))?,
+        text: engine.render("run/step.sh.j2", &Context::named([("step", Context::new(&step))]).over(&Context::new(&values)).over(head))?,
         files: linked.functions.iter().map(|function| function.file).collect(),
         settings: linked.settings,
         help: help.collect(),
