@@ -69,6 +69,17 @@ fn the_workers_of_a_wave_run_in_parallel_after_a_prompt() {
 }
 
 #[test]
+fn a_terminal_gets_a_status_line_that_is_cleared_after_the_wave() {
+    let site = site("status-line", &[MEET]);
+    let script = site.path("plan/run.sh").display().to_string();
+    let on_a_terminal = ["-c", "import pty, sys; pty.spawn(sys.argv[1:])", "bash", &script, "until", LAST, "--yes"];
+    let shown = ended(site.command("/usr/bin/python3", &on_a_terminal).spawn().unwrap()).out;
+    assert!(shown.contains("2 of 2 running, 0:") && shown.contains("The plan is carried out."), "{shown}");
+    let (_, after) = shown.rsplit_once("\x1b[?7l").unwrap();
+    assert!(after.contains("\x1b[?7h\r\x1b[K"), "line wrap is on again: {after:?}");
+}
+
+#[test]
 fn a_worker_that_fails_stops_what_follows_and_is_rolled_back_and_repeated_alone() {
     let site = site("one-fails", &[MEET, BREAKS]);
     fs::write(site.path("node-2.broken"), "").unwrap();
