@@ -281,10 +281,12 @@ impl<'a> Stage<'a> {
     /// The last words of every service that a migration touches.
     pub fn logs(&self) -> String {
         let script = "for log in /run/stand-in/*.service.log; do unit=$(basename \"$log\" .service.log)\n\
-                      if [ -s \"$log\" ]; then echo \"--- $unit on $(hostname)\"; journalctl -u $unit -n 4; fi\ndone\n\
-                      for pod in /run/stand-in/pods/*.log /var/log/k3s-etcd-of-the-rehearsal.log; do if [ -s \"$pod\" ]; then echo \"--- $pod on $(hostname)\"; tail -n 4 \"$pod\"; fi; done";
+                      if [ -s \"$log\" ]; then echo \"--- $unit on $machine\"; journalctl -u $unit -n 4; fi\ndone\n\
+                      for pod in /run/stand-in/pods/*.log /var/log/k3s-etcd-of-the-rehearsal.log; do if [ -s \"$pod\" ]; then echo \"--- $pod on $machine\"; tail -n 4 \"$pod\"; fi; done";
         let machines = self.world.machines();
-        let said = machines.filter_map(|machine| self.world.run(machine, script, Duration::from_secs(5)).ok());
+        let said = machines.filter_map(|machine| {
+            self.world.run(machine, &format!("machine={}\n{script}", crate::render::filters::quoted(machine)), Duration::from_secs(5)).ok()
+        });
         said.map(|outcome| outcome.stdout).collect()
     }
 }

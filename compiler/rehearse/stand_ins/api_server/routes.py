@@ -3,7 +3,7 @@
 import json
 import time
 from collections.abc import Iterator
-from typing import Any
+from typing import Any, Optional
 
 from api_server import discovery, parts, wake_up
 from api_server.kinds import KINDS, Kind
@@ -63,7 +63,7 @@ class Routes:
             answer = parts.answer(self.objects, place, request) if place.part else self.objects.answer(place, request)
             is_heartbeat = place.kind.name == "Lease" or (request.method == "PATCH" and b"lastHeartbeatTime" in request.body)
             if request.method != "GET" and not is_heartbeat:
-                wake_up.everybody()
+                wake_up.after_write(_concerned(place, answer))
             return answer
         found = discovery.resources(self.kinds, group, version)
         if found is None:
@@ -78,6 +78,14 @@ class Routes:
         if kind is None or len(rest) > 3:
             raise unknown()
         return Place(kind, namespace, *rest[1:])
+
+
+def _concerned(place: Place, answer: Answer) -> Optional[str]:
+    """The node of the written object, if the answer shows it. A pod without a node concerns only the controllers."""
+    item = answer.body if isinstance(answer.body, dict) else {}
+    if item.get("kind") == "Pod":
+        return str(item["spec"].get("nodeName", wake_up.CONTROLLERS))
+    return place.name if place.kind.name == "Node" else None
 
 
 def _events() -> Iterator[dict[str, Any]]:

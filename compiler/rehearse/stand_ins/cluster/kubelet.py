@@ -86,7 +86,7 @@ class Kubelet:
 
     def run(self, is_taken: Callable[[], None] = lambda: None, admit: Callable[[], None] = lambda: None) -> None:
         """For ever. `is_taken` hears when the node has been registered for the first time; `admit` raises where it may not be."""
-        sleeper, next_beat, was_taken, is_due = Sleeper(LOOK_SECONDS), 0.0, False, True
+        sleeper, next_beat, was_taken, is_due = Sleeper(LOOK_SECONDS, self.node.name), 0.0, False, True
         while True:
             try:
                 if is_due:
