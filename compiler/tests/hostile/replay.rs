@@ -5,7 +5,7 @@ use std::panic::{AssertUnwindSafe, catch_unwind};
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
-use super::drivers::{import, plan_directory, record, spec_structure, spec_text};
+use super::drivers::{import, packed, plan_directory, record, spec_structure, spec_text};
 
 /// The files of a target: what reaches much, and what once broke something.
 fn found(target: &str) -> Vec<PathBuf> {
@@ -45,6 +45,12 @@ fn files_to_import_that_were_cut_off_are_answered() {
             import::run(&[path.as_bytes(), b"\n", &text.as_bytes()[..length]].concat());
         }
     }
+}
+
+#[test]
+fn large_plans_are_read_in_parts_as_they_are_read_whole() {
+    packed::run(&[]);
+    replay("packed", packed::run);
 }
 
 #[test]

@@ -8,6 +8,7 @@ mod choices;
 mod directory;
 pub mod import;
 mod mutate;
+pub mod packed;
 pub mod plan_directory;
 pub mod record;
 pub mod seeds;
