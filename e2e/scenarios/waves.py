@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import json
 import re
 import time
 from collections import Counter
@@ -37,11 +38,16 @@ def check_budget(lab: Lab) -> None:
     require(BUDGET <= min(ready) < REPLICAS, f"the numbers of Ready pods were {ready}")
 
 
-def _replace(migration: Migration, name: str, ends: tuple[Sequence[str], Sequence[str]], size: int, carry_out: Callable[[Plan], None]) -> Spec:
+def _replacing(migration: Migration, name: str, ends: tuple[Sequence[str], Sequence[str]], size: int) -> Spec:
     lab = migration.cluster.lab
     spec = migration.imported(" ".join(f"--replace {old}={new}:{lab[new].address}" for old, new in zip(*ends)), "--user ops")
     spec["metadata"]["name"] = name
     spec["spec"]["policy"] = {"maxSurge": size, "maxUnavailable": size}
+    return spec
+
+
+def _replace(migration: Migration, name: str, ends: tuple[Sequence[str], Sequence[str]], size: int, carry_out: Callable[[Plan], None]) -> Spec:
+    spec = _replacing(migration, name, ends, size)
     plan, before = migration.compile(spec), len(migration.periods)
     carry_out(plan)
     print(f"  {name}: {sum(end - begin for begin, end in migration.periods[before:]):.0f} s", flush=True)
@@ -91,6 +97,26 @@ def _replace_by_the_guide(lab: Lab) -> None:
     print(f"  by-the-guide: {time.monotonic() - began:.0f} s", flush=True)
 
 
+def _check_replicas(migration: Migration) -> None:
+    """Longhorn does not run: the API server gets its kinds, and replicas on the nodes of the second wave."""
+    lab = migration.cluster.lab
+    version = {"name": "v1beta2", "served": True, "storage": True}
+    version["schema"] = {"openAPIV3Schema": {"type": "object", "x-kubernetes-preserve-unknown-fields": True}}
+
+    def create(api_version: str, kind: str, name: str, spec: object) -> None:
+        lab.kubectl("create -f -", json.dumps({"apiVersion": api_version, "kind": kind, "metadata": {"name": name}, "spec": spec}).encode())
+
+    for kind, plural in (("Volume", "volumes"), ("Replica", "replicas")):
+        definition = {"group": "longhorn.io", "scope": "Namespaced", "names": {"kind": kind, "plural": plural}, "versions": [version]}
+        create("apiextensions.k8s.io/v1", "CustomResourceDefinition", f"{plural}.longhorn.io", definition)
+    eventually(lambda: lab.kubectl("get volumes.longhorn.io,replicas.longhorn.io"))
+    for volume, numbers in (("together", "235"), ("apart", "125")):
+        for number in numbers:
+            create("longhorn.io/v1beta2", "Replica", f"{volume}-{number}", {"volumeName": volume, "nodeID": f"node-{number}", "failedAt": ""})
+    report = migration.compile(_replacing(migration, "with-replicas", (NODES, WORKERS), 3)).failed_check()
+    require("wave-replicas/together" in report and "wave-replicas/apart" not in report, f"expected one volume in the report:\n{report}")
+
+
 def replace_workers(lab: Lab) -> Figures:
     """Six workers are replaced in waves of three, by Ansible, with a machine that fails, and one at a time. Then without a plan, for the time."""
     version = release(NEWEST)
@@ -105,6 +131,7 @@ def replace_workers(lab: Lab) -> Figures:
     check_budget(lab)
     figures = migration.check_end(spec, removed=NODES)
     _replace_by_the_guide(lab)
+    _check_replicas(migration)
     return figures
 
 
