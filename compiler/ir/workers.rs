@@ -1,14 +1,19 @@
 //! The workers of an inventory, in their order.
 
+use std::sync::{Arc, OnceLock};
+
 use rpds::RedBlackTreeMapSync;
 
 use crate::model::MachineName;
 
 /// Each step has its own list, of up to thousands of names. A clone shares its memory with the original, also after a change.
+///
+/// Programs written for 0.2.0 read the list as a `Vec`. That is built on first use; the methods below do not need it.
 #[derive(Clone)]
 pub struct Workers {
     names: RedBlackTreeMapSync<usize, MachineName>,
     positions: RedBlackTreeMapSync<MachineName, usize>,
+    as_vec: OnceLock<Arc<Vec<MachineName>>>,
 }
 
 impl Workers {
@@ -24,7 +29,7 @@ impl Workers {
         self.positions.contains_key(name)
     }
 
-    pub fn iter(&self) -> impl Iterator<Item = &MachineName> {
+    pub fn iter(&self) -> impl DoubleEndedIterator<Item = &MachineName> + ExactSizeIterator {
         self.names.values()
     }
 
@@ -38,6 +43,7 @@ impl Workers {
             let position = self.names.last().map_or(0, |(last, _)| last + 1);
             self.names.insert_mut(position, name.clone());
             self.positions.insert_mut(name.clone(), position);
+            self.as_vec.take();
         }
     }
 
@@ -45,13 +51,14 @@ impl Workers {
         if let Some(position) = self.positions.get(name) {
             self.names.remove_mut(position);
             self.positions.remove_mut(name);
+            self.as_vec.take();
         }
     }
 }
 
 impl Default for Workers {
     fn default() -> Self {
-        Self { names: RedBlackTreeMapSync::new_sync(), positions: RedBlackTreeMapSync::new_sync() }
+        Self { names: RedBlackTreeMapSync::new_sync(), positions: RedBlackTreeMapSync::new_sync(), as_vec: OnceLock::new() }
     }
 }
 
@@ -60,6 +67,23 @@ impl From<Vec<MachineName>> for Workers {
         let mut workers = Self::default();
         names.iter().for_each(|name| workers.add(name));
         workers
+    }
+}
+
+impl std::ops::Deref for Workers {
+    type Target = Vec<MachineName>;
+
+    fn deref(&self) -> &Self::Target {
+        self.as_vec.get_or_init(|| Arc::new(self.to_vec()))
+    }
+}
+
+impl<'a> IntoIterator for &'a Workers {
+    type Item = &'a MachineName;
+    type IntoIter = std::slice::Iter<'a, MachineName>;
+
+    fn into_iter(self) -> Self::IntoIter {
+        self.as_slice().iter()
     }
 }
 
@@ -92,5 +116,16 @@ mod tests {
         after.add(&c);
         assert_ne!(after, before);
         assert_eq!(after, vec![c, b, a].into());
+    }
+
+    #[test]
+    fn the_list_reads_as_a_vec_after_each_change() {
+        let [a, b] = ["a", "b"].map(|name| MachineName::parse(name).unwrap());
+        let mut workers = Workers::from(vec![b.clone()]);
+        assert_eq!(workers[0], b);
+        workers.add(&a);
+        assert_eq!(Vec::from_iter(&workers), [&b, &a]);
+        workers.remove(&b);
+        assert_eq!(workers.first(), Some(&a));
     }
 }
