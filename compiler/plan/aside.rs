@@ -10,22 +10,22 @@ use crate::plan::front;
 use crate::plan::rule::move_the_endpoint_before_its_server_leaves::move_to;
 use crate::source::{Located, Place};
 
-/// Before a machine leaves it must not be the one that the installer asks.
+/// Before a machine leaves, the installer and the clients change to another control plane.
 pub fn step_aside(change: &Change<'_>, draft: &mut Draft, phase: Phase, role: &Located<MachineName>) {
     let inventory = &draft.standing().inventory;
     let leads = |group: &[MachineName]| group.first() == Some(&role.value);
     // The machine or its successor joins again, through the first control plane of the list.
     let comes_back = change.migration.is_rebuilt(&role.value) || change.migration.successor(&role.value).is_some();
     let joins_again = comes_back && inventory.control_plane.contains(&role.value);
-    let asked = if joins_again {
+    let first = if joins_again {
         first_by_name(draft, &role.value)
     } else if leads(&inventory.control_plane) {
         first_that_stays(change, draft, &role.value)
     } else {
         None
     };
-    if asked.is_some() || leads(&inventory.etcd) {
-        lead_with(change, draft, phase, &role.value, asked, &role.place);
+    if first.is_some() || leads(&inventory.etcd) {
+        lead_with(change, draft, phase, &role.value, first, &role.place);
     }
     update_proxies(change, draft, phase, role);
     step_aside_from_clients(change, draft, phase, role);
@@ -42,7 +42,7 @@ fn update_proxies(change: &Change<'_>, draft: &mut Draft, phase: Phase, role: &L
     }
 }
 
-/// Whoever reaches the API at this machine is given another control plane meanwhile.
+/// Clients that use the API server of this machine get another control plane.
 fn step_aside_from_clients(change: &Change<'_>, draft: &mut Draft, phase: Phase, role: &Located<MachineName>) {
     let here = JoinAddress::Machine(role.value.clone());
     let leaves = *draft.workstation() == here;
@@ -56,8 +56,8 @@ fn step_aside_from_clients(change: &Change<'_>, draft: &mut Draft, phase: Phase,
         let action = Action::Host(HostAction::RepointWorkstation { join: JoinAddress::Machine(to) });
         draft.then(phase, &format!("{}.aside/workstation", role.value), action, &role.place);
     }
-    if let (true, Some(to)) = (goes_by(change, draft, &here), first_that_stays(change, draft, &role.value)) {
-        for worker in workers_that_are_there(change, draft) {
+    if let (true, Some(to)) = (workers_use(change, draft, &here), first_that_stays(change, draft, &role.value)) {
+        for worker in current_workers(change, draft) {
             let action = Action::Node(NodeAction::RepointWorker { machine: worker.value.clone(), join: JoinAddress::Machine(to.clone()) });
             draft.then(phase, &format!("{}.aside/{}", role.value, worker.value), action, &role.place);
         }
@@ -73,19 +73,19 @@ fn next_endpoint(change: &Change<'_>, draft: &Draft, besides: &MachineName) -> O
     others.max_by_key(|name| (is_final(name), is_target(name), draft.has_joined(name))).cloned()
 }
 
-/// Those of the source that answer and have not left, and those that have joined, for good or to help out.
-fn workers_that_are_there<'m>(change: &Change<'m>, draft: &Draft) -> Vec<&'m Located<MachineName>> {
+/// The workers of the source that have neither failed nor left, and the new or temporary workers that have joined.
+fn current_workers<'m>(change: &Change<'m>, draft: &Draft) -> Vec<&'m Located<MachineName>> {
     let Migration { source, target, temporary, .. } = change.migration;
     let is_new = |name: &MachineName| !source.is_node(name) || source.is_control_plane(name);
     let newcomers = target.workers.iter().chain(&temporary.workers).filter(|worker| is_new(&worker.value));
-    let answers = |name: &MachineName| source.is_node(name) && !change.migration.is_failed(name);
-    let is_there = |name: &MachineName| (answers(name) || draft.has_joined(name)) && !draft.has_left(name);
+    let is_running = |name: &MachineName| source.is_node(name) && !change.migration.is_failed(name);
+    let is_there = |name: &MachineName| (is_running(name) || draft.has_joined(name)) && !draft.has_left(name);
     let is_there = |name: &MachineName| is_there(name) && !draft.standing().api.contains(name);
     source.workers.iter().chain(newcomers).filter(|worker| is_there(&worker.value)).collect()
 }
 
-/// Whether workers reach the API at this address: those that were there before, or those that have joined.
-fn goes_by(change: &Change<'_>, draft: &Draft, address: &JoinAddress) -> bool {
+/// Whether old or new workers connect to the API at this address.
+fn workers_use(change: &Change<'_>, draft: &Draft, address: &JoinAddress) -> bool {
     match change.migration.architecture().worker_access() {
         WorkerAccess::JoinAddress => draft.workers() == address || change.migration.target.join_address.value == *address,
         WorkerAccess::OwnProxy | WorkerAccess::LoadBalancer => false,
@@ -104,28 +104,27 @@ pub fn first_by_name(draft: &Draft, besides: &MachineName) -> Option<MachineName
     draft.standing().api.iter().filter(|name| *name != besides).min().cloned()
 }
 
-/// Lists `asked` first and `aside` last, and tells every machine.
-pub fn lead_with(change: &Change<'_>, draft: &mut Draft, phase: Phase, aside: &MachineName, asked: Option<MachineName>, because: &Place) {
+/// Lists `first` first and `aside` last, and applies the inventory unless it has a failed machine.
+pub fn lead_with(change: &Change<'_>, draft: &mut Draft, phase: Phase, aside: &MachineName, first: Option<MachineName>, because: &Place) {
     if !change.migration.architecture().has_inventory() {
         return;
     }
     let inventory = &draft.standing().inventory;
-    let first = asked.as_ref().or(inventory.control_plane.first());
+    let first = first.as_ref().or(inventory.control_plane.first());
     if first == inventory.control_plane.first() && inventory.etcd.first() != Some(aside) {
         return;
     }
     let control_plane = reordered(&inventory.control_plane, first, aside);
     let etcd = reordered(&inventory.etcd, first_member(change, draft, aside, first), aside);
     draft.then(phase, &format!("{aside}.aside/inventory"), Action::Inventory(InventoryAction::Reorder { control_plane, etcd }), because);
-    let is_silent = |name: &MachineName| change.migration.is_failed(name) && !draft.has_joined(name);
-    let somebody_is_silent = draft.standing().inventory.machines().any(is_silent);
-    if !somebody_is_silent {
+    let is_failed = |name: &MachineName| change.migration.is_failed(name) && !draft.has_joined(name);
+    let lists_a_failed_machine = draft.standing().inventory.machines().any(is_failed);
+    if !lists_a_failed_machine {
         draft.then(phase, &format!("{aside}.aside/apply"), Action::Inventory(InventoryAction::Apply), because);
     }
 }
 
-/// Whom the installer asks about etcd: the control plane that it asks, where that is a member; else the one that it asks today, unless
-/// that leaves for good soon; else one that stays.
+/// The first host of the etcd group: the first control plane if that is a member, otherwise the first voting member that stays, if any.
 fn first_member<'d>(
     change: &Change<'_>,
     draft: &'d Draft,
@@ -136,7 +135,7 @@ fn first_member<'d>(
     let votes = |name: &&MachineName| *name != aside && draft.standing().etcd.contains(name);
     let stays = |name: &&MachineName| votes(name) && change.migration.target.is_etcd_member(name);
     let same = control_plane.filter(|name| members.contains(name));
-    same.or(members.first().filter(stays)).or(members.iter().find(stays)).or(members.iter().find(votes))
+    same.or(members.iter().find(stays)).or(members.iter().find(votes))
 }
 
 /// `first` first, `last` last, the others as they were.
@@ -147,7 +146,7 @@ fn reordered(group: &[MachineName], first: Option<&MachineName>, last: &MachineN
     first.into_iter().chain(middle).chain(last).cloned().collect()
 }
 
-/// Machines that join were sent to the one that has left: from now on they are sent to the first of the list.
+/// If the bootstrap address is that of the removed machine, it changes to the first control plane of the inventory.
 pub fn repoint_bootstrap(change: &Change<'_>, draft: &mut Draft, phase: Phase, step: &str, role: &Located<MachineName>) {
     let named = match change.migration.architecture().worker_access() {
         WorkerAccess::OwnProxy => draft.bootstrap() == Some(&role.value),

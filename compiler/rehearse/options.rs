@@ -5,7 +5,7 @@ use super::login::Login;
 use super::report::StepReport;
 use super::runner::Through;
 
-/// Of which steps something is tried.
+/// The steps at which a failure or a rollback is tested.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Extent {
     None,
@@ -26,19 +26,19 @@ pub struct Options {
     pub through: Through,
 }
 
-/// What is done with the steps of the team's own, which may call what no stand-in knows.
+/// Whether the hooks of the spec run. They may call programs that have no stand-in.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Hooks {
     Play,
     Skip,
 }
 
-/// What a watching person may want to know.
+/// An event for the progress display.
 pub enum Event<'a> {
     Building {
         hosts: usize,
     },
-    /// Ansible carries the steps out, and reaches the machines so.
+    /// Ansible runs the steps, and connects to the machines with this login.
     Opened {
         login: Login,
     },

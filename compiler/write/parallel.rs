@@ -20,7 +20,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn the_order_is_kept_and_the_first_error_is_told() {
+    fn the_order_is_kept_and_the_first_error_is_returned() {
         let numbers: Vec<usize> = (0..3 * MANY).collect();
         assert_eq!(each(&numbers, |number| Ok::<_, ()>(*number)), Ok(numbers.clone()));
         let refuse = |number: &usize| if [5, 2 * MANY].contains(number) { Err(*number) } else { Ok(()) };
