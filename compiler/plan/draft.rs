@@ -365,6 +365,11 @@ impl Draft {
         &self.workers
     }
 
+    /// For workers that have this address without a step that repoints them.
+    pub fn set_address_of_workers(&mut self, address: &JoinAddress) {
+        self.workers = address.clone();
+    }
+
     /// The steps, and how the cluster stands after the last of them.
     pub fn finish(self) -> (Plan, Arc<Standing>) {
         (Plan { steps: self.steps }, self.standing)

@@ -29,6 +29,7 @@ SCENARIOS: dict[str, Scenario] = {
     "k3s-external-etcd": k3s.external_etcd,
     "k3s-sqlite-to-three": sqlite.to_three_servers,
     "k3s-waves": waves.move_agents,
+    "k3s-waves-and-server": waves.replace_agents_and_their_server,
     "k3s-own-units": own_units.replace_nodes,
     "k3s-hardened": hardened.k3s_by_its_guide,
     "kubean-first-in-place": kubean.first_in_place,

@@ -14,7 +14,7 @@ from ..clusters.kubeadm_image import release
 from ..lab.machines import Lab, eventually, require, require_equal
 from ..migration import Figures, Migration, Plan, Spec
 from .addresses import chores
-from .k3s import provide_media, with_risk_of_release
+from .k3s import SERVERS, provide_media, with_risk_of_release
 from .kubeadm import NEWEST
 
 WORKERS, NODES = ([f"{prefix}-{number}" for number in range(1, 7)] for prefix in ("worker", "node"))
@@ -155,3 +155,22 @@ def move_agents(lab: Lab) -> Figures:
             require_equal("the cordoned nodes", found, cordoned)
         _run(plan)
     return migration.check_end(spec, removed=[])
+
+
+def replace_agents_and_their_server(lab: Lab) -> Figures:
+    """All agents are replaced in waves, and so is the server at which the old ones joined. No new agent is restarted."""
+    version, old, new = k3s.release(), WORKERS[:3], NODES[:3]
+    k3s.add_workstation(lab, version, "10.0.0.2")
+    addresses = SERVERS | {name: f"10.0.0.{number}" for number, name in enumerate(old + new, start=21)}
+    machines = lab.add(version.image, addresses)
+    migration = Migration(k3s.embedded(version, machines[:3], [lab[name] for name in old], lab["server-2"]))
+    successors = {"server-1": "server-4"} | dict(zip(old, new))
+    for name in successors.values():
+        provide_media(lab[name], version)
+    lab["server-4"].run("install /opt/etcd/etcdctl /opt/etcd/etcdutl /usr/local/bin/")
+    spec = with_risk_of_release(migration.imported(" ".join(f"--replace {name}={by}:{addresses[by]}" for name, by in successors.items())))
+    spec["spec"]["policy"] = {"maxSurge": 2, "maxUnavailable": 2}
+    plan = migration.compile(spec)
+    require_equal("the steps of node-2", [step for step in plan.steps if step.endswith("/node-2")], ["10-prepare/node-2", "60-add-workers/node-2"])
+    plan.carry_out()
+    return migration.check_end(spec, removed=list(successors))
