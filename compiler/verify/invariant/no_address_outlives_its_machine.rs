@@ -4,7 +4,7 @@
 //! same identity, and a client that still lists the old address reads nothing and writes into it.
 
 use crate::diag::Code;
-use crate::model::{JoinAddress, MachineName};
+use crate::model::{JoinAddress, MachineName, Order};
 use crate::verify::scene::{Report, Scene};
 use crate::verify::state::Serving;
 
@@ -64,7 +64,13 @@ fn joined(scene: &Scene<'_>, address: &JoinAddress, who: &str, report: &mut Repo
     if scene.state.api.get(machine).is_none() && !scene.migration.is_failed(machine) {
         let text =
             format!("expected {who} to reach the API at a control plane; {machine}, whose address is used, is not one{}", scene.when());
-        let finding = scene.finding(Code::V101, text).help(format!("Configure another address for {who} before {machine} is removed."));
-        report.at(scene, format!("{who} use {machine}"), finding);
+        let is_new = !scene.migration.source.is_control_plane(machine) && scene.migration.target.join_address.value == *address;
+        let help = if is_new {
+            let or = if scene.migration.policy.order.value == Order::RemoveThenAdd { ", or use `order: addThenRemove`" } else { "" };
+            format!("{machine} becomes a control plane later in the plan. Set `target.joinAddress` to one that stays{or}.")
+        } else {
+            format!("Configure another address for {who} before {machine} is removed.")
+        };
+        report.at(scene, format!("{who} use {machine}"), scene.finding(Code::V101, text).help(help));
     }
 }
