@@ -56,8 +56,11 @@ fn step_aside_from_clients(change: &Change<'_>, draft: &mut Draft, phase: Phase,
         let action = Action::Host(HostAction::RepointWorkstation { join: JoinAddress::Machine(to) });
         draft.then(phase, &format!("{}.aside/workstation", role.value), action, &role.place);
     }
-    if let (true, Some(to)) = (workers_use(change, draft, &here), first_that_stays(change, draft, &role.value)) {
-        for worker in current_workers(change, draft) {
+    let gives_addresses = change.migration.architecture().worker_access() == WorkerAccess::JoinAddress;
+    if let (true, Some(to)) = (gives_addresses, first_that_stays(change, draft, &role.value)) {
+        let mut workers = current_workers(change, draft);
+        workers.retain(|worker| draft.worker_addresses().must_leave(&worker.value, &here));
+        for worker in workers {
             let action = Action::Node(NodeAction::RepointWorker { machine: worker.value.clone(), join: JoinAddress::Machine(to.clone()) });
             draft.then(phase, &format!("{}.aside/{}", role.value, worker.value), action, &role.place);
         }
@@ -82,14 +85,6 @@ fn current_workers<'m>(change: &Change<'m>, draft: &Draft) -> Vec<&'m Located<Ma
     let is_there = |name: &MachineName| (is_running(name) || draft.has_joined(name)) && !draft.has_left(name);
     let is_there = |name: &MachineName| is_there(name) && !draft.standing().api.contains(name);
     source.workers.iter().chain(newcomers).filter(|worker| is_there(&worker.value)).collect()
-}
-
-/// Whether old or new workers connect to the API at this address.
-fn workers_use(change: &Change<'_>, draft: &Draft, address: &JoinAddress) -> bool {
-    match change.migration.architecture().worker_access() {
-        WorkerAccess::JoinAddress => draft.workers() == address || change.migration.target.join_address.value == *address,
-        WorkerAccess::OwnProxy | WorkerAccess::LoadBalancer => false,
-    }
 }
 
 /// Of the control planes that serve besides this one, the first by name of those that need not leave as well.

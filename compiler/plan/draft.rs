@@ -13,6 +13,7 @@ use crate::ir::{
 };
 use crate::model::{JoinAddress, MachineName, Membership, Migration, WorkerAccess};
 use crate::plan::lying::Lying;
+use crate::plan::worker_addresses::WorkerAddresses;
 use crate::source::{Located, Place};
 
 #[derive(Debug)]
@@ -25,8 +26,7 @@ pub struct Draft {
     bootstrap: Option<MachineName>,
     /// Where the operator's own commands reach the API.
     workstation: JoinAddress,
-    /// Where workers that were there before reach the API.
-    workers: JoinAddress,
+    worker_addresses: WorkerAddresses,
     /// Whether who belongs to the cluster is listed anywhere.
     has_inventory: bool,
     /// Whether a server is a candidate for the virtual IP from the moment when it joins until it leaves.
@@ -44,6 +44,8 @@ pub struct Draft {
     nodes: IndexMap<MachineName, bool>,
     /// Machines that steps so far add with all their roles.
     joined: BTreeSet<MachineName>,
+    /// Machines that have left with all their roles, and have not joined again.
+    left: BTreeSet<MachineName>,
     /// The load balancers that run, and whom each leads to; nobody, where that is not known.
     balancers: IndexMap<MachineName, Vec<MachineName>>,
     /// The same of a load balancer that others manage.
@@ -70,7 +72,6 @@ impl Draft {
             WorkerAccess::OwnProxy => source.control_plane.first().map(|role| role.value.clone()),
             WorkerAccess::JoinAddress | WorkerAccess::LoadBalancer => None,
         };
-        let workstation = source.join_address.value.clone();
         let upstreams = if migration.unsettled { Vec::new() } else { names(&source.control_plane) };
         let balancers =
             names(migration.balancers(source)).into_iter().filter(|name| migration.has_balancer(name) && !migration.is_failed(name));
@@ -79,8 +80,8 @@ impl Draft {
             standing: Arc::new(standing),
             frontier: Vec::new(),
             bootstrap,
-            workers: workstation.clone(),
-            workstation,
+            workstation: source.join_address.value.clone(),
+            worker_addresses: WorkerAddresses::at_source(migration),
             has_inventory: migration.architecture().has_inventory(),
             virtual_ip_comes_with_servers: migration.architecture().virtual_ip_comes_with_servers(),
             gone: Vec::new(),
@@ -90,6 +91,7 @@ impl Draft {
             lying: Lying::at_source(migration),
             nodes: source.nodes().map(|role| (role.value.clone(), !migration.is_failed(&role.value))).collect(),
             joined: BTreeSet::new(),
+            left: BTreeSet::new(),
             balancers: balancers.map(|name| (name, upstreams.clone())).collect(),
             awaited: if migration.architecture().former_endpoint().is_some() { Vec::new() } else { upstreams },
             in_wave: None,
@@ -173,7 +175,7 @@ impl Draft {
             }
             Action::Inventory(InventoryAction::RepointBootstrap { to }) => self.bootstrap = Some(to.clone()),
             Action::Host(HostAction::RepointWorkstation { join }) => self.workstation = join.clone(),
-            Action::Node(NodeAction::RepointWorker { join, .. }) => self.workers = join.clone(),
+            Action::Node(NodeAction::RepointWorker { machine, join }) => self.worker_addresses.repoint(machine, join),
             Action::RecoverVolume { application, claim, to, .. } => self.lying.take(application, claim, to),
             Action::Host(_)
             | Action::Config(_)
@@ -230,6 +232,8 @@ impl Draft {
     fn join(&mut self, machine: &MachineName, roles: &[MachineRole]) {
         self.gone.retain(|name| name != machine);
         self.joined.insert(machine.clone());
+        self.left.remove(machine);
+        self.worker_addresses.join(machine);
         if roles == [MachineRole::Worker] && self.standing.inventory.lists_as(machine, roles) {
             return;
         }
@@ -248,6 +252,7 @@ impl Draft {
     }
 
     fn leave(&mut self, machine: &MachineName, unlisted: &[MachineName]) {
+        self.left.insert(machine.clone());
         self.gone.push(machine.clone());
         self.gone.retain(|name| !unlisted.contains(name));
         let is_nobody = !self.standing.etcd.contains(machine) && !self.standing.api.contains(machine);
@@ -311,10 +316,7 @@ impl Draft {
 
     /// Whether the machine is away after the steps so far, with all its roles.
     pub fn has_left(&self, machine: &MachineName) -> bool {
-        let leaves = |action: &Action| matches!(action, Action::Node(NodeAction::Leave { machine: left, .. }) if left == machine);
-        let joins = |action: &Action| matches!(action, Action::Node(NodeAction::Join { machine: joined, .. }) if joined == machine);
-        let last = self.steps.iter().map(|step| &step.action).rfind(|action| leaves(action) || joins(action));
-        last.is_some_and(leaves)
+        self.left.contains(machine)
     }
 
     /// Whether a step so far leaves the server with somebody of the target to ask when it starts: what it was told last, or where it
@@ -360,14 +362,8 @@ impl Draft {
         &self.workstation
     }
 
-    /// Where workers that were there before reach the API, where they are given an address.
-    pub fn workers(&self) -> &JoinAddress {
-        &self.workers
-    }
-
-    /// For workers that have this address without a step that repoints them.
-    pub fn set_address_of_workers(&mut self, address: &JoinAddress) {
-        self.workers = address.clone();
+    pub fn worker_addresses(&self) -> &WorkerAddresses {
+        &self.worker_addresses
     }
 
     /// The steps, and how the cluster stands after the last of them.

@@ -14,6 +14,7 @@ mod rule;
 mod together;
 mod volumes;
 mod waves;
+mod worker_addresses;
 
 pub use estimates::unused_estimates;
 

@@ -52,11 +52,6 @@ pub fn apply(change: &Change<'_>, draft: &mut Draft) {
         let action = Action::Node(NodeAction::RepointWorker { machine: role.value.clone(), join: join.clone() });
         draft.then(Phase::RepointClients, role.value.as_str(), action, &target.place);
     }
-    // No worker stays, and new ones join at the target's address. Without `maxSurge` they are still repointed later: release 0.2.0 has
-    // those steps, and hooks may name them.
-    if change.migration.policy.max_surge > 1 && *draft.workers() == source.value {
-        draft.set_address_of_workers(join);
-    }
 }
 
 /// A control plane's kubelet may go by another control plane, where it does not go by its own. Told are those that outlive the one that

@@ -28,12 +28,7 @@ pub fn apply(change: &Change<'_>, draft: &mut Draft) {
     if *draft.workstation() != join.value {
         draft.then(PHASE, "workstation", Action::Host(HostAction::RepointWorkstation { join: join.value.clone() }), &join.place);
     }
-    let gives_addresses = change.migration.architecture().worker_access() == WorkerAccess::JoinAddress;
-    let moved = gives_addresses && *draft.workers() != join.value;
-    let stays = |worker: &&&Located<MachineName>| moved && target.is_node(&worker.value);
-    let is_listed_apart = |name| change.migration.predecessor(name).is_some() || change.migration.rejoins_in_another_role(name);
-    let others: Vec<_> = target.workers.iter().filter(|worker| is_listed_apart(&worker.value)).collect();
-    for worker in change.workers.staying.iter().chain(&change.workers.joining).chain(&others).filter(stays) {
+    for worker in unsettled_workers(change, draft) {
         let action = Action::Node(NodeAction::RepointWorker { machine: worker.value.clone(), join: join.value.clone() });
         draft.then(PHASE, worker.value.as_str(), action, &join.place);
     }
@@ -41,4 +36,15 @@ pub fn apply(change: &Change<'_>, draft: &mut Draft) {
     if (members_change || rebuilt) && change.migration.architecture().reaches_etcd() {
         draft.then(Phase::SettleEtcd, "etcd", Action::Etcd(EtcdAction::Verify { member: member.value.clone() }), &member.place);
     }
+}
+
+fn unsettled_workers<'m>(change: &Change<'m>, draft: &Draft) -> Vec<&'m Located<MachineName>> {
+    let migration = change.migration;
+    if migration.architecture().worker_access() != WorkerAccess::JoinAddress {
+        return Vec::new();
+    }
+    let is_listed_apart = |name| migration.predecessor(name).is_some() || migration.rejoins_in_another_role(name);
+    let others = migration.target.workers.iter().filter(|worker| is_listed_apart(&worker.value));
+    let workers = change.workers.staying.iter().chain(&change.workers.joining).copied().chain(others);
+    workers.filter(|worker| migration.target.is_node(&worker.value) && draft.worker_addresses().must_settle(&worker.value)).collect()
 }

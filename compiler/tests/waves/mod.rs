@@ -1,5 +1,6 @@
 //! Workers that change in parallel.
 
+mod agents;
 mod library;
 mod operations;
 mod planned;

@@ -37,25 +37,6 @@ fn waves_keep_the_step_ids_and_a_size_of_one_keeps_the_steps() {
     assert!(document(&ones).waves.is_empty() && !ones.plan().files.contains_key("waves.sh"));
 }
 
-/// The line `server` of each `config.yaml` that the agent m-q gets.
-fn servers_of_an_agent(spec: &Spec) -> Vec<String> {
-    let plan = spec.plan();
-    let steps = document(spec).steps.into_iter().filter(|step| step.id.ends_with("/m-q"));
-    let files = steps.filter_map(|step| plan.files.get(&format!("steps/{}/config.yaml", step.id)));
-    files.map(|text| text.lines().find(|line| line.starts_with("server:")).unwrap().to_owned()).collect()
-}
-
-#[test]
-fn agents_that_join_in_waves_are_not_restarted_for_the_same_address() {
-    for target in ["bcd/pqrs", "dbc/pqrs", "deo/pqrs"] {
-        let plain = Spec::k3s("embedded", "abc/fghi", target);
-        let (released, in_waves) = (servers_of_an_agent(&plain), servers_of_an_agent(&replaced(plain.clone())));
-        assert!(released.len() > 1, "{target}: {released:?}");
-        assert_eq!(in_waves, released[released.len() - 1..], "{target}");
-        assert_can_be_continued(&replaced(plain).text());
-    }
-}
-
 #[test]
 fn percentages_are_rounded_as_for_a_deployment() {
     let spec = six().with("policy", json!({"maxSurge": "40%", "maxUnavailable": "40%"}));
