@@ -142,6 +142,7 @@ def move_agents(lab: Lab) -> Figures:
     server, *agents = lab.add(version.image, {"server-1": "10.0.0.11", **{f"agent-{number}": f"10.0.0.2{number}" for number in range(1, 5)}})
     for machine in [server, *agents]:
         provide_media(machine, version)
+    server.run("install /opt/etcd/etcdctl /opt/etcd/etcdutl /usr/local/bin/")
     migration = Migration(k3s.embedded(version, [server], agents, server))
     spec = with_risk_of_release(migration.imported(" ".join(f"--replace agent-{number}=agent-{number}:10.0.1.2{number}" for number in range(1, 4))))
     spec["spec"]["policy"] = {"maxUnavailable": "50%"}
@@ -157,8 +158,23 @@ def move_agents(lab: Lab) -> Figures:
     return migration.check_end(spec, removed=[])
 
 
+def _move_server_before_an_agent_leaves(migration: Migration) -> Spec:
+    spec = with_risk_of_release(migration.imported("--replace server-4=server-4:10.0.1.14 --remove node-3"))
+    spec["metadata"]["name"] = "move-server"
+    spec["spec"]["target"]["joinAddress"] = "server-2"
+    risk = {"risk": "etcd-no-tolerance", "at": "68-rebuild-control-plane", "reason": "There is no spare machine."}
+    spec["spec"].setdefault("accept", []).append(risk)
+    plan = migration.compile(spec)
+    require_equal("the steps aside", [step for step in plan.steps if ".aside/" in step], ["68-rebuild-control-plane/server-4.aside/node-3"])
+    plan.run_sh("check")
+    with plan.operator(chores(migration.cluster.lab, plan)):
+        _run(plan)
+    return spec
+
+
 def replace_agents_and_their_server(lab: Lab) -> Figures:
-    """All agents are replaced in waves, and so is the server at which the old ones joined. No new agent is restarted."""
+    """All agents are replaced in waves, and so is the server at which the old ones joined. No new agent is restarted. The next plan moves
+    the new server to another subnet, while an agent that leaves later still uses it."""
     version, old, new = k3s.release(), WORKERS[:3], NODES[:3]
     k3s.add_workstation(lab, version, "10.0.0.2")
     addresses = SERVERS | {name: f"10.0.0.{number}" for number, name in enumerate(old + new, start=21)}
@@ -170,7 +186,10 @@ def replace_agents_and_their_server(lab: Lab) -> Figures:
     lab["server-4"].run("install /opt/etcd/etcdctl /opt/etcd/etcdutl /usr/local/bin/")
     spec = with_risk_of_release(migration.imported(" ".join(f"--replace {name}={by}:{addresses[by]}" for name, by in successors.items())))
     spec["spec"]["policy"] = {"maxSurge": 2, "maxUnavailable": 2}
+    spec["spec"]["target"]["joinAddress"] = "server-4"
+    require_equal("the server of the old agents", spec["spec"]["source"]["joinAddress"], "server-1")
     plan = migration.compile(spec)
     require_equal("the steps of node-2", [step for step in plan.steps if step.endswith("/node-2")], ["10-prepare/node-2", "60-add-workers/node-2"])
     plan.carry_out()
-    return migration.check_end(spec, removed=list(successors))
+    checks.check_cluster(migration.cluster, checks.Topology.of(spec, "target"))
+    return migration.check_end(_move_server_before_an_agent_leaves(migration), removed=[*successors, "node-3"])
