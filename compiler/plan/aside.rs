@@ -44,6 +44,11 @@ fn update_proxies(change: &Change<'_>, draft: &mut Draft, phase: Phase, role: &L
 
 /// Clients that use the API server of this machine get another control plane.
 fn step_aside_from_clients(change: &Change<'_>, draft: &mut Draft, phase: Phase, role: &Located<MachineName>) {
+    // No client has the address of a worker, and a plan may remove thousands of them.
+    let Migration { source, target, .. } = change.migration;
+    if !source.is_control_plane(&role.value) && !target.is_control_plane(&role.value) && !draft.standing().api.contains(&role.value) {
+        return;
+    }
     let here = JoinAddress::Machine(role.value.clone());
     let leaves = *draft.workstation() == here;
     if change.migration.architecture().endpoint_moves() {

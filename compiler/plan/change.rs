@@ -64,6 +64,12 @@ pub struct Change<'m> {
 }
 
 impl<'m> Change<'m> {
+    /// Of a machine that leaves: whether it is a running node of the source, and neither it nor a successor joins in its place.
+    pub fn is_drained_for_good(&self, name: &MachineName) -> bool {
+        let migration = self.migration;
+        !migration.is_failed(name) && migration.source.is_node(name) && !migration.rejoins(name) && migration.successor(name).is_none()
+    }
+
     pub fn between(migration: &'m Migration) -> Self {
         let (source, target, temporary) = (&migration.source, &migration.target, &migration.temporary);
         let between = |ends| RoleChange::between(migration, ends);

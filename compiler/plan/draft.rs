@@ -9,9 +9,10 @@ use indexmap::IndexMap;
 
 use crate::ir::{
     Action, CutoverAction, EndpointAction, EtcdAction, HostAction, InWave, Inventory, InventoryAction, MachineRole, NodeAction, Phase,
-    Plan, Standing, Step, StepId,
+    Plan, Standing, Step, StepId, Workers,
 };
 use crate::model::{JoinAddress, MachineName, Membership, Migration, WorkerAccess};
+use crate::plan::change::Change;
 use crate::plan::lying::Lying;
 use crate::plan::worker_addresses::WorkerAddresses;
 use crate::source::{Located, Place};
@@ -46,6 +47,8 @@ pub struct Draft {
     joined: BTreeSet<MachineName>,
     /// Machines that have left with all their roles, and have not joined again.
     left: BTreeSet<MachineName>,
+    /// The nodes that later steps drain and remove with all their roles; workers first.
+    to_drain: Workers,
     /// The load balancers that run, and whom each leads to; nobody, where that is not known.
     balancers: IndexMap<MachineName, Vec<MachineName>>,
     /// The same of a load balancer that others manage.
@@ -56,7 +59,9 @@ pub struct Draft {
 
 impl Draft {
     /// The empty plan for a cluster as the source describes it.
-    pub fn at_source(migration: &Migration) -> Self {
+    pub fn at_source(change: &Change<'_>) -> Self {
+        let migration = change.migration;
+        let leaving = change.workers.leaving.iter().chain(&change.control_plane.leaving).map(|role| &role.value);
         let names = |roles: &[Located<MachineName>]| roles.iter().map(|role| role.value.clone()).collect::<Vec<_>>();
         let alive = |roles: &[Located<MachineName>]| names(roles).into_iter().filter(|name| !migration.is_failed(name)).collect();
         let source = &migration.source;
@@ -92,6 +97,7 @@ impl Draft {
             nodes: source.nodes().map(|role| (role.value.clone(), !migration.is_failed(&role.value))).collect(),
             joined: BTreeSet::new(),
             left: BTreeSet::new(),
+            to_drain: leaving.filter(|name| change.is_drained_for_good(name)).cloned().collect::<Vec<_>>().into(),
             balancers: balancers.map(|name| (name, upstreams.clone())).collect(),
             awaited: if migration.architecture().former_endpoint().is_some() { Vec::new() } else { upstreams },
             in_wave: None,
@@ -253,7 +259,8 @@ impl Draft {
 
     fn leave(&mut self, machine: &MachineName, unlisted: &[MachineName]) {
         self.left.insert(machine.clone());
-        self.gone.push(machine.clone());
+        self.to_drain.remove(machine);
+        self.gone.extend(self.has_inventory.then(|| machine.clone()));
         self.gone.retain(|name| !unlisted.contains(name));
         let is_nobody = !self.standing.etcd.contains(machine) && !self.standing.api.contains(machine);
         if is_nobody && unlisted.is_empty() {
@@ -360,6 +367,10 @@ impl Draft {
     /// Where the operator's own commands reach the API.
     pub fn workstation(&self) -> &JoinAddress {
         &self.workstation
+    }
+
+    pub fn to_drain(&self) -> impl Iterator<Item = &MachineName> {
+        self.to_drain.iter()
     }
 
     pub fn worker_addresses(&self) -> &WorkerAddresses {

@@ -128,7 +128,7 @@ const WHERE_SERVERS_ARE_MEMBERS: &[Rule] = &[
 /// Findings about the spec that only show once the steps are known: a hook that stands at no step.
 pub fn plan(migration: &Migration) -> Result<Plan, Findings> {
     let change = Change::between(migration);
-    let mut draft = Draft::at_source(migration);
+    let mut draft = Draft::at_source(&change);
     let rules = match migration.architecture().membership() {
         Membership::Separate if migration.architecture().has_single_api_server() => WHERE_ONE_API_SERVER_WRITES,
         Membership::Separate => WHERE_ROLES_TRAVEL_APART,

@@ -181,19 +181,16 @@ fn remove(change: &Change<'_>, draft: &mut Draft, phase: Phase, step: &str, role
 /// other.
 fn those_that_leave_too(change: &Change<'_>, draft: &Draft, role: &Located<MachineName>) -> Vec<MachineName> {
     let migration = change.migration;
-    let is_replaced_at_once = |name: &MachineName| migration.rejoins(name) || migration.successor(name).is_some();
-    let is_drained = |name: &MachineName| !migration.is_failed(name) && migration.source.is_node(name) && !is_replaced_at_once(name);
     if migration.architecture().has_inventory() || migration.is_failed(&role.value) {
         return Vec::new();
     }
     let drained_now = draft.wave().unwrap_or(std::slice::from_ref(&role.value));
-    if !is_drained(&role.value) {
+    if !change.is_drained_for_good(&role.value) {
         return drained_now.to_vec();
     }
-    let leaving = change.workers.leaving.iter().chain(&change.control_plane.leaving).map(|role| &role.value);
-    let is_there = |name: &&MachineName| !drained_now.contains(name) && is_drained(name) && !draft.gone().contains(name);
+    let later = draft.to_drain().filter(|name| !drained_now.contains(name));
     // The node itself is always among them: the rollback uncordons what the step cordoned, and nothing else.
-    drained_now.iter().chain(leaving.filter(is_there)).take(CORDONED).cloned().collect()
+    drained_now.iter().chain(later).take(CORDONED).cloned().collect()
 }
 
 /// The member that leads after this one: best one that needs not leave any more, so that the leader moves once.
