@@ -63,7 +63,8 @@ def main(is_quick: bool) -> None:
     text = table("Time and memory", ["machines", *(f"{count:,}" for count in sizes)], [["the plan", *map(size, sizes.values())], *rows])
     # Kubernetes supports 5,000 nodes, and the inventory of kubean holds few more.
     counts = [500] if is_quick else [500, 5_000]
-    others = [(spec, count, measure(spec(count), [CHECK, FIRST], 1)) for spec in (specs.kubeadm, specs.kubean) for count in counts]
+    migrations = specs.k3s_agents, specs.kubeadm, specs.kubean
+    others = [(spec, count, measure(spec(count), [CHECK, FIRST], 1)) for spec in migrations for count in counts]
     rows = [[str(spec.__doc__), f"{count:,}", size(results), cell(results, CHECK), cell(results, FIRST)] for spec, count, results in others]
     text += table("Other migrations", ["", "machines", "the plan", CHECK, FIRST], rows) + targets(sizes) + environment()
     print(text)

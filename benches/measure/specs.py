@@ -53,6 +53,15 @@ def _replace_workers(spec: Spec, total: int, roles: list[str]) -> Spec:
     return spec.having(source={**servers, "workers": old}, target={**servers, "workers": new}, policy={"maxSurge": 25, "maxUnavailable": 25})
 
 
+def k3s_agents(total: int) -> Spec:
+    """k3s: all agents are replaced in waves of 25, and so is their server"""
+    spec = _replace_workers(Spec("k3s-embedded-grow", "10.30.0"), total - 1, ["controlPlane"])
+    del spec.document["spec"]["cluster"]["virtualIp"]
+    target = spec.document["spec"]["target"]
+    target["controlPlane"] = [*spec.add("new", 1, 21), *target["controlPlane"][1:]]
+    return spec
+
+
 def kubeadm(total: int) -> Spec:
     """kubeadm: all workers are replaced, in waves of 25"""
     return _replace_workers(Spec("kubeadm-workers", "10.40.0"), total, ["controlPlane"])
@@ -63,7 +72,7 @@ def kubean(total: int) -> Spec:
     return _replace_workers(Spec("kubean-replace-nodes", "10.8.0"), total, ["controlPlane", "etcd"])
 
 
-SPECS: dict[str, Callable[[int], Spec]] = {"k3s": k3s, "kubeadm": kubeadm, "kubean": kubean}
+SPECS: dict[str, Callable[[int], Spec]] = {"k3s": k3s, "k3s-agents": k3s_agents, "kubeadm": kubeadm, "kubean": kubean}
 
 if __name__ == "__main__":
     print(SPECS[sys.argv[1]](int(sys.argv[2])).text(), end="")
