@@ -103,14 +103,16 @@ impl Reference {
             .collect();
         let objects = entries.iter().map(|(object, _)| format!("{object}\n")).collect::<String>();
         let answer = self.batch(&objects)?;
-        let contents = contents(&answer).ok_or_else(|| {
-            // The answer to what a partial clone left out is `<object> missing`.
-            Problem(format!(
-                "this clone lacks objects of `{}`, and nothing is fetched here: fetch them first, as with `git fetch --refetch`",
-                self.object()
-            ))
-        })?;
+        // For an object that a partial clone left out, git prints `<object> missing`.
+        let contents = contents(&answer).ok_or_else(|| self.missing_objects())?;
         Ok(entries.iter().map(|(_, path)| (*path).to_owned()).zip(contents).collect())
+    }
+
+    fn missing_objects(&self) -> Problem {
+        let object = self.object();
+        Problem(format!(
+            "this clone lacks objects of `{object}`, and nothing is fetched here: fetch them first, as with `git fetch --refetch`"
+        ))
     }
 
     fn ask(&self, arguments: &[&str]) -> Result<Output, Problem> {
@@ -143,6 +145,10 @@ impl Reference {
         }
         if output.status.success() {
             return Ok(output);
+        }
+        // git 2.39 exits with this error instead of printing `missing` (git, promisor-remote.c).
+        if complaint.contains("from promisor remote") {
+            return Err(self.missing_objects());
         }
         let said: Vec<&str> = complaint.lines().map(|line| line.trim_start_matches("fatal: ").trim_start_matches("hint: ")).collect();
         let said = if said.is_empty() { "it does not say why".to_owned() } else { said.join(" ") };
