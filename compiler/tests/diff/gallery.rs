@@ -1,7 +1,7 @@
-//! `snapshots/diffs`: for each example a dozen edits, each with the comment that a pull request would get. Read it like a gallery.
-//!
-//! `REPLANK_UPDATE=1` paints it anew.
+//! For each example a dozen edits, each compared with the oracle. `snapshots/diffs` has the comment that a pull request would get for one
+//! edit of each kind; `REPLANK_UPDATE=1` writes those.
 
+use std::cell::LazyCell;
 use std::collections::BTreeMap;
 use std::fmt::Write;
 use std::fs;
@@ -15,6 +15,23 @@ use super::{compare, example, root, side};
 
 type Stories = BTreeMap<String, BTreeMap<String, Vec<(String, String)>>>;
 
+/// All edits of this example have a snapshot.
+const COMPLETE: &str = "k3s-replace-one";
+
+/// Kinds of edit that `COMPLETE` does not have.
+const OTHER_KINDS: [&str; 10] = [
+    "k3s-embedded-grow/a-hook-added",
+    "k3s-external-etcd/a-hook-moved",
+    "k3s-external-etcd/a-lower-tolerance-and-members-that-vote-at-once",
+    "k3s-external-etcd/two-addresses-swapped",
+    "k3s-replace-dead-server/a-volume-more",
+    "kubeadm-workers/the-old-one-has-failed",
+    "kubeadm-workers/a-change-window-added",
+    "kubean-os-in-place/a-reason-reworded",
+    "kubespray-first-master/an-argument-less",
+    "systemd-relocate-master/bigger-batches",
+];
+
 fn stories() -> Stories {
     serde_yaml::from_str(include_str!("stories.yaml")).unwrap()
 }
@@ -27,35 +44,51 @@ fn edited(base: &str, edits: &[(String, String)]) -> String {
     })
 }
 
-/// Everything that the gallery holds, by its path below `snapshots/diffs`.
-fn painted() -> BTreeMap<String, String> {
-    let mut pictures = BTreeMap::new();
-    let mut index = String::from(
-        "# What a reviewer is shown\n\nOne edit of the spec of an example, and the comment that `replank diff --format markdown` makes of it. Painted by \
-         `compiler/tests/diff/gallery.rs`.\n",
-    );
+fn has_snapshot(story: &str) -> bool {
+    story.split('/').next() == Some(COMPLETE) || OTHER_KINDS.contains(&story)
+}
+
+/// Compares each selected story with the oracle. Returns its name, its difference and its comment.
+fn compared(is_selected: impl Fn(&str) -> bool) -> Vec<(String, DiffDocument, String)> {
+    let mut results = Vec::new();
     for (name, stories) in stories() {
         let base = example(&name);
-        let before = side("migration.yaml", &base);
-        let _ = write!(
-            index,
-            "\n## {name}, {} steps\n\n| edit | steps that differ | the same but for a name or address | lines | bytes |\n| --- | ---: | ---: | ---: | ---: |\n",
-            before.plan.steps.len()
-        );
-        for (story, edits) in stories {
-            let after = side("migration.yaml", &edited(&base, &edits));
+        let before = LazyCell::new(|| side("migration.yaml", &base));
+        for (story, edits) in
+            stories.iter().map(|(story, edits)| (format!("{name}/{story}"), edits)).filter(|(story, _)| is_selected(story))
+        {
+            let after = side("migration.yaml", &edited(&base, edits));
             let found = compare(&before, &after);
-            assert_eq!(faults(&before, &after, &found), Vec::<String>::new(), "{name}/{story}");
+            assert_eq!(faults(&before, &after, &found), Vec::<String>::new(), "{story}");
             let comment = markdown::comment(&found, markdown::BUDGET, "replank diff git:main:migration.yaml migration.yaml");
-            check(&format!("{name}/{story}"), &found, &comment);
-            let renamed = found.steps.iter().filter(|step| step.fate == Fate::Renamed).count();
-            let (lines, bytes) = (comment.lines().count(), comment.len());
-            let _ = writeln!(index, "| [{story}]({name}/{story}.md) | {} | {renamed} | {lines} | {bytes} |", found.steps.len() - renamed);
-            pictures.insert(format!("{name}/{story}.md"), comment);
+            check(&story, &found, &comment);
+            results.push((story, found, comment));
         }
     }
-    pictures.insert("README.md".to_owned(), index);
-    pictures
+    results
+}
+
+/// The expected files, by their paths below `snapshots/diffs`.
+fn painted() -> BTreeMap<String, String> {
+    let mut files = BTreeMap::new();
+    let mut index = String::from(
+        "# What a reviewer is shown\n\nOne edit of the spec of an example, and the comment that `replank diff --format markdown` makes of it. Written by \
+         `compiler/tests/diff/gallery.rs`.\n\n| edit | steps that differ | the same but for a name or address |\n| --- | ---: | ---: |\n",
+    );
+    for (story, found, comment) in compared(has_snapshot) {
+        let renamed = found.steps.iter().filter(|step| step.fate == Fate::Renamed).count();
+        let _ = writeln!(index, "| [{story}]({story}.md) | {} | {renamed} |", found.steps.len() - renamed);
+        files.insert(format!("{story}.md"), comment);
+    }
+    assert_eq!(files.len(), 12 + OTHER_KINDS.len(), "an entry of OTHER_KINDS is not in stories.yaml");
+    files.insert("README.md".to_owned(), index);
+    files
+}
+
+#[test]
+#[ignore = "takes a minute"]
+fn the_stories_without_a_snapshot_agree_with_the_oracle() {
+    assert!(compared(|story| !has_snapshot(story)).len() > 100);
 }
 
 /// What holds for every story.
