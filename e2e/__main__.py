@@ -68,6 +68,9 @@ def main(words: list[str]) -> int:
             lines.append(f"{outcome:8}{name}: {detail}")
             print(f"{lines[-1]} (the scenario took {(time.monotonic() - began) / 60:.1f} min)", flush=True)
     print("", *lines, f"e2e: {counts['passed']} passed, {counts['failed']} failed, {counts['skipped']} skipped", sep="\n")
+    if counts["skipped"] and os.environ.get("REPLANK_E2E_REQUIRE_ALL"):
+        print("a release needs every scenario: set the variables that the skipped ones name (docs/testing.md)")
+        return 1
     return 1 if counts["failed"] else 0
 
 

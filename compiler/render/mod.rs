@@ -28,6 +28,10 @@ pub mod yaml;
 
 use std::collections::BTreeMap;
 
+#[cfg(feature = "templates-on-disk")]
+#[doc(hidden)]
+pub use catalog::on_disk::use_embedded_templates;
+
 use rayon::prelude::*;
 
 /// The path under which version 0.2.0 exported the types of `plan.json`.

@@ -58,7 +58,7 @@ const PACKAGES: &[(&str, &[&str])] = &[
     ("clap_complete", &["cli/"]),
     ("clap_mangen", &["cli/completions.rs"]),
     ("humantime", &["page/record.rs"]),
-    ("include_dir", &["cli/pages.rs", "render/catalog.rs", "rehearse/stand_ins.rs"]),
+    ("include_dir", &["cli/pages.rs", "main.rs", "render/catalog/", "rehearse/stand_ins.rs"]),
     ("indexmap", ANYWHERE),
     ("jsonschema", &["spec/"]),
     ("minijinja", &["render/"]),
