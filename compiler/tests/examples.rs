@@ -1,28 +1,76 @@
-//! The examples are what a newcomer reads: each plan that is committed is what its spec compiles to today, and is proved the way a
-//! pull request would prove it.
+//! The examples: their plans for other tests, and the committed files of those plans.
+//!
+//! One example has its whole plan committed. The others have the files that people read; their `SHA256SUMS` pins the rest.
 
+use std::collections::BTreeMap;
+use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::Command;
+use std::sync::{LazyLock, OnceLock};
 
+use replank::format::PlanDocument;
 use serde_json::Value;
 
-fn stories() -> Vec<PathBuf> {
-    let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("examples");
-    let mut stories: Vec<PathBuf> =
-        std::fs::read_dir(folder).unwrap().map(|entry| entry.unwrap().path()).filter(|path| path.is_dir()).collect();
-    stories.sort();
-    assert!(stories.len() >= 2, "{stories:?}");
-    stories
+use crate::house::{files, root};
+
+const WHOLE: &str = "k3s-external-etcd";
+
+/// Paths in a plan that are committed only for `WHOLE`.
+const GENERATED: [&str; 7] = ["plan.json", "run.sh", "check.sh", "waves.sh", "lib/", "ansible/", "steps/help"];
+
+static PLANS: LazyLock<BTreeMap<String, OnceLock<PathBuf>>> = LazyLock::new(|| {
+    let folders = fs::read_dir(root().join("examples")).unwrap().map(Result::unwrap).filter(|entry| entry.path().is_dir());
+    let plans: BTreeMap<_, _> = folders.map(|entry| (entry.file_name().into_string().unwrap(), OnceLock::new())).collect();
+    assert!(plans.contains_key(WHOLE));
+    plans
+});
+
+pub fn names() -> impl Iterator<Item = &'static str> {
+    PLANS.keys().map(String::as_str)
+}
+
+fn folder(name: &str) -> PathBuf {
+    root().join("examples").join(name)
+}
+
+/// The whole plan directory of an example, compiled once. Tests must not change it.
+pub fn plan(name: &str) -> &'static Path {
+    PLANS[name].get_or_init(|| {
+        let plan = Path::new(env!("CARGO_TARGET_TMPDIR")).join("examples").join(name).join("plan");
+        fs::create_dir_all(plan.parent().unwrap()).unwrap();
+        let mut command = Command::new(env!("CARGO_BIN_EXE_replank"));
+        let output = command.arg("compile").arg(folder(name).join("migration.yaml")).args(["--force", "-o"]).arg(&plan).output().unwrap();
+        assert!(output.status.success(), "{name}: {}", String::from_utf8_lossy(&output.stderr));
+        plan
+    })
+}
+
+pub fn document(name: &str) -> PlanDocument {
+    serde_json::from_str(&read(&plan(name).join("plan.json"))).unwrap()
+}
+
+/// The text of each file by its path in the plan.
+fn plan_files(plan: &Path) -> BTreeMap<String, String> {
+    let relative = |path: String| root().join(path).strip_prefix(plan).unwrap().display().to_string();
+    files(plan.to_str().unwrap()).into_iter().map(|(path, text)| (relative(path), text)).collect()
 }
 
 #[test]
 fn each_committed_plan_is_what_its_spec_compiles_to() {
-    for story in stories() {
-        let (plan, spec) = (story.join("plan"), story.join("migration.yaml"));
-        let output = Command::new(env!("CARGO_BIN_EXE_replank")).arg("verify").arg(&plan).arg("--spec").arg(&spec).output().unwrap();
-        let said = String::from_utf8_lossy(&output.stderr);
-        let mend = format!("cargo run -- compile {} -o {}", spec.display(), plan.display());
-        assert!(output.status.success(), "{}\nmend it with: {mend}", said);
+    for name in names() {
+        let committed = folder(name).join("plan");
+        let mut expected = plan_files(plan(name));
+        expected.retain(|path, _| name == WHOLE || !GENERATED.iter().any(|generated| path.starts_with(generated)));
+        if std::env::var_os("REPLANK_UPDATE").is_some() {
+            fs::remove_dir_all(&committed).unwrap();
+            for path in expected.keys() {
+                fs::create_dir_all(committed.join(path).parent().unwrap()).unwrap();
+                fs::copy(plan(name).join(path), committed.join(path)).unwrap();
+            }
+        }
+        let found = plan_files(&committed);
+        let differing: Vec<_> = expected.keys().chain(found.keys()).filter(|path| expected.get(*path) != found.get(*path)).collect();
+        assert!(differing.is_empty(), "examples/{name}/plan: {differing:?}\nupdate it with: REPLANK_UPDATE=1 ./test examples::");
     }
 }
 
@@ -30,16 +78,16 @@ fn each_committed_plan_is_what_its_spec_compiles_to() {
 fn each_plan_satisfies_the_schema_of_plans() {
     let schema: Value = serde_json::from_str(&read(&Path::new(env!("CARGO_MANIFEST_DIR")).join("schemas/plan.v1.json"))).unwrap();
     let validator = jsonschema::validator_for(&schema).unwrap();
-    for story in stories() {
-        let plan: Value = serde_json::from_str(&read(&story.join("plan/plan.json"))).unwrap();
+    for name in names() {
+        let plan: Value = serde_json::from_str(&read(&plan(name).join("plan.json"))).unwrap();
         let errors: Vec<String> = validator.iter_errors(&plan).map(|error| error.to_string()).collect();
-        assert!(errors.is_empty(), "{}: {errors:?}", story.display());
+        assert!(errors.is_empty(), "{name}: {errors:?}");
     }
 }
 
 #[test]
 fn each_story_has_a_page_of_its_own() {
-    for story in stories() {
+    for story in names().map(folder) {
         assert!(read(&story.join("README.md")).lines().count() >= 10, "{}", story.display());
     }
 }
@@ -56,7 +104,7 @@ fn both_runbooks_tell_the_same_in_few_lines() {
         };
         text.lines().filter_map(line).collect()
     };
-    for story in stories() {
+    for story in names().map(folder) {
         let (english, chinese) = (read(&story.join("plan/RUNBOOK.md")), read(&story.join("plan/RUNBOOK.zh.md")));
         let steps = english.matches("\n| ☐ |").count();
         assert!(steps > 0 && told(&english).len() > 4 * steps && english.lines().count() < 2_000, "{}", story.display());

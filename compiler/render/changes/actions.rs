@@ -175,7 +175,8 @@ mod tests {
 
     #[test]
     fn every_action_has_a_declared_effect() {
-        let plan: PlanDocument = serde_json::from_str(include_str!("../../../examples/kubeadm-workers/plan/plan.json")).unwrap();
+        let spec = crate::source::SourceFile::new("migration.yaml", include_str!("../../../examples/kubeadm-workers/migration.yaml"));
+        let plan: PlanDocument = crate::pipeline::compile(&spec, &[]).unwrap().tree.document().unwrap();
         let cluster = Cluster { topology: &plan.topology, settings: &plan.cluster, machines: &plan.machines };
         let sources = [
             include_str!("../../ir/action/mod.rs"),

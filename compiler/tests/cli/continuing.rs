@@ -58,10 +58,10 @@ fn a_plan_that_was_edited_is_not_trusted() {
 #[test]
 fn what_no_spec_can_say_is_named_with_the_nearest_steps() {
     let folder = concat!(env!("CARGO_MANIFEST_DIR"), "/examples/kubeadm-relocate-masters");
-    let (spec, plan) = (format!("{folder}/migration.yaml"), format!("{folder}/plan"));
+    let (spec, plan) = (format!("{folder}/migration.yaml"), crate::examples::plan("kubeadm-relocate-masters").display().to_string());
     let ran = replank(&["continue", &spec, "--plan", &plan, "--after", "40-add-control-plane/master-1"]);
     assert_eq!((ran.exit, ran.out.as_str()), (4, ""));
-    assert_in_gallery("C101-not-describable", &ran.err.replace(&format!("{folder}/"), ""));
+    assert_in_gallery("C101-not-describable", &ran.err.replace(&format!("{folder}/"), "").replace(&plan, "plan"));
 }
 
 #[test]

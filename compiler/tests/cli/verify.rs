@@ -23,7 +23,8 @@ fn an_edited_inventory_is_given_as_the_reason() {
     fs::create_dir(directory.path().join("inventory")).unwrap();
     fs::write(directory.path().join("inventory/hosts.ini"), inventory + "# A comment.\n").unwrap();
     fs::copy(example.join("migration.yaml"), directory.path().join("migration.yaml")).unwrap();
-    let ran = replank_in(directory.path(), &["verify", example.join("plan").to_str().unwrap(), "--spec", "migration.yaml"]);
+    let plan = crate::examples::plan("kubespray-first-master");
+    let ran = replank_in(directory.path(), &["verify", plan.to_str().unwrap(), "--spec", "migration.yaml"]);
     assert!(ran.err.contains("The inventory that the spec names has changed"), "{}", ran.err);
 }
 

@@ -189,11 +189,8 @@ fn a_plan_reads_back_as_it_was_written() {
 
 #[test]
 fn the_architecture_of_an_older_plan_is_derived_from_its_settings() {
-    let examples = crate::house::files("examples");
-    let plans: Vec<_> = examples.iter().filter(|(name, _)| name.ends_with("/plan/plan.json")).collect();
-    assert!(plans.len() >= 10);
-    for (name, text) in plans {
-        let mut cluster = serde_json::from_str::<PlanDocument>(text).unwrap().cluster;
+    for name in crate::examples::names() {
+        let mut cluster = crate::examples::document(name).cluster;
         let written = cluster.architecture.take();
         assert_eq!(Some(cluster.architecture()), written, "{name}");
     }

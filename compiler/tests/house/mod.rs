@@ -37,7 +37,7 @@ pub fn files(folder: &str) -> Vec<(String, String)> {
             if path.is_dir() {
                 waiting.push(path);
             } else if let Ok(text) = fs::read_to_string(&path) {
-                found.push((path.strip_prefix(root()).unwrap().display().to_string(), text));
+                found.push((path.strip_prefix(root()).unwrap_or(&path).display().to_string(), text));
             }
         }
     }

@@ -8,14 +8,14 @@ use replank::diag::render::Format;
 
 use super::inert::of_text;
 
-const PLAN: &str = "examples/k3s-replace-one/plan";
+const EXAMPLE: &str = "k3s-replace-one";
 const SPEC: &str = "examples/k3s-replace-one/migration.yaml";
 
 /// Texts that a terminal, a log or a reader of Markdown acts on.
 const HARM: [&str; 4] = ["\u{1b}]0;x\u{7}", "\u{202e}\u{200b}\u{e0041}", "\n::error::x", "##[stop-commands]x"];
 
 fn copied(to: &Path) {
-    let status = Command::new("cp").arg("-r").arg(crate::house::root().join(PLAN)).arg(to).status().unwrap();
+    let status = Command::new("cp").arg("-r").arg(crate::examples::plan(EXAMPLE)).arg(to).status().unwrap();
     assert!(status.success());
 }
 
@@ -58,7 +58,7 @@ fn names_of_files_do_nothing() {
 
 #[test]
 fn words_of_a_plan_do_nothing() {
-    let plan = std::fs::read_to_string(crate::house::root().join(PLAN).join("plan.json")).unwrap();
+    let plan = std::fs::read_to_string(crate::examples::plan(EXAMPLE).join("plan.json")).unwrap();
     let harm = serde_json::to_string(&HARM.concat()).unwrap();
     for word in ["Replace", "node-4", "root:root"] {
         let folder = tempfile::tempdir().unwrap();

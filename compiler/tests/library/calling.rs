@@ -67,7 +67,7 @@ fn a_step_of_a_v1alpha1_spec_runs_alone_when_it_is_piped_to_bash() {
 
 #[test]
 fn a_block_of_show_can_be_pasted_and_leaves_the_shell_open() {
-    let script = crate::house::root().join(format!("examples/kubeadm-stacked-replace/plan/steps/{STEP}/step.sh"));
+    let script = crate::examples::plan("kubeadm-stacked-replace").join(format!("steps/{STEP}/step.sh"));
     let shown = ended(Shell::new("").bash(&[script.to_str().unwrap()]).spawn().unwrap()).out;
     let block = shown.split("\n\n# ").find(|block| block.starts_with("verify.1 on control-4")).unwrap();
     assert_checks_the_api(97, |machine| {
@@ -79,7 +79,7 @@ fn a_block_of_show_can_be_pasted_and_leaves_the_shell_open() {
 
 #[test]
 fn a_short_step_without_its_plan_fails_with_advice_and_its_standalone_form_runs() {
-    let script = crate::house::root().join(format!("examples/kubeadm-stacked-replace/plan/steps/{STEP}/step.sh"));
+    let script = crate::examples::plan("kubeadm-stacked-replace").join(format!("steps/{STEP}/step.sh"));
     let shell = machine(true, 200);
     piped(&shell, &fs::read_to_string(&script).unwrap(), &["verify.1"]).says(1, &["bash step.sh standalone"]);
     let standalone = ended(shell.bash(&[script.to_str().unwrap(), "standalone"]).spawn().unwrap()).out;

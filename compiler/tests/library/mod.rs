@@ -67,15 +67,7 @@ impl Shell {
     }
 }
 
-/// The directory and the document of every committed example plan.
+/// The directory and the document of the plan of every example.
 fn example_plans() -> Vec<(PathBuf, PlanDocument)> {
-    let mut directories: Vec<PathBuf> =
-        fs::read_dir(root().join("examples")).unwrap().map(|entry| entry.unwrap().path().join("plan")).collect();
-    directories.retain(|directory| directory.is_dir());
-    directories.sort();
-    let read = |directory: PathBuf| {
-        let plan = serde_json::from_str(&fs::read_to_string(directory.join("plan.json")).unwrap()).unwrap();
-        (directory, plan)
-    };
-    directories.into_iter().map(read).collect()
+    crate::examples::names().map(|name| (crate::examples::plan(name).to_owned(), crate::examples::document(name))).collect()
 }

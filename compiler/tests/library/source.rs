@@ -23,7 +23,7 @@ fn shellcheck(paths: &[PathBuf]) -> String {
 }
 
 fn scripts(plan: &Path) -> Vec<(String, String)> {
-    let all = files(plan.strip_prefix(root()).unwrap().to_str().unwrap());
+    let all = files(plan.to_str().unwrap());
     all.into_iter().filter(|(path, _)| path.ends_with(".sh")).collect()
 }
 
@@ -94,7 +94,7 @@ fn every_function_is_documented_and_defined_once() {
 #[test]
 fn the_steps_of_the_examples_are_short() {
     let lines = |example: &str| -> usize {
-        let all = scripts(&root().join("examples").join(example).join("plan"));
+        let all = scripts(crate::examples::plan(example));
         all.iter().filter(|(path, _)| path.contains("/steps/") && path.ends_with("/step.sh")).map(|(_, text)| text.lines().count()).sum()
     };
     assert!(lines("kubeadm-stacked-replace") <= 800 && lines("k3s-external-etcd") <= 1_800);

@@ -56,11 +56,9 @@ fn a_playbook_ends_where_it_is_told_to() {
 
 #[test]
 fn the_playbooks_of_the_examples_are_sound() {
-    let examples = std::path::Path::new(env!("CARGO_MANIFEST_DIR")).join("examples");
     let site = Site::new("sound", |_| {});
-    for example in fs::read_dir(examples).unwrap().map(|entry| entry.unwrap().path()).filter(|path| path.is_dir()) {
-        let [inventory, playbook] =
-            ["plan/ansible/inventory.yml", "plan/ansible/plan.yml"].map(|file| example.join(file).display().to_string());
+    for example in crate::examples::names().map(crate::examples::plan) {
+        let [inventory, playbook] = ["ansible/inventory.yml", "ansible/plan.yml"].map(|file| example.join(file).display().to_string());
         let words = ["-i", &inventory, "--syntax-check", &playbook];
         ended(site.command(&program(), &words).spawn().unwrap()).says(0, &["playbook: "]);
     }

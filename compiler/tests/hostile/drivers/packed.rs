@@ -9,7 +9,8 @@ use super::choices::Choices;
 
 /// Three equal steps with one short command in each list, so that a run is quick.
 static PLAN: LazyLock<String> = LazyLock::new(|| {
-    let mut plan: PlanDocument = serde_json::from_str(include_str!("../../../../examples/kubeadm-workers/plan/plan.json")).unwrap();
+    let spec = replank::source::SourceFile::new("migration.yaml", include_str!("../../../../examples/kubeadm-workers/migration.yaml"));
+    let mut plan: PlanDocument = replank::pipeline::compile(&spec, &[]).unwrap().tree.document().unwrap();
     let mut step = plan.steps.swap_remove(0).into_outline();
     for commands in step.parts_mut() {
         commands.truncate(1);

@@ -1,7 +1,6 @@
 //! Every object of every kubean plan is what kubean, its operator and ansible expect: of the examples and of seventy further clusters.
 
 use std::collections::{BTreeMap, BTreeSet};
-use std::path::Path;
 use std::sync::OnceLock;
 
 use replank::format::{PlanDocument, StepDocument};
@@ -20,7 +19,7 @@ struct Files {
 
 impl Files {
     fn of_example(name: &str) -> Self {
-        let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("examples").join(name).join("plan");
+        let folder = crate::examples::plan(name);
         let read = |path: &str| std::fs::read_to_string(folder.join(path)).expect("the example has the file");
         let plan: PlanDocument = serde_json::from_str(&read("plan.json")).expect("plan.json is one");
         let mut files: BTreeMap<_, _> =
