@@ -3,6 +3,7 @@
 //! `resolve` is the only place that names all of them. No distribution imports another one, and no earlier module imports this one.
 //! `playbooks` is not a distribution: it has what those with kubespray share.
 
+pub(crate) mod deprecated;
 pub mod k3s;
 pub mod kubeadm;
 pub mod kubean;

@@ -3,6 +3,7 @@
 //! No decisions live here, and no tool is known here. Nothing in this module makes a diagnostic.
 
 mod action;
+mod deprecated;
 mod inventory;
 mod ledger;
 mod phase;

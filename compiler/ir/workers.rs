@@ -4,6 +4,7 @@ use std::sync::{Arc, OnceLock};
 
 use rpds::RedBlackTreeMapSync;
 
+use super::deprecated::Restartable;
 use crate::model::MachineName;
 
 /// Each step has its own list, of up to thousands of names. A clone shares its memory with the original, also after a change.
@@ -29,8 +30,8 @@ impl Workers {
         self.positions.contains_key(name)
     }
 
-    pub fn iter(&self) -> impl DoubleEndedIterator<Item = &MachineName> + ExactSizeIterator {
-        self.names.values()
+    pub fn iter(&self) -> impl DoubleEndedIterator<Item = &MachineName> + ExactSizeIterator + Clone {
+        Restartable::new(|| self.names.values())
     }
 
     pub fn to_vec(&self) -> Vec<MachineName> {
@@ -115,7 +116,7 @@ mod tests {
         after.add(&a);
         after.add(&c);
         assert_ne!(after, before);
-        assert_eq!(after, vec![c, b, a].into());
+        assert_eq!(after, Workers::from(vec![c, b, a]));
     }
 
     #[test]

@@ -5,6 +5,7 @@
 //! a distribution provides the others through `Lowering`.
 
 pub mod artifact;
+mod deprecated;
 mod lowering;
 pub mod moment;
 pub mod moves;

@@ -8,6 +8,7 @@ mod address;
 mod architecture;
 mod balancer;
 mod cluster;
+mod deprecated;
 mod endpoint;
 mod etcd_process;
 mod expression;
@@ -32,6 +33,7 @@ pub use architecture::{
 };
 pub use balancer::{Balancer, BalancerConfiguration, BalancerProgram};
 pub use cluster::{Cluster, EtcdApi, EtcdSettings, EtcdTls, TlsFiles, VirtualIp};
+pub use deprecated::*;
 pub use endpoint::{Endpoint, EndpointChange};
 pub use etcd_process::{EtcdProcess, StaticPod};
 pub use expression::Expression;

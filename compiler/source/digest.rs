@@ -14,6 +14,11 @@ pub fn sha256(bytes: &[u8]) -> String {
 pub struct Begun(Sha256);
 
 impl Begun {
+    #[deprecated(note = "use `default` and `add`")]
+    pub fn with(bytes: &[u8]) -> Self {
+        Self(Sha256::new_with_prefix(bytes))
+    }
+
     pub fn add(&mut self, bytes: &[u8]) {
         self.0.update(bytes);
     }

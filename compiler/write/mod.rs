@@ -5,6 +5,7 @@
 
 mod compare;
 mod contents;
+mod deprecated;
 mod existing;
 mod folder;
 mod git_files;
@@ -20,6 +21,7 @@ mod workshop;
 
 pub use compare::{Difference, FileChanges, differences};
 pub use contents::Contents;
+pub use deprecated::*;
 pub use existing::{Condition, Existing, Kind, Ours, read_existing};
 pub use git_files::add_git_files;
 pub use listed::{Listed, is_directory, read_listed};

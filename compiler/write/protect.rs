@@ -8,8 +8,6 @@ use std::collections::BTreeSet;
 use std::fs;
 use std::path::{Path, PathBuf};
 
-use crate::render::Rendered;
-
 use super::Force;
 use super::contents::Contents;
 use super::existing::{Condition, Existing, Kind, is_above_one};
@@ -23,8 +21,8 @@ pub(super) struct AtStake {
 }
 
 /// Whether a plan can be written over a directory as it is, or only by force.
-pub fn needed_force(directory: &Path, existing: &Existing, rendered: &Rendered) -> Force {
-    let stake = at_stake(directory, existing, &rendered.into());
+pub fn needed_force<'a>(directory: &Path, existing: &Existing, plan: impl Into<Contents<'a>>) -> Force {
+    let stake = at_stake(directory, existing, &plan.into());
     if stake.edited.is_empty() && stake.colliding.is_empty() { Force::No } else { Force::Yes }
 }
 

@@ -9,8 +9,8 @@ use std::ffi::OsStr;
 use std::fs;
 use std::path::{Path, PathBuf};
 
+use crate::render::digest;
 use crate::render::packed::Packed;
-use crate::render::{Rendered, digest};
 
 use super::WriteError;
 use super::compare::{FileChanges, compare};
@@ -64,7 +64,7 @@ pub fn replace<'a>(output: &Path, tree: impl Into<Contents<'a>>, force: Force) -
 
 /// The same for several plans, with one sync for all that lie on one file system: it takes longer than to write a small plan. Each is
 /// exchanged for itself, and none waits for another.
-pub fn replace_each(plans: &[(PathBuf, &Rendered)], force: Force) -> Vec<Result<Outcome, WriteError>> {
+pub fn replace_each<'a>(plans: &[(PathBuf, impl Into<Contents<'a>> + Copy)], force: Force) -> Vec<Result<Outcome, WriteError>> {
     let drafts: Vec<_> = plans.iter().map(|(output, tree)| draft(output, &(*tree).into(), force)).collect();
     let mut synced = BTreeSet::new();
     drafts.into_iter().map(|draft| finish(draft?, &mut synced)).collect()

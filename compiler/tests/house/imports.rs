@@ -10,6 +10,8 @@ const ROOMS: &[(&str, &[&str])] = &[
     ("external", &["source"]),
     ("spec", &["source", "diag"]),
     ("model/resolve", &["source", "diag", "spec"]),
+    // Re-exports under earlier names. `released::api` checks that no other code uses them.
+    ("model/deprecated", &["diag", "spec", "distribution"]),
     ("model", &["source", "diag"]),
     ("ir", &["source", "model"]),
     ("plan", &["source", "diag", "model", "ir"]),
