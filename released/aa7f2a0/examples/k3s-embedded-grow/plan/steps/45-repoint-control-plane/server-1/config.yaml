@@ -1,0 +1,9 @@
+# Made by replank 0.1.0 for step 45-repoint-control-plane/server-1.
+# Caused by line 36, column 20 of the spec: /spec/target/controlPlane/0. Change the spec, not this file.
+node-name: server-1
+node-ip: 10.30.0.11
+token-file: /etc/rancher/k3s/join-token
+server: https://10.30.0.12:6443
+https-listen-port: 6443
+tls-san:
+- 10.30.0.100

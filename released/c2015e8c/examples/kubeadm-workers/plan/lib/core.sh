@@ -1,0 +1,107 @@
+# shellcheck shell=bash
+# Error handling, deadlines and machine addresses, for all other files. Variables named PLAN_* are in settings.sh, or in the step.
+# A list of machines is one argument, with commas between the names.
+
+# strict_mode: ends the script at the first command that fails, also inside $(...). bash suspends that in the condition of an `if`, so a function
+# that is called there must not rely on it.
+strict_mode() {
+  set -Eeuo pipefail
+  trap 'report_error "$?" "$BASH_COMMAND"' ERR
+}
+
+# report_error STATUS COMMAND: reports a failure that no function has described. Status 97 marks one that is reported already.
+report_error() {
+  [ "$1" = 97 ] || echo "expected exit status 0, found $1: ${2%%$'\n'*} (in ${FUNCNAME[*]:1})" >&2
+  exit 97
+}
+
+# fail EXPECTED FOUND [ADVICE]: ends the script with a message.
+fail() {
+  echo "expected $1, found ${2//$'\n'/, }${3:+; $3}" >&2
+  exit 97
+}
+
+# soft COMMAND...: for checks. If the command fails, the script goes on, and fails at its end. In the background, strict mode holds inside of it.
+soft() {
+  "$@" <&0 &
+  wait "$!" || trap 'exit 97' EXIT
+}
+
+# wait_until SECONDS INTERVAL COMMAND...: repeats the command until it succeeds. Returns 1 at the deadline.
+wait_until() {
+  local deadline=$((SECONDS + $1)) interval=$2
+  shift 2
+  until "$@"; do
+    [ "$SECONDS" -lt "$deadline" ] || return 1
+    sleep "$interval"
+  done
+}
+
+# negate COMMAND...: succeeds if the command fails.
+negate() { if "$@"; then return 1; fi; }
+
+# assert_same_lines WHAT EXPECTED FOUND: compares two lists with one entry per line, in any order.
+assert_same_lines() {
+  local missing surplus
+  missing=$(comm -23 <(sort -u <<< "$2") <(sort -u <<< "$3") | sed '/^$/d')
+  surplus=$(comm -13 <(sort -u <<< "$2") <(sort -u <<< "$3") | sed '/^$/d')
+  [ -z "$missing$surplus" ] || fail "$1 as in the plan" "a difference.${missing:+ Missing: $missing.}${surplus:+ Not in the plan: $surplus.}"
+}
+
+# assert_programs PROGRAM...
+assert_programs() {
+  local program missing=''
+  for program in "$@"; do command -v "$program" > /dev/null || missing+=" $program"; done
+  [ -z "$missing" ] || fail "the programs $*" "no$missing in PATH" 'install what is missing'
+}
+
+# assert_files PATH...: the files exist and are not empty.
+assert_files() (
+  local file
+  for file in "$@"; do [ -s "$file" ] || soft fail "the file $file" 'none, or an empty one'; done
+)
+
+# existing_paths PATH...: prints those that exist.
+existing_paths() {
+  local path
+  for path in "$@"; do if [ -e "$path" ]; then echo "$path"; fi; done
+}
+
+# nonempty_path PATH: prints it if the file exists and is not empty.
+nonempty_path() { if [ -s "$1" ]; then echo "$1"; fi; }
+
+# is_at_least VERSION MINIMUM
+is_at_least() { [ "$(printf '%s\n' "$1" "$2" | sort -V | sed -n 1p)" = "$2" ]; }
+
+# machine_address NAME
+machine_address() { echo "${PLAN_MACHINES[$1]%% *}"; }
+
+# machine_host NAME: prints the address as a URL contains it.
+machine_host() { machine_address "$1" | sed 's/.*:.*/[&]/'; }
+
+# holds_address ADDRESS: succeeds if an interface of this machine has the address.
+holds_address() { [ -n "$(ip -o addr show to "$1")" ]; }
+
+# assert_host NAME: comes before every call that runs on a machine. The PATH of a login lacks /usr/sbin on Enterprise Linux 7, and that of sudo
+# lacks /usr/local/bin.
+assert_host() {
+  export PATH="$PATH:/usr/local/sbin:/usr/local/bin:/usr/sbin:/sbin"
+  THIS_HOST=$1 THIS_ADDRESS=$(machine_address "$1")
+  holds_address "$THIS_ADDRESS" || fail "to run on $THIS_HOST ($THIS_ADDRESS)" 'a machine without that address'
+}
+
+# kubeconfig_is_chosen: succeeds if the spec names a kubeconfig or a context.
+kubeconfig_is_chosen() { [ -n "${PLAN_KUBECONFIG:-}${PLAN_KUBE_CONTEXT:-}" ]; }
+
+# kubeconfig_select: then comes before every command on the workstation. kubectl ignores a missing file in the list.
+kubeconfig_select() {
+  export KUBECONFIG=${PLAN_KUBECONFIG:-${KUBECONFIG:-$HOME/.kube/config}}
+  if [[ $KUBECONFIG == \~/* ]]; then KUBECONFIG=$HOME${KUBECONFIG#\~}; fi
+  if [ -n "$PLAN_KUBECONFIG" ] && [ ! -r "$KUBECONFIG" ]; then fail "the kubeconfig $KUBECONFIG" 'none' 'correct kubeconfig.file in the spec'; fi
+  [ -n "$PLAN_KUBE_CONTEXT" ] || return 0
+  KUBECONFIG=$PWD/kube-context.yaml:$KUBECONFIG
+  [ -f "${KUBECONFIG%%:*}" ] || fail 'kube-context.yaml of the plan in the current directory' "none in $PWD" 'use the plan directory, at a path without a colon'
+}
+
+# nothing_to_undo: the rollback of a step that does not change the cluster.
+nothing_to_undo() { echo 'this step did not change the cluster'; }

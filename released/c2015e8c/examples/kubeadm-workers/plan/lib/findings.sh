@@ -1,0 +1,39 @@
+# shellcheck shell=bash
+# Findings have names, by which the spec can accept them. A `problem` must be settled, and makes the command fail. A `note` is only to be known.
+
+# report_findings: reads lines of `problem|note NAME TEXT`, and prints each name once. Of one kind it prints at most 30.
+report_findings() {
+  accepted=$PLAN_ACCEPTED_FINDINGS awk '
+    BEGIN { count = split(ENVIRON["accepted"], accepted, " ") }
+    NF < 3 || seen[$2]++ { next }
+    {
+      for (i = 1; i <= count; i++) if (index($2 "/", accepted[i] "/") == 1) next
+      if ($1 == "problem") status = 97
+      kind = $1 ": " substr($2, 1, index($2 "/", "/") - 1)
+      if (++found[kind] <= 30) print $1 ": " $2 ":" substr($0, length($1 $2) + 2)
+    }
+    END { for (kind in found) if (found[kind] > 30) print kind ": " found[kind] - 30 " more of this kind"; exit status }' >&2
+}
+
+# finding problem|note NAME TEXT: the function that calls it goes on.
+finding() { soft report_findings <<< "$1 $2 ${3//$'\n'/, }"; }
+
+# check_programs PROGRAM:PACKAGE...
+check_programs() {
+  local entry
+  for entry in "$@"; do
+    type -P "${entry%:*}" > /dev/null || finding problem "program/${entry%:*}" "expected ${entry%:*} in PATH, found none; install the package ${entry#*:}"
+  done
+}
+
+# check_certificates: those of Kubernetes and etcd on this machine.
+check_certificates() {
+  local file severity
+  command -v openssl > /dev/null || return 0
+  for file in "$PLAN_CERTIFICATES"/{,etcd/}*.crt /etc/kubernetes/ssl/*.crt /var/lib/kubelet/pki/kubelet-client-current.pem; do
+    if [ ! -s "$file" ] || openssl x509 -noout -checkend 2592000 -in "$file" > /dev/null 2>&1; then continue; fi
+    if openssl x509 -noout -checkend 172800 -in "$file" > /dev/null 2>&1; then severity=note; else severity=problem; fi
+    finding "$severity" "certificate/$THIS_HOST$file" \
+      "expected 30 more days of validity, found $(openssl x509 -noout -enddate -in "$file" 2>&1 || true); renew it before the migration"
+  done
+}

@@ -1,0 +1,176 @@
+# shellcheck shell=bash
+# Joins and resets the nodes of a kubeadm cluster. The plan's own files on a node are in /etc/kubernetes/replank.
+
+# kubeadm_assert_no_cluster [PATH]...
+kubeadm_assert_no_cluster() {
+  local found
+  found=$(existing_paths /etc/kubernetes/manifests/* /etc/kubernetes/kubelet.conf "$@")
+  [ -z "$found" ] || fail 'no files of an older cluster' "$found"
+}
+
+# kubelet_assert_own_identity: a disk that was cloned from another machine may still have its address or name.
+kubelet_assert_own_identity() {
+  local flags flag value address advice='see /etc/default/kubelet or /etc/sysconfig/kubelet'
+  flags=$(cat /etc/default/kubelet /etc/sysconfig/kubelet {/etc,/run,/usr/local/lib,/usr/lib,/lib}/systemd/system/kubelet.service.d/*.conf 2> /dev/null |
+    sed '/^ *#/d' | grep -oE -e '--(node-ip|hostname-override)[= ][^" ]+' || true)
+  while IFS='= ' read -r flag value; do
+    case $flag=$value in
+      = | --node-ip=0.0.0.0 | --node-ip=:: | "--hostname-override=$THIS_HOST") ;;
+      --node-ip=*) for address in ${value//,/ }; do holds_address "$address" || fail "a kubelet with an address of $THIS_HOST" "$flag=$value" "$advice"; done ;;
+      *) fail "a kubelet with the node name $THIS_HOST" "$flag=$value" "$advice" ;;
+    esac
+  done <<< "$flags"
+}
+
+# kubelet_assert_version
+kubelet_assert_version() {
+  local found
+  found=$(kubelet --version 2> /dev/null || echo none)
+  [ "$found" = "Kubernetes $PLAN_KUBEADM_VERSION" ] || fail "kubelet $PLAN_KUBEADM_VERSION" "$found" 'install that release'
+}
+
+# kubeadm_assert_can_be_node [crictl]
+kubeadm_assert_can_be_node() {
+  local found
+  soft kubeadm_assert_version
+  soft kubelet_assert_version
+  soft cri_assert_running "$@"
+  soft kubeadm_assert_no_cluster /var/lib/kubelet/config.yaml
+  found=$(pod_network_interfaces; existing_paths /etc/cni/net.d/{10-flannel,10-calico,10-canal,05-cilium}.conflist)
+  [ -z "$found" ] || soft fail 'no pod network of an older cluster' "$found"
+  kubelet_assert_own_identity
+}
+
+# kubeadm_print_discovery NAME: on a control plane. Prints a kubeconfig with a token that is valid for an hour. Without --kubeconfig, `kubeadm token`
+# prefers ~/.kube/config, which may belong to another cluster (cmd/kubeadm/app/cmd/util, GetKubeConfigPath).
+kubeadm_print_discovery() {
+  local token
+  token=$(kubeadm token create --kubeconfig /etc/kubernetes/admin.conf --ttl 1h --description "replank $PLAN_MIGRATION $1")
+  DISCOVERY_FILE=$(mktemp)
+  trap 'rm -f "$DISCOVERY_FILE"' EXIT
+  {
+    kubectl --kubeconfig="$DISCOVERY_FILE" config set-cluster "$PLAN_KUBEADM_CLUSTER_NAME" --server="$PLAN_KUBEADM_ENDPOINT" \
+      --certificate-authority="$PLAN_KUBEADM_PKI/ca.crt" --embed-certs
+    kubectl --kubeconfig="$DISCOVERY_FILE" config set-credentials joiner --token="$token"
+    kubectl --kubeconfig="$DISCOVERY_FILE" config set-context joiner --cluster="$PLAN_KUBEADM_CLUSTER_NAME" --user=joiner
+    kubectl --kubeconfig="$DISCOVERY_FILE" config use-context joiner
+  } > /dev/null
+  cat "$DISCOVERY_FILE"
+}
+
+# kubeadm_send_discovery NAME SERVER: on the workstation.
+kubeadm_send_discovery() {
+  local kubeconfig
+  kubeconfig=$(on_machine "$2" kubeadm_print_discovery "$1")
+  install_text "$1" /etc/kubernetes/replank/discovery.conf "$kubeconfig"
+}
+
+# kubeadm_run_join [TIMEOUT]: kubeadm only warns about a kubelet that is not enabled. It logs each try to promote an etcd learner as a warning.
+kubeadm_run_join() {
+  cri_configure_kubeadm /etc/kubernetes/replank/join.yaml
+  systemctl stop kubelet
+  systemctl enable kubelet
+  ${1:+timeout "$1"} kubeadm join --config /etc/kubernetes/replank/join.yaml < /dev/null 2>&1 |
+    sed -u '/can only promote a learner member which is in sync with leader/d' || fail 'kubeadm join to succeed' 'the error above'
+  rm -f /etc/kubernetes/replank/discovery.conf
+}
+
+# kubeadm_clear_interrupted_join: the preflight checks FileAvailable and Port-10250 fail on what it leaves.
+kubeadm_clear_interrupted_join() {
+  systemctl stop kubelet
+  rm -f /etc/kubernetes/bootstrap-kubelet.conf "$PLAN_KUBEADM_PKI/ca.crt"
+}
+
+# kubeadm_join NAME SERVER: on the workstation. Joins a worker, unless it has joined.
+kubeadm_join() {
+  local joined
+  joined=$(on_machine "$1" existing_paths /etc/kubernetes/kubelet.conf)
+  if [ -n "$joined" ]; then echo "$1 has joined before"; return; fi
+  on_machine "$1" kubeadm_clear_interrupted_join
+  kubeadm_send_discovery "$1" "$2"
+  on_machine "$1" kubeadm_run_join
+}
+
+# kubeadm_revoke_token NAME: on the workstation. The token would let any machine join for the rest of its hour.
+kubeadm_revoke_token() {
+  local id ids
+  ids=$(kube -n kube-system get secrets --field-selector type=bootstrap.kubernetes.io/token --no-headers \
+    -o custom-columns=NAME:.metadata.name,DESCRIPTION:.data.description |
+    awk -v own="$(printf %s "replank $PLAN_MIGRATION $1" | base64 | tr -d '\n')" '$2 == own && sub(/^bootstrap-token-/, "") { print $1 }')
+  for id in $ids; do kube -n kube-system delete secret "bootstrap-token-$id" --ignore-not-found; done
+}
+
+# kubeadm_remove_pod_network: with the old bridge no pod starts after another join, and with the old CNI configuration the node is Ready too early.
+# Files of other tools stay, and so do those from before a join of this plan. iptables gets one transaction for each table, as from kube-proxy.
+kubeadm_remove_pod_network() {
+  local file link tables
+  for file in /etc/cni/net.d/*; do
+    case ${file##*/} in '*' | *podman* | nerdctl* | *crio* | *loopback*) continue ;; esac
+    if [ /etc/kubernetes/replank/join.yaml -nt "$file" ]; then continue; fi
+    mkdir -p "$(backup_directory)/cni"
+    cp -a "$file" "$(backup_directory)/cni/"
+    rm -rf -- /etc/cni/net.d/"${file##*/}"
+  done
+  for link in $(pod_network_interfaces); do ip link delete "$link"; done
+  for tables in iptables ip6tables; do
+    command -v "$tables-save" > /dev/null || continue
+    "$tables-save" | awk -v own='^(KUBE-|cali-|FLANNEL-|CILIUM_)' '
+      /^\*/ { print; chains = "" }
+      /^:/ && substr($1, 2) ~ own { print $1, "- [0:0]"; chains = chains "-X " substr($1, 2) "\n" }
+      $1 == "-A" && $2 !~ own && $(NF - 1) ~ /^-[jg]$/ && $NF ~ own { sub(/^-A/, "-D"); print }
+      /^COMMIT/ { print chains $0 }' | "$tables-restore" --noflush || echo "rules of the cluster are left in $tables: a reboot removes them" >&2
+  done
+}
+
+# kubeadm_reset: resets the node, and nothing that an etcd member on the machine needs. From v1.26 on, the skipped phase empties /var/lib/etcd even if
+# the member is not kubeadm's (kubernetes/kubeadm#3225). kubeadm also empties the certificate directory, so it is given an empty one. The reset deletes
+# the files that name the runtime socket, which is saved for a second attempt.
+kubeadm_reset() {
+  local socket empty name
+  socket=$(cri_kubelet_socket)
+  if [ -n "$socket" ]; then save_output "$(backup_directory)/cri-socket" echo "$socket"; fi
+  socket=$(cat "$(backup_directory)/cri-socket" 2> /dev/null || true)
+  empty=$(mktemp -d)
+  kubeadm reset --force --skip-phases=remove-etcd-member --cert-dir="$empty" ${socket:+"--cri-socket=$socket"}
+  rmdir "$empty"
+  kubeadm_remove_pod_network
+  for name in $PLAN_KUBEADM_NODE_FILES; do kubeadm_delete_pki "$name"; done
+}
+
+# kubeadm_leave: resets the node of a machine that leaves the cluster.
+kubeadm_leave() {
+  kubeadm_reset
+  systemctl disable --now kubelet
+}
+
+# kubeadm_undo_join
+kubeadm_undo_join() {
+  if ! made_in_this_run /etc/kubernetes/replank/join.yaml; then echo 'nothing to undo: the step had not begun here'; return; fi
+  kubeadm_reset
+  rm -rf -- /etc/kubernetes/replank
+}
+
+# kubelet_stop_standalone DIRECTORY: stops a kubelet that ran only the etcd pod.
+kubelet_stop_standalone() {
+  [ -z "$(existing_paths "$1"/*)" ] || fail "no other static pods than etcd in $1" "$(existing_paths "$1"/*)"
+  systemctl disable --now kubelet
+}
+
+# kubeadm_clean_up FILE...: deletes these files of the certificate directory, and /etc/kubernetes.
+kubeadm_clean_up() {
+  if systemctl is-active --quiet kubelet; then fail 'a stopped kubelet' 'an active one'; fi
+  kubeadm_delete_pki "$@"
+  rm -rf -- /etc/kubernetes
+}
+
+# kubeadm_assert_only_worker ENDPOINT_HOST: a reset ends all static pods, and the spec may not describe everything on the machine.
+kubeadm_assert_only_worker() {
+  local found address
+  found=$(grep -lsE 'image"?:.*(etcd|kube-apiserver|kube-vip|keepalived|haproxy)' /etc/kubernetes/manifests/* || true)
+  [ -z "$found" ] || fail 'only a worker' "the static pod $found"
+  [ -z "$(ss -ltn "sport = :$PLAN_ETCD_PEER_PORT" | sed 1d)" ] || fail 'only a worker' "a listener on the etcd peer port $PLAN_ETCD_PEER_PORT"
+  for address in $(resolve_name "$1" | awk '$1 !~ /^(127\.|::1$)/'); do
+    [ -z "$(ip -o addr show to "$address" | awk '$2 != "kube-ipvs0"')" ] || fail 'only a worker' "$address, the address of the API"
+    if grep -rqswF "$address" /etc/keepalived; then fail 'only a worker' "$address, the address of the API, in /etc/keepalived"; fi
+  done
+}

@@ -1,0 +1,211 @@
+# shellcheck shell=bash
+# Node objects and their pods. The workstation calls these.
+
+# node_names
+node_names() { kube get nodes --no-headers -o custom-columns=NAME:.metadata.name; }
+
+# node_assert_absent NAME
+node_assert_absent() {
+  local names
+  names=$(node_names)
+  if grep -qxF "$1" <<< "$names"; then fail "no Node object called $1" 'one'; fi
+}
+
+# node_assert_unknown NAME: no node has its name or its address.
+node_assert_unknown() {
+  local found
+  node_assert_absent "$1"
+  found=$(kube get nodes --no-headers -o 'custom-columns=NAME:.metadata.name,IP:.status.addresses[*].address' |
+    awk -v own=",$(machine_address "$1")," 'index("," $2 ",", own) { print $1 }')
+  [ -z "$found" ] || fail "no node with the address of $1" "$found"
+}
+
+# node_assert_stays_absent NAME: a kubelet that still runs registers its node again within ten seconds.
+node_assert_stays_absent() { sleep 10; node_assert_absent "$1"; }
+
+# node_capacities NAME LEAVING: prints how many more pods of this node each other node can take. A node takes none if it leaves too, is cordoned, or
+# has a taint that this node lacks.
+node_capacities() {
+  local nodes pods
+  nodes='{range .items[*]}{.metadata.name} {.status.allocatable.pods} {.spec.unschedulable}{range .spec.taints[*]} {.key}:{.effect}{end}{"\n"}{end}'
+  nodes=$(kube get nodes -o jsonpath="$nodes")
+  pods=$(kube get pods -A --field-selector=status.phase=Running --no-headers -o custom-columns=NODE:.spec.nodeName)
+  awk -v own="$(awk -v name="$1" '$1 == name' <<< "$nodes") " -v leaving=",$2," '
+    list == "nodes" && !index(leaving, "," $1 ",") && $3 != "true" {
+      for (i = 3; i <= NF; i++) if ($i ~ /:(NoSchedule|NoExecute)$/ && !index(own, " " $i " ")) next
+      room[$1] = $2
+    }
+    list == "pods" && ($1 in room) { room[$1]-- }
+    END { for (name in room) if (room[name] > 0) print room[name] }' list=nodes <(echo "$nodes") list=pods <(echo "$pods")
+}
+
+# node_assert_capacity NAME LEAVING: the other nodes can take the pods of this one.
+node_assert_capacity() {
+  local moving room
+  moving=$(kube get pods -A --field-selector="spec.nodeName=$1,status.phase=Running" --no-headers -o 'custom-columns=KIND:.metadata.ownerReferences[0].kind' |
+    awk 'NF && $1 != "DaemonSet" && $1 != "Node" { n++ } END { print n + 0 }')
+  room=$(node_capacities "$1" "$2" | awk '{ sum += $1 } END { print sum + 0 }')
+  [ "$moving" -le "$room" ] || fail "capacity for the $moving pods of $1 on other nodes" "capacity for $room"
+  echo "$moving pods move; the other nodes have capacity for $room"
+}
+
+# node_assert_no_volumes NAME [CLAIMS]: no PersistentVolume is bound to the node, except those of the claims (`namespace/name`).
+node_assert_no_volumes() {
+  local bound columns='{.metadata.name} {.spec.claimRef.namespace}/{.spec.claimRef.name}'
+  bound=$(kube get pv -o jsonpath="{range .items[*]}$columns"' {.spec.nodeAffinity.required.nodeSelectorTerms[*].matchExpressions[*].values[*]}{"\n"}{end}' |
+    awk -v name="$1" -v claims=",${2:-}," '!index(claims, "," $2 ",") { for (i = 3; i <= NF; i++) if ($i == name) print $1 }')
+  [ -z "$bound" ] || fail "no local PersistentVolume on $1" "$bound"
+}
+
+# node_cordon NAMES: records which of them were schedulable, so that the rollback uncordons no others.
+node_cordon() {
+  local name open file
+  file=$(record_file cordoned)
+  open=$(kube get nodes --no-headers -o custom-columns=NAME:.metadata.name,CORDONED:.spec.unschedulable |
+    awk -v names=",$1," '$2 != "true" && index(names, "," $1 ",") { print $1 }')
+  save_output "$file" sort -u <<< "$(cat "$file" 2> /dev/null || true)"$'\n'"$open"
+  for name in $open; do kube cordon "$name"; done
+}
+
+# node_uncordon: the rollback of node_cordon. A node that fails does not keep the others cordoned.
+node_uncordon() {
+  local name names file failed=''
+  file=$(record_file cordoned)
+  [ -e "$file" ] || return 0
+  names=$(node_names)
+  while read -r name; do
+    if [ -n "$name" ] && grep -qxF "$name" <<< "$names"; then kube uncordon "$name" < /dev/null || failed+=" $name"; fi
+  done < "$file"
+  [ -z "$failed" ] || fail 'to uncordon all nodes that this step cordoned' "failures for$failed" 'run the rollback'
+  rm -f "$file"
+}
+
+# node_workloads NAMES: prints namespace, kind, name, Ready pods, and pods on these nodes, for each workload that replaces evicted pods.
+node_workloads() {
+  local columns='NAMESPACE:.metadata.namespace,KIND:.metadata.ownerReferences[0].kind,OWNER:.metadata.ownerReferences[0].name,NODE:.spec.nodeName'
+  kube get pods -A --no-headers -o "custom-columns=$columns"',DELETED:.metadata.deletionTimestamp,READY:.status.conditions[?(@.type=="Ready")].status' |
+    awk -v names=",$1," '$2 ~ /^(ReplicaSet|StatefulSet|ReplicationController)$/ {
+        key = $1 " " $2 " " $3; ready[key] += $5 == "<none>" && $6 == "True"; on_node[key] += (index(names, "," $4 ",") > 0)
+      }
+      END { for (key in ready) print key, ready[key], on_node[key] }'
+}
+
+# node_save_workloads NAME: saves how many Ready pods the workloads on the node have before the drain.
+node_save_workloads() {
+  local workloads
+  workloads=$(node_workloads "$1" | awk '$5 > 0 { print $1, $2, $3, $4 }' | sort)
+  save_once "$(record_file workloads)" echo "$workloads"
+}
+
+# node_drain NAME [SECONDS]: ends when the evicted pods are gone, whether or not their replacements run.
+node_drain() {
+  local found
+  found=$(kube get node "$1" --ignore-not-found -o name)
+  [ -n "$found" ] || return 0
+  kube --request-timeout=0 drain "$1" --ignore-daemonsets --delete-emptydir-data --timeout="${2:-900}s" || fail "a drained node $1" 'the error above'
+}
+
+# node_wait_for_workloads NAME [SECONDS]: waits until each saved workload has as many Ready pods as before, or as it wants now if that is less.
+node_wait_for_workloads() {
+  local file ready wanted missing shown='' deadline=$((SECONDS + ${2:-600}))
+  local columns='{range .items[*]}{.metadata.namespace} {.kind} {.metadata.name} {.spec.replicas}{"\n"}{end}'
+  file=$(record_file workloads)
+  while grep -qs . "$file"; do
+    if ready=$(node_workloads "$1") && wanted=$(kube get replicasets,statefulsets,replicationcontrollers -A -o jsonpath="$columns"); then
+      missing=$(awk '{ key = $1 " " $2 " " $3 } list == "ready" { ready[key] = $4 } list == "wanted" { wanted[key] = $4 }
+        list == "before" { least = wanted[key] + 0 < $4 + 0 ? wanted[key] + 0 : $4 + 0 }
+        list == "before" && ready[key] + 0 < least { print $2, $1 "/" $3 ":", ready[key] + 0, "of", least, "pods are Ready" }' \
+        list=ready <(echo "$ready") list=wanted <(echo "$wanted") list=before "$file")
+      [ -n "$missing" ] || break
+      [ "$missing" = "$shown" ] || echo "$missing"
+      shown=$missing
+    fi
+    [ "$SECONDS" -lt "$deadline" ] || fail 'the evicted workloads to be as ready as before' "${shown:-no response}" "the earlier numbers are in $file"
+    sleep 2
+  done
+  rm -f "$file"
+}
+
+# node_delete NAME
+node_delete() { kube delete node "$1" --ignore-not-found; }
+
+# node_wait_ready NAME
+node_wait_ready() {
+  kube --request-timeout=0 wait --for=condition=Ready "node/$1" --timeout=60s || fail "the node $1 to be Ready" 'the error above'
+}
+
+# node_assert_pod_starts NAME: a node can be Ready although its CNI plugins fail. Nothing is pulled: without the pause image the runtime still
+# starts the sandbox of the pod, and the kubelet reports its address.
+node_assert_pod_starts() {
+  local pod image state='' spec='"tolerations":[{"operator":"Exists"}],"automountServiceAccountToken":false,"terminationGracePeriodSeconds":0'
+  local columns='IP:.status.podIP,PHASE:.status.phase,REASON:.status.containerStatuses[0].state.waiting.reason' deadline=$((SECONDS + 180))
+  pod=replank-probe-$(cksum <<< "$1" | cut -d ' ' -f 1)
+  image=$(kube get node "$1" -o jsonpath='{.status.images[*].names[*]}' | tr ' ' '\n' | awk '/pause:[^@]*$/ && !seen++')
+  kube -n kube-system delete pod "$pod" --ignore-not-found
+  kube -n kube-system run "$pod" --image="${image:-registry.k8s.io/pause:3.10}" --image-pull-policy=Never --restart=Never \
+    --overrides='{"apiVersion":"v1","spec":{"nodeName":"'"$1"'","activeDeadlineSeconds":300,'"$spec}}"
+  while [ "$SECONDS" -lt "$deadline" ]; do
+    state=$(kube -n kube-system get pod "$pod" --no-headers -o "custom-columns=$columns" || true)
+    case $state in '<none>'*) ;; *Running* | *Image*) kube -n kube-system delete pod "$pod" --ignore-not-found; return ;; esac
+    sleep 2
+  done
+  kube -n kube-system get events --field-selector "involvedObject.name=$pod" --no-headers -o custom-columns=REASON:.reason,MESSAGE:.message |
+    tail -n 3 >&2 || true
+  kube -n kube-system delete pod "$pod" --ignore-not-found
+  fail "a pod with the pod network to start on $1 within 3 minutes" "the state ${state:-unknown}" 'see its events above'
+}
+
+# node_lease NAME: prints when the kubelet last renewed its Lease.
+node_lease() { kube -n kube-node-lease get lease "$1" --ignore-not-found -o jsonpath='{.spec.renewTime}'; }
+
+# node_lease_changed NAME TIME
+node_lease_changed() { local now; now=$(node_lease "$1") && [ -n "$now" ] && [ "$now" != "$2" ]; }
+
+# node_wait_reported NAME: a node stays Ready for 40 s after the last report of its kubelet. A renewed Lease shows that the running kubelet
+# reaches the API.
+node_wait_reported() {
+  local before
+  before=$(node_lease "$1")
+  wait_until 120 2 node_lease_changed "$1" "$before" || fail "the kubelet of $1 to renew its Lease within 2 minutes" "the time ${before:-none}"
+  node_wait_ready "$1"
+}
+
+# node_leases: prints the name of each node and when its kubelet last renewed its Lease, except for machines that have failed.
+node_leases() {
+  kube -n kube-node-lease get leases --no-headers -o custom-columns=NAME:.metadata.name,TIME:.spec.renewTime |
+    awk -v failed=" $PLAN_FAILED_MACHINES " -v file=<(node_names) 'BEGIN { while ((getline name < file) > 0) nodes[name] = 1 }
+      $1 in nodes && !index(failed, " " $1 " ") { print $1, $2 }' | sort
+}
+
+# node_leases_changed LEASES
+node_leases_changed() {
+  local now
+  now=$(node_leases) && STALE=$(comm -12 <(echo "$1") <(echo "$now") | cut -d ' ' -f 1) && [ -z "$STALE" ]
+}
+
+# node_assert_all_report: every kubelet still reaches the API, after a control plane has stopped.
+node_assert_all_report() {
+  local before
+  before=$(node_leases)
+  wait_until 120 2 node_leases_changed "$before" ||
+    fail 'every kubelet to renew its Lease within 2 minutes' "none of ${STALE:-the nodes}" 'on these nodes, see which server the kubelet connects to'
+}
+
+# node_assert_kubelet_reached NAME: Ready shows only the other direction. This one is needed by logs and exec, if it works on any node.
+node_assert_kubelet_reached() {
+  local other
+  if kube get --raw "/api/v1/nodes/$1/proxy/healthz" > /dev/null 2>&1; then return; fi
+  other=$(node_names | awk -v name="$1" '$1 != name && !seen++')
+  kube get --raw "/api/v1/nodes/$other/proxy/healthz" > /dev/null 2>&1 || return 0
+  fail "the API server to reach the kubelet of $1" 'no response' 'open port 10250, and approve a pending request in kubectl get csr'
+}
+
+# node_set label|annotate|taint NAME ENTRY...
+node_set() { kube "$1" nodes "$2" --overwrite "${@:3}"; }
+
+# node_annotate NAME [KEY VALUE]...
+node_annotate() {
+  local entries
+  mapfile -t entries < <(printf '%s=%s\n' "${@:2}")
+  node_set annotate "$1" "${entries[@]}"
+}

@@ -1,0 +1,543 @@
+#!/usr/bin/env bash
+# Made by replank 0.2.0. Change the spec, not this file.
+migration=new-worker
+title='Replace worker-1 by worker-3'
+ssh_options=''
+jump_host='' ssh_options_of_jump_host=''
+# Carries this plan out, and keeps a record of it. Needs bash 4.2 or later, ssh and coreutils.
+if [ -z "${BASH_VERSION:-}" ]; then echo 'stop: this is not bash: start it with bash run.sh' >&2; exit 64; fi
+set -uo pipefail
+# bash ends every `read` after TMOUT seconds, and hardened systems export it.
+unset TMOUT 2> /dev/null
+
+usage() {
+  cat <<'USAGE'
+bash run.sh              show which steps are done, and the commands of the next one
+bash run.sh next         run the next step, or the next wave of workers
+bash run.sh until STEP   run the steps up to and including this one
+bash run.sh STEP         run this step; those before it must be done
+bash run.sh back STEP    roll back the last step that was started; then the one before it, and so on
+bash run.sh done STEP    verify a step that was run by hand, and record it as done
+bash run.sh show STEP    print the commands of a step, and run none
+bash run.sh check        check machines, cluster and workloads for the whole plan, and change nothing
+bash run.sh log          print the record: steps, times, users and all output
+
+STEP is the id of a step, or its number in the runbook.
+
+  --yes        do not prompt before a step that destroys something or cannot be rolled back
+  --dry-run    list the commands that would run; run none, and record nothing
+
+The record, the lock and the backups are in ~/replank-backups, or in the folder that REPLANK_RECORD names.
+USAGE
+}
+
+stop() { printf 'stop: %s\n' "$*" >&2; exit 1; }
+wrong_usage() { printf 'stop: %s; nothing was run\nbash run.sh --help shows the commands\n' "$*" >&2; exit 64; }
+# Sets variables, because bash 5.2 loses a Ctrl-C that comes while it reads a command substitution: there is none while a step is carried out.
+read_clock() { printf -v epoch '%(%s)T' -1; TZ=UTC0 printf -v now '%(%Y-%m-%dT%H:%M:%SZ)T' -1; }
+
+# ---- The plan and its record ----
+
+# Reads the steps in order, and what the record says of each: begun, done or undone.
+read_plan() {
+  local id file wave worker pause what rest
+  ids=()
+  # With a value, `declare -g` of bash 4.2 creates a local array.
+  declare -gA files numbers states notes waves workers pauses
+  files=() numbers=() states=() notes=() waves=() workers=() pauses=()
+  while read -r id file wave worker pause; do
+    case $id in '#'*) continue ;; esac
+    ids+=("$id")
+    files[$id]=steps/$file/step.sh numbers[$id]=${#ids[@]}
+    # shellcheck disable=SC2034 # waves.sh reads them
+    if [ -n "$wave" ]; then waves[$id]=$wave workers[$id]=$worker pauses[$id]=$pause; fi
+  done < steps/index
+  if is_begun && [ -e "$progress" ]; then
+    while read -r what id rest; do states[$id]=$what notes[$id]=$rest; done < "$progress"
+  fi
+  find_next
+}
+
+find_next() {
+  local id
+  next='' last=''
+  for id in "${ids[@]}"; do
+    case ${states[$id]:-} in
+      done) last=$id ;;
+      *) next=$id; break ;;
+    esac
+  done
+}
+
+# Whether two steps belong to different workers of one wave.
+are_parallel() { [ -n "${waves[$1]:-}" ] && [ "${waves[$1]}" = "${waves[$2]:-}" ] && [ "${workers[$1]}" != "${workers[$2]}" ]; }
+
+# Whether the step is not done, and all that it needs are. Sets `needed` to the first that is not.
+is_due() {
+  needed=$next
+  [ "${states[$1]:-}" != "done" ] || return 1
+  for needed in "${ids[@]:${numbers[$next]}-1}"; do
+    if [ "$needed" = "$1" ]; then return; fi
+    [ "${states[$needed]:-}" = "done" ] || are_parallel "$1" "$needed" || return 1
+  done
+}
+
+# Whether the record is that of this plan: its first step begins one, and puts that of another plan aside. `former` says who began that one.
+is_begun() {
+  local line found='' begun=''
+  former=''
+  if [ ! -e "$record/run" ]; then
+    # Plans of format 1.6 and earlier begin no such record: there, a first step that is done counts.
+    if [ -e "$progress" ]; then while read -r line; do case $line in 'done '*) return 0 ;; esac; done < "$progress"; fi
+    return 1
+  fi
+  while read -r line; do
+    case $line in "plan $plan") found=yes ;; 'begun by '*) begun=${line%, run *} ;; ended) return 1 ;; esac
+  done < "$record/run"
+  if [ -z "$found" ]; then former="Another plan of this migration was $begun. Its record and backups are put aside, so it cannot be rolled back any more."; fi
+  [ -n "$found" ]
+}
+
+remember() {
+  mkdir -p "$record"
+  read_clock
+  printf '%s %s %s by %s\n' "$1" "$2" "$now" "$who" >> "$progress"
+  write_log "$2: $1"
+}
+
+# write_log TEXT [OUTPUT_FILE]: appends the entry in one piece, because the workers of a wave share the log.
+write_log() {
+  local line
+  if [ ! -d "$record" ]; then mkdir -p "$record"; fi
+  read_clock
+  {
+    printf '%s %s, by %s\n' "$now" "$1" "$who"
+    while IFS= read -r line || [ -n "$line" ]; do printf '    %s\n' "${line%$'\r'}"; done < "${2:-/dev/null}"
+  } > "$work/entry"
+  cat "$work/entry" >> "$record/log"
+}
+
+# The files of the plan that match are those that were reviewed: a list that was cut off would look like a plan that is carried out.
+check_files() {
+  local digest path pattern
+  while read -r digest path; do
+    for pattern in "$@"; do
+      # shellcheck disable=SC2254 # it is a pattern
+      case $path in $pattern) printf '%s  %s\n' "$digest" "$path" ;; esac
+    done
+  done < SHA256SUMS | sha256sum --check --quiet --strict - >&2 ||
+    stop "$1 or a file beside it is not as replank wrote it: compile the plan again, and have it reviewed"
+}
+
+# Replaces a step number in the variable by the id of that step.
+resolve_number() {
+  case ${!1} in '' | *[!0-9]*) return ;; esac
+  if [[ ! ${!1} =~ ^[1-9][0-9]{0,8}$ ]] || [ "${!1}" -gt "${#ids[@]}" ]; then wrong_usage "expected a step number from 1 to ${#ids[@]}, found ${!1}"; fi
+  printf -v "$1" %s "${ids[${!1} - 1]}"
+}
+
+find_step() {
+  local id
+  if [ -n "${files[$1]:-}" ]; then return; fi
+  for id in "${ids[@]}"; do
+    case $id in *"$1"*) printf '  %s\n' "$id" ;; esac
+  done > "$work/alike"
+  printf 'stop: no step is called %s\n' "$1" >&2
+  if [ -s "$work/alike" ]; then { echo 'did you mean one of these?'; head -n 10 "$work/alike"; } >&2; fi
+  echo 'bash run.sh --help shows the commands' >&2
+  exit 64
+}
+
+# ---- The lock: one step at a time ----
+
+take_lock() {
+  local host pid until rest
+  mkdir -p "$REPLANK_RECORD"
+  while ! (set -C; lock_line "$1" > "$lock") 2> /dev/null; do
+    read -r host pid until rest < "$lock" || { [ -e "$lock" ] || continue; }
+    if [ "${host:-}" = "$here" ] && [ "${pid:-0}" != 0 ]; then
+      if kill -0 "$pid" 2> /dev/null || [ -d "/proc/$pid" ]; then stop "another run.sh holds the lock: $rest"; fi
+    elif read_clock && [ "$epoch" -lt "${until:-0}" ]; then
+      stop "the plan is locked: $rest. If that was interrupted, remove $lock"
+    fi
+    # The process that held the lock has ended. Only one rename can succeed.
+    mv "$lock" "$lock.$$" 2> /dev/null && rm -f "$lock.$$"
+  done
+  locked=yes
+}
+
+lock_line() { read_clock; printf '%s %s %s %s by %s since %s\n' "$here" "$lock_pid" "$((epoch + lock_seconds))" "$1" "$who" "$now"; }
+renew_lock() { lock_seconds=$(($2 + 300)); lock_line "$1" > "$lock"; }
+drop_lock() { if [ -n "$locked" ]; then rm -f "$lock"; locked=''; fi; }
+
+# ---- A step ----
+
+# Reads what a step.sh says of itself: its title, what is asked before it, its commands, and what helps when one fails.
+read_step() {
+  local kind first second rest
+  step=$1 step_title='' question='' commands=() troubles=()
+  bash "${files[$1]}" list "${1##*/}" > "$work/step" || stop "${files[$1]} cannot be read"
+  while IFS=$'\t' read -r kind first second rest; do
+    case $kind in
+      title) step_title=$first ;;
+      asks) question=$first ;;
+      command) commands+=("$first"$'\t'"$second"$'\t'"$rest") ;;
+      trouble) troubles+=("$first"$'\t'"$second") ;;
+    esac
+  done < "$work/step"
+  if [ "$1" = "${ids[0]}" ] && [ -n "$former" ]; then question=$former; fi
+}
+
+# Lists the commands of these parts.
+describe() {
+  local line id on note number=0
+  printf '%s: %s (step %s of %s)\n' "$step" "$step_title" "${numbers[$step]}" "${#ids[@]}"
+  for line in "${commands[@]}"; do
+    IFS=$'\t' read -r id on _ _ note <<< "$line"
+    case " $* " in *" ${id%.*} "*) ;; *) continue ;; esac
+    number=$((number + 1))
+    printf '  %2s. %-13s %s\n' "$number" "$on" "$note"
+  done
+  if [ -n "$question" ] && [ "$1" = preconditions ]; then printf '  %s\n' "$question"; fi
+}
+
+# With --dry-run, lists the commands of these parts and succeeds; the caller then runs none.
+only_described() {
+  [ -n "$dry_run" ] || return 1
+  echo
+  describe "$@"
+}
+
+confirm() {
+  local answer=''
+  if [ -z "$question" ] || [ -n "$yes" ]; then return; fi
+  printf '%s\n' "$question"
+  if [ ! -t 0 ]; then stop "standard input is not a terminal: add --yes to run $step"; fi
+  read -r -p 'Type yes to continue: ' answer
+  if [ "$answer" != yes ]; then stop "$step was not begun"; fi
+}
+
+# Runs the commands of these parts, and stops at the first that fails.
+perform() {
+  local line id on reach within note part number=0 count=0
+  bash "${files[$step]}" standalone > "$work/standalone" || stop "${files[$step]} cannot be read"
+  for line in "${commands[@]}"; do
+    for part in "$@"; do case $line in "$part".*) count=$((count + 1)) ;; esac; done
+  done
+  for line in "${commands[@]}"; do
+    IFS=$'\t' read -r id on reach within note <<< "$line"
+    case " $* " in *" ${id%.*} "*) ;; *) continue ;; esac
+    number=$((number + 1))
+    if ! one_command "$number/$count"; then return 1; fi
+  done
+}
+
+# Runs one command on its machine. What it prints is shown when it takes longer than a few seconds, and when it fails.
+one_command() {
+  local label status began=$SECONDS child shown='' text='' ended
+  printf -v label '  %5s  %-13s %s' "$1" "$on" "$note"
+  if [ -n "$locked" ]; then renew_lock "$step" "$within"; fi
+  if [ -n "$in_wave" ]; then report command "$note"; fi
+  : > "$work/output"
+  # A pipe of its own: a process of the command before may still read from the old one.
+  rm -f "$work/input"
+  mkfifo "$work/input" || stop "cannot write to $work"
+  # The command ends when descriptor 7, the other end of its input, is closed, whatever ends this script. Opened in this order, neither end waits.
+  exec 7<> "$work/input"
+  exec 5< "$work/input"
+  exec 7> "$work/input"
+  # Descriptor 6 gets a line each second, and one when the command has ended. `read` has no timeout here: with one, bash 5.2 may block signals at
+  # random on a busy machine, and never learn that its child has ended.
+  { exec 7>&-; (begin_command attached); status=$?; echo "$BASHPID" >&6; exit "$status"; } > /dev/null 2>&1 &
+  child=$!
+  exec 5<&-
+  if [ "$on" != workstation ]; then cat "$work/standalone" >&7 2> /dev/null; fi
+  exec 8< "$work/output"
+  if [ -t 1 ]; then printf '%s' "$label"; fi
+  while read -r -u 6 ended && [ "$ended" != "$child" ] && kill -0 "$child" 2> /dev/null; do
+    if [ "$((SECONDS - began))" -ge 5 ]; then show_output; continue; fi
+    if [ -t 1 ] && [ "$SECONDS" -gt "$began" ]; then printf '\r%s  %s s' "$label" "$((SECONDS - began))"; fi
+  done
+  wait "$child"
+  status=$?
+  exec 7>&-
+  if [ "$status" -ne 0 ] || [ -n "$shown" ]; then show_output; fi
+  exec 8<&-
+  if [ "$status" -eq 0 ]; then text="done in $((SECONDS - began)) s"; else text="FAILED after $((SECONDS - began)) s"; fi
+  if [ -z "$shown" ] && [ -t 1 ]; then printf '\r'; fi
+  if [ -n "$shown" ]; then printf '  %5s  %s\n' '' "$text"; elif [ -z "$in_wave" ]; then printf '%s  %s\n' "$label" "$text"; fi
+  if [ -n "$logged" ]; then write_log "$step $id on $on${note:+ ($note)}: $text" "$work/output"; fi
+  return "$status"
+}
+
+# begin_command attached|once: see lib/step.sh.
+begin_command() {
+  local login=${reach% *} port=${reach##* } there options ssh_options=$ssh_options
+  if [ "${login#*@}" = "$jump_host" ]; then ssh_options=$ssh_options_of_jump_host; fi
+  read -r -a options <<< "-o BatchMode=yes -o ConnectTimeout=10 -o ServerAliveInterval=15 $ssh_options"
+  exec <&5 > "$work/output" 2>&1 5<&- 6<&-
+  if [ "$on" = workstation ]; then exec bash "${files[$step]}" "$1" "$id" "${step##*/}"; fi
+  # The machine takes the whole file first; what follows it is the input that is held open.
+  there="file=\$(mktemp) && trap \"rm -f \$file\" EXIT && head -c $(wc -c < "$work/standalone") > \"\$file\" && bash \"\$file\" \"\$@\""
+  there="bash -c '$there' bash $1 $id ${step##*/}"
+  case $login in root@*) ;; *) there="sudo -n -H $there" ;; esac
+  options+=(-o ControlMaster=auto -o ControlPersist=600)
+  options+=(-o "ControlPath=$REPLANK_SSH_SOCKETS/$(cksum <<< "$on" | cut -d ' ' -f 1)-$(cksum <<< "$login" | cut -d ' ' -f 1)")
+  exec ssh "${options[@]}" -p "$port" "$login" "$there"
+}
+
+# Ends the ssh connections that all commands of this run have shared.
+close_connections() {
+  local socket
+  for socket in "$REPLANK_SSH_SOCKETS"/*; do
+    if [ -S "$socket" ]; then ssh -o "ControlPath=$socket" -O exit replank 2> /dev/null; fi
+  done
+  rm -rf "$REPLANK_SSH_SOCKETS"
+}
+
+# Prints what has come since the last look, line by line.
+show_output() {
+  local line
+  if [ -z "$shown" ]; then
+    shown=yes
+    if [ -t 1 ]; then printf '\r%s\n' "$label"; else printf '%s\n' "$label"; fi
+  fi
+  while IFS= read -r line <&8 || [ -n "$line" ]; do printf '         | %s\n' "$line"; done
+}
+
+explain_troubles() {
+  local trouble
+  [ "${#troubles[@]}" -gt 0 ] || return 0
+  echo 'What can help:'
+  for trouble in "${troubles[@]}"; do printf '  - %s -> %s\n' "${trouble%%$'\t'*}" "${trouble#*$'\t'}"; done
+}
+
+explain_failure() {
+  echo
+  echo "$step is not done. Do not continue with another step."
+  explain_troubles
+  printf 'When the cause is fixed, run it again: bash run.sh %s\n' "$step"
+  case "${commands[*]}" in *rollback.1*) printf 'Or roll it back: bash run.sh back %s\n' "$step" ;; esac
+  if [ -n "$logged" ]; then printf 'Everything that was printed is in %s\n' "$record/log"; fi
+}
+
+# ---- What people ask for ----
+
+overview() {
+  local count=0 id
+  for id in "${ids[@]}"; do if [ "${states[$id]:-}" = "done" ]; then count=$((count + 1)); fi; done
+  printf '%s\n%s of %s steps are done' "$title" "$count" "${#ids[@]}"
+  if [ -n "$last" ]; then printf ', the last one %s (%s)' "$last" "${notes[$last]}"; fi
+  echo
+  if [ -z "$next" ]; then echo 'The plan is carried out.'; return; fi
+  for id in "${ids[@]}"; do
+    if [ "${states[$id]:-}" = begun ]; then printf '%s was begun and is not done (%s): it begins again from its first check\n' "$id" "${notes[$id]}"; fi
+  done
+  printf '\nNext is '
+  if [ -n "${waves[$next]:-}" ]; then load_waves; describe_wave; else read_step "$next"; describe preconditions run verify; fi
+  printf '\nbash run.sh next carries it out; bash run.sh --help shows the other commands\n'
+}
+
+carry_out() {
+  case ${states[$1]:-} in done) stop "$1 is done (${notes[$1]})" ;; esac
+  is_due "$1" || stop "$needed comes before $1, and is not done"
+  check_files "${files[$1]}" "steps/$1/*"
+  read_step "$1"
+  if only_described preconditions run verify; then states[$1]="done"; find_next; return; fi
+  printf '\n%s: %s (step %s of %s)\n' "$step" "$step_title" "${numbers[$step]}" "${#ids[@]}"
+  confirm
+  take_lock "$step"
+  remember begun "$step"
+  if ! perform preconditions run verify; then explain_failure; exit 1; fi
+  remember "done" "$step"
+  drop_lock
+  read_plan
+}
+
+carry_out_until() {
+  find_step "$1"
+  if [ "${states[$1]:-}" = "done" ]; then stop "$1 is done (${notes[$1]})"; fi
+  while [ "${states[$1]:-}" != "done" ]; do advance "$1"; done
+}
+
+# advance LAST: runs the next step, or the steps of its wave up to that one.
+advance() {
+  if [ -n "${waves[$next]:-}" ]; then load_waves; carry_out_wave "$1"; else carry_out "$next"; fi
+}
+
+load_waves() {
+  check_files waves.sh
+  # shellcheck source=/dev/null
+  source ./waves.sh
+}
+
+roll_back() {
+  local id is_later=''
+  find_step "$1"
+  case ${states[$1]:-} in begun | done) ;; *) stop "$1 was not begun" ;; esac
+  for id in "${ids[@]}"; do
+    case $is_later${states[$id]:-} in yesbegun | yesdone) are_parallel "$1" "$id" || stop "$id was begun since: roll that back first" ;; esac
+    if [ "$id" = "$1" ]; then is_later=yes; fi
+  done
+  check_files "${files[$1]}" "steps/$1/*"
+  read_step "$1"
+  case "${commands[*]}" in *rollback.1*) ;; *) stop "$1 cannot be rolled back: ${question:-it has no rollback}" ;; esac
+  if only_described rollback; then return; fi
+  printf 'Rolling back %s: %s\n' "$step" "$step_title"
+  take_lock "$step"
+  if ! perform rollback; then echo; echo "$step is not rolled back. When the cause is fixed: bash run.sh back $step"; exit 1; fi
+  remember undone "$step"
+  printf 'It can be run again with: bash run.sh %s\n' "$step"
+}
+
+record_done() {
+  find_step "$1"
+  is_due "$1" || stop "the next step is ${needed:-none}, not $1"
+  if ! is_begun && [ "$1" = "${ids[0]}" ]; then stop "the first step creates the record: run it with bash run.sh next"; fi
+  check_files "${files[$1]}" "steps/$1/*"
+  read_step "$1"
+  if only_described verify; then return; fi
+  take_lock "$step"
+  if ! perform verify; then echo; echo "$step is not done"; exit 1; fi
+  remember "done" "$step"
+}
+
+load_check() {
+  check_files check.sh steps/checks
+  # shellcheck source=/dev/null
+  source ./check.sh
+}
+
+show() {
+  find_step "$1"
+  bash "${files[$1]}" show "${1##*/}"
+}
+
+# Sets `action` and its `operand`. A word that is unknown or surplus could be meant to prevent the action, so it stops the script.
+read_arguments() {
+  local word words=() expected=1
+  yes='' dry_run='' action=${1:-} operand=''
+  if [ "$action" = for-a-playbook ]; then return; fi
+  for word in "$@"; do
+    case $word in
+      --yes) yes=yes ;;
+      --dry-run) dry_run=yes ;;
+      -h | --help | help) usage; exit ;;
+      -*) wrong_usage "run.sh has no option $word" ;;
+      *) words+=("$word") ;;
+    esac
+  done
+  action=${words[0]:-} operand=${words[1]:-}
+  case $action in until | back | show | done) expected=2 ;; esac
+  if [ "$expected" = 2 ] && [ -z "$operand" ]; then wrong_usage "$action needs a step: bash run.sh $action STEP"; fi
+  if [ "${#words[@]}" -gt "$expected" ]; then wrong_usage "expected nothing after '${words[*]:0:expected}', found '${words[expected]}'"; fi
+}
+
+check_workstation() {
+  local program
+  if [ "$((BASH_VERSINFO[0] * 100 + BASH_VERSINFO[1]))" -lt 402 ]; then stop "this is bash $BASH_VERSION: install bash 4.2 or later"; fi
+  type -P awk > /dev/null || stop 'awk is not installed: install gawk or mawk'
+  for program in sha256sum timeout; do
+    type -P "$program" > /dev/null || stop "$program is not installed: install GNU coreutils"
+  done
+}
+
+# Descriptor 6 gets a line each second. The ticks outlast a signal: one that comes just before a `read` is acted on only after it.
+start_ticks() {
+  mkfifo "$work/ticks"
+  exec 6<> "$work/ticks"
+  { trap '' INT TERM HUP; while sleep 1 && [ -d "$work" ] && kill -0 "$$"; do echo >&6; done; } < /dev/null > /dev/null 2>&1 &
+}
+
+main() {
+  read_arguments "$@"
+  check_workstation
+  in_wave='' locked='' logged=yes lock_pid=$$ lock_seconds=300 here=$(uname -n)
+  who="$(id -un) on $here${REPLANK_REHEARSAL:+ in a rehearsal}"
+  cd "$(dirname "${BASH_SOURCE[0]}")" || exit 1
+  umask 077
+  export REPLANK_RECORD=${REPLANK_RECORD:-$HOME/replank-backups}
+  case $REPLANK_RECORD in /*) ;; *) stop "REPLANK_RECORD must begin with /, and is $REPLANK_RECORD" ;; esac
+  record=$REPLANK_RECORD/$migration
+  lock=$record.lock
+  check_files run.sh settings.sh 'lib/*' steps/index steps/help steps/programs
+  plan=$(sha256sum < SHA256SUMS) || exit 1
+  plan=${plan:0:12}
+  progress=$record/steps-$plan
+  work=$(mktemp -d) || exit 1
+  # The path of a socket has at most 107 bytes (unix(7)), and TMPDIR may be long.
+  export REPLANK_SSH_SOCKETS
+  REPLANK_SSH_SOCKETS=$(mktemp -d /tmp/replank.XXXXXX 2> /dev/null || mktemp -d) || exit 1
+  trap 'drop_lock; close_connections; rm -rf "$work"' EXIT
+  trap 'exec 7>&- 9>&-; printf "\ninterrupted: the command was ended with it. The step can be run again\n" >&2; exit 130' INT TERM HUP
+  start_ticks
+  read_plan
+  resolve_number action
+  resolve_number operand
+  case $action in
+    '' | status) overview ;;
+    next) if [ -n "$next" ]; then advance "${ids[${#ids[@]} - 1]}"; finished; else echo 'The plan is carried out.'; fi ;;
+    until) carry_out_until "$operand"; finished ;;
+    back) roll_back "$operand" ;;
+    show) show "$operand"; return ;;
+    done) record_done "$operand" ;;
+    check) load_check; check ;;
+    log) log; return ;;
+    for-a-playbook) for_a_playbook "${@:2}"; return ;;
+    *) find_step "$action"; carry_out "$action"; finished ;;
+  esac
+  if [ -n "$dry_run" ]; then printf '\nThis was a dry run: nothing was run or recorded. bash run.sh show STEP prints the commands of a step\n'; fi
+}
+
+# What a playbook asks: ansible/plan.yml carries the commands out itself, and keeps the same record.
+for_a_playbook() {
+  local id line seconds=0
+  lock_pid=0
+  # A worker of a wave does not touch the lock: the playbook holds it for the whole wave.
+  if [ "${1:-}" = in-wave ]; then lock=$work/lock; shift; fi
+  case ${1:-} in
+    left)
+      if [ -n "${2:-}" ]; then find_step "$2"; fi
+      for id in "${ids[@]}"; do
+        if [ -n "${3:-}" ] && [ "${waves[$id]:-}" = "$3" ]; then break; fi
+        if [ "${states[$id]:-}" != "done" ]; then echo "$id"; fi
+        if [ "$id" = "${2:-}" ]; then break; fi
+      done
+      ;;
+    about)
+      find_step "$2"
+      is_due "$2" || stop "$needed comes before $2, and is not done"
+      if [ "$3" != "$(sha256sum < SHA256SUMS | cut -d ' ' -f 1)" ]; then stop "the plan in $PWD is not the plan of the playbook"; fi
+      check_files "${files[$2]}" "steps/$2/*"
+      printf 'script\t%s\n' "${files[$2]}"
+      read_step "$2"
+      cat "$work/step"
+      if [ "$question" = "$former" ] && [ -n "$former" ]; then printf 'asks\t%s\n' "$former"; fi
+      ;;
+    begin | note)
+      read_step "$2"
+      for line in "${commands[@]}"; do
+        IFS=$'\t' read -r _ _ _ id _ <<< "$line"
+        if [ "$id" -gt "$seconds" ]; then seconds=$id; fi
+      done
+      if [ "$1" = begin ]; then take_lock "$2"; remember begun "$2"; fi
+      renew_lock "$2" "$seconds"
+      locked=''
+      if [ "$1" = note ]; then write_log "$2 $3 on $4: $5" /dev/stdin <<< "$6"; fi
+      ;;
+    wave-*) load_waves; wave_for_a_playbook "$@" ;;
+    end) remember "done" "$2" ;;
+    drop) rm -f "$lock" ;;
+    *) wrong_usage "for-a-playbook has no request '${1:-}'" ;;
+  esac
+}
+
+log() { if [ -e "$record/log" ]; then cat "$record/log"; else echo "nothing is recorded in $record"; fi; }
+
+finished() {
+  if [ -n "$dry_run" ]; then return; fi
+  echo
+  if [ -z "$next" ]; then echo 'The plan is carried out.'; else printf 'Next is %s: bash run.sh next\n' "${waves[$next]:+wave ${waves[$next]}, from }$next"; fi
+}
+
+main "$@"

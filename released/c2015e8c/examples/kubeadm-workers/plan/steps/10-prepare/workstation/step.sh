@@ -1,0 +1,47 @@
+#!/usr/bin/env bash
+# Made by replank 0.2.0 from /spec/target. Change the spec, not this file.
+# shellcheck disable=SC2016
+commands() {
+step 10-prepare/workstation
+title 'Check the plan, the machines and the cluster'
+setting PLAN_API_SERVER https://api.shop.example:6443
+
+check on=workstation within=900 note='Every drain can end, and nothing depends on a machine that leaves' \
+  -- workloads_check
+check on=control-1 within=120 note='No certificate expires within 30 days' \
+  -- check_certificates
+check on=control-2 within=120 note='No certificate expires within 30 days' \
+  -- check_certificates
+check on=control-3 within=120 note='No certificate expires within 30 days' \
+  -- check_certificates
+
+precondition on=workstation within=120 note='The files of the plan are unchanged since it was compiled' \
+  -- workstation_assert_plan_unchanged
+precondition on=workstation within=60 note='This release of kubectl supports the options that the plan uses' \
+  -- workstation_assert_kubectl
+precondition on=workstation within=1800 note='ssh and sudo work on every machine, and each has its address and the programs that the plan runs' \
+  -- workstation_assert_programs
+precondition on=workstation within=60 every=5 note='The workstation has a kubeconfig, and the API responds' \
+  -- workstation_assert_api
+precondition on=workstation within=60 every=5 note='The nodes of the cluster are those in the spec, and all are Ready' \
+  -- workstation_assert_nodes
+precondition on=workstation within=60 every=5 note='The control planes are those in the spec, and run v1.33.5' \
+  -- kubeadm_assert_control_planes control-1,control-2,control-3
+precondition on=workstation within=60 every=5 note='cluster-info directs new nodes to https://api.shop.example:6443' \
+  -- kubeadm_assert_cluster_info https://api.shop.example:6443
+precondition on=workstation within=60 every=5 note='The cluster'\''s configuration agrees with the spec on etcd and the directory of certificates' \
+  -- kubeadm_assert_layout stacked
+
+run on=workstation within=120 note='Start the record of this run: backups, notes and confirmations from here on belong to this run only' \
+  -- record_start
+run on=workstation within=1800 note='Create the backup directory of this run on every machine' \
+  -- record_start_on_machines
+
+verify on=workstation within=60 every=5 note='The API responds' \
+  -- api_assert_ready https://api.shop.example:6443
+
+rollback on=workstation within=120 note='Nothing in the cluster was changed; the record is kept' \
+  -- nothing_to_undo
+}
+# shellcheck source=/dev/null
+source "$(dirname "$0")/../../../lib/load.sh" || ! echo 'expected the plan around this file; elsewhere, use: bash step.sh standalone > FILE' >&2
