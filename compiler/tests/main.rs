@@ -48,6 +48,7 @@ mod properties;
 mod readme;
 mod recipes;
 mod reference;
+mod released;
 mod removals;
 mod review;
 mod run;
