@@ -68,7 +68,7 @@ fn judge_with_backend(source: &SourceFile) -> Result<(Judged, Box<dyn Backend>),
     if warnings.has_errors() {
         return Err(Refusal::Spec(warnings));
     }
-    let plan = plan::plan(&migration).map_err(Refusal::Spec)?;
+    let plan = plan::plan_within_limit(&migration).map_err(Refusal::Bug)?.map_err(Refusal::Spec)?;
     warnings.extend(plan::unused_estimates(&migration, &plan));
     let (ledger, found) = verify::judge(&migration, &plan);
     warnings.extend(found);

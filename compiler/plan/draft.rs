@@ -13,6 +13,7 @@ use crate::ir::{
 };
 use crate::model::{JoinAddress, MachineName, Membership, Migration, WorkerAccess};
 use crate::plan::change::Change;
+use crate::plan::limit::most_steps;
 use crate::plan::lying::Lying;
 use crate::plan::worker_addresses::WorkerAddresses;
 use crate::source::{Located, Place};
@@ -20,6 +21,7 @@ use crate::source::{Located, Place};
 #[derive(Debug)]
 pub struct Draft {
     steps: Vec<Step>,
+    most_steps: usize,
     standing: Arc<Standing>,
     /// What the next step must wait for.
     frontier: Vec<StepId>,
@@ -82,6 +84,7 @@ impl Draft {
             names(migration.balancers(source)).into_iter().filter(|name| migration.has_balancer(name) && !migration.is_failed(name));
         Self {
             steps: Vec::new(),
+            most_steps: most_steps(migration),
             standing: Arc::new(standing),
             frontier: Vec::new(),
             bootstrap,
@@ -102,6 +105,11 @@ impl Draft {
             awaited: if migration.architecture().former_endpoint().is_some() { Vec::new() } else { upstreams },
             in_wave: None,
         }
+    }
+
+    /// False when the draft has more steps than any plan. It takes no further steps then, and every `while` of a rule ends.
+    pub fn has_room(&self) -> bool {
+        self.steps.len() <= self.most_steps
     }
 
     /// A step that waits for everything before it, and that everything after it waits for.
@@ -139,6 +147,9 @@ impl Draft {
 
     fn add(&mut self, phase: Phase, name: &str, action: Action, because: &Place, needs: Vec<StepId>) -> StepId {
         let id = StepId::new(phase, name);
+        if !self.has_room() {
+            return id;
+        }
         let standing = Arc::clone(&self.standing);
         self.count_nodes(&action);
         self.follow_balancers(&action);

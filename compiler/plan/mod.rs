@@ -9,6 +9,7 @@ mod draft;
 mod estimates;
 mod front;
 mod hooks;
+mod limit;
 mod lying;
 mod rule;
 mod together;
@@ -127,18 +128,34 @@ const WHERE_SERVERS_ARE_MEMBERS: &[Rule] = &[
 /// # Errors
 /// Findings about the spec that only show once the steps are known: a hook that stands at no step.
 pub fn plan(migration: &Migration) -> Result<Plan, Findings> {
-    let change = Change::between(migration);
-    let mut draft = Draft::at_source(&change);
-    let rules = match migration.architecture().membership() {
+    finish(migration, draft(migration, rules(migration)))
+}
+
+/// As `plan`, which returns the incomplete plan in this case: the outer error is a bug of a rule, which has added too many steps.
+pub(crate) fn plan_within_limit(migration: &Migration) -> Result<Result<Plan, Findings>, String> {
+    limit::check(migration, draft(migration, rules(migration))).map(|draft| finish(migration, draft))
+}
+
+fn rules(migration: &Migration) -> &'static [Rule] {
+    match migration.architecture().membership() {
         Membership::Separate if migration.architecture().has_single_api_server() => WHERE_ONE_API_SERVER_WRITES,
         Membership::Separate => WHERE_ROLES_TRAVEL_APART,
         Membership::Inventory => WHERE_ROLES_TRAVEL_TOGETHER,
         Membership::Stacked => WHERE_SERVERS_ARE_MEMBERS,
-    };
+    }
+}
+
+fn draft(migration: &Migration, rules: &[Rule]) -> Draft {
+    let change = Change::between(migration);
+    let mut draft = Draft::at_source(&change);
     if !change.is_nothing() {
         for rule in rules {
             rule(&change, &mut draft);
         }
     }
+    draft
+}
+
+fn finish(migration: &Migration, draft: Draft) -> Result<Plan, Findings> {
     hooks::place(migration, draft.finish()).map(|plan| waves::link(migration, plan))
 }

@@ -127,36 +127,46 @@ impl Priorities {
         }
     }
 
-    /// The highest of 100, 90, 80 … that nobody has. Every final priority lies above 100.
-    fn free_below_the_final_ones(&self) -> u8 {
-        let taken = |priority: &u8| self.known.iter().any(|(_, known)| known == &Some(*priority));
-        (1..=10_u8).rev().map(|tens| tens * 10).find(|priority| !taken(priority)).unwrap_or(5)
+    /// The highest of 100, 90, 80 … 10, then of 99, 98 … 1, that no candidate has now or in the target.
+    fn unused(&self, change: &Change<'_>) -> u8 {
+        let is_final = |priority: u8| change.migration.target.virtual_ip.iter().any(|role| final_priority(change, &role.value) == priority);
+        let is_used = |priority: u8| self.known.iter().any(|(_, known)| *known == Some(priority)) || is_final(priority);
+        (1..=10_u8).rev().map(|tens| tens * 10).chain((1..100).rev()).find(|priority| !is_used(*priority)).unwrap_or(1)
     }
 }
 
+/// A predecessor stops by itself, right before its successor starts. It is lowered only if another candidate needs its priority.
 fn lower_those_who_leave(change: &Change<'_>, draft: &mut Draft, priorities: &mut Priorities) {
-    let lowest = lowest_priority(change);
-    for role in &change.virtual_ip.leaving {
-        if priorities.of(&role.value).is_some_and(|priority| priority >= lowest) {
-            let priority = priorities.free_below_the_final_ones();
+    let (migration, lowest) = (change.migration, lowest_priority(change));
+    for role in &change.virtual_ip.gone {
+        let Some(current) = priorities.of(&role.value) else { continue };
+        let is_needed_by = |other: &Located<MachineName>| final_priority(change, &other.value) == current;
+        let must_be_lowered = match migration.successor(&role.value) {
+            Some(successor) => migration.target.virtual_ip.iter().any(|other| other.value != *successor && is_needed_by(other)),
+            None => current >= lowest,
+        };
+        if must_be_lowered {
+            let priority = priorities.unused(change);
             reconfigure(draft, priorities, &role.value, priority, ".lower", &role.place);
         }
     }
 }
 
 /// Gives each candidate that stays its final priority, at no moment the same as another's. Where priorities form a ring, one
-/// candidate steps aside first.
+/// candidate gets an unused priority first. If that does not resolve the conflict, the verifier reports the equal priorities.
 fn settle_those_who_stay(change: &Change<'_>, draft: &mut Draft, priorities: &mut Priorities) {
     let mut waiting = change.virtual_ip.staying.clone();
-    while !waiting.is_empty() {
-        let free = waiting.iter().position(|role| !priorities.is_taken(final_priority(change, &role.value), &role.value));
-        if let Some(index) = free {
-            let role = waiting.remove(index);
-            reconfigure(draft, priorities, &role.value, final_priority(change, &role.value), "", &role.place);
-        } else if let Some(role) = waiting.first() {
-            let priority = priorities.free_below_the_final_ones();
+    for _ in &change.virtual_ip.staying {
+        let next = |priorities: &Priorities| {
+            waiting.iter().position(|role| !priorities.is_taken(final_priority(change, &role.value), &role.value))
+        };
+        if let (None, Some(role)) = (next(priorities), waiting.first()) {
+            let priority = priorities.unused(change);
             reconfigure(draft, priorities, &role.value, priority, ".aside", &role.place);
         }
+        let index = next(priorities).unwrap_or(0);
+        let role = waiting.remove(index);
+        reconfigure(draft, priorities, &role.value, final_priority(change, &role.value), "", &role.place);
     }
 }
 

@@ -16,7 +16,7 @@ pub fn apply(change: &Change<'_>, draft: &mut Draft) {
     let arrived = joining(change).into_iter().filter(|role| draft.has_joined(&role.value)).count();
     let mut joining = joining(change).into_iter().skip(arrived).peekable();
     let mut leaving = leaving(change).into_iter().peekable();
-    while joining.peek().is_some() || leaving.peek().is_some() {
+    while draft.has_room() && (joining.peek().is_some() || leaving.peek().is_some()) {
         let old_first = old_goes_first(change, draft, joining.peek().copied(), leaving.peek().copied());
         if joining.peek().is_none() {
             // Those who stay lead the list from here on. Later, when somebody has left and is still listed, it could not be applied.

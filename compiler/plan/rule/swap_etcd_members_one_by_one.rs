@@ -18,7 +18,7 @@ pub fn apply(change: &Change<'_>, draft: &mut Draft) {
     let enough =
         tolerance(change.migration.source.etcd.len()).max(usize::try_from(policy.minimum_etcd_tolerance.value).unwrap_or(usize::MAX));
     let mut just_removed = false;
-    while joining.peek().is_some() || leaving.peek().is_some() {
+    while draft.has_room() && (joining.peek().is_some() || leaving.peek().is_some()) {
         let can_be_spared = match policy.order.value {
             Order::AddThenRemove => tolerance(draft.standing().etcd.len().saturating_sub(1)) >= enough,
             Order::RemoveThenAdd => true,

@@ -4,6 +4,7 @@ mod addresses;
 mod endpoint;
 mod installers;
 mod library;
+mod priorities;
 mod random;
 mod runtime;
 mod sqlite;
