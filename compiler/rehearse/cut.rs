@@ -1,7 +1,7 @@
 //! Fails a host for real: its link goes down, and it is seen whether etcd still takes a write and the API still answers.
 //!
 //! What is seen is compared with the row's `fatalHosts`. Afterwards the host comes back, and the cluster must be as before. A
-//! machine's own address is no published endpoint: clients that were given it have learned the other servers.
+//! machine's own address is an endpoint only while kubelets or kube-proxy of kubeadm use it: other clients have learned the other servers.
 
 use std::collections::BTreeMap;
 use std::time::{Duration, Instant};
@@ -86,6 +86,10 @@ fn published(stage: &Stage<'_>, row: &FrameDocument, host: &str) -> Result<BTree
         servers.push(stage.api_url(&stage.address(server)?, stage.api_port()));
     }
     found.insert("API servers".to_owned(), servers);
+    let own = stage.api_url(&stage.address(host)?, stage.api_port());
+    if compare::is_used_by_others(stage, row, host, &own)? {
+        found.insert("API address of nodes".to_owned(), vec![own]);
+    }
     let is_a_machine = |(host, _): &(&str, u16)| stage.plan.machines.values().any(|machine| machine.address == *host);
     if let Some((host, port)) = stage.cluster().distribution.unmanaged_endpoint().filter(is_a_machine) {
         found.insert("endpoint".to_owned(), vec![stage.api_url(&host, port)]);

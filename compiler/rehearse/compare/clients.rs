@@ -61,6 +61,19 @@ pub fn named(stage: &Stage<'_>, row: &FrameDocument) -> Result<Vec<String>> {
     gone(stage, row, |url| failed.contains(url))
 }
 
+/// Whether a kubelet or kube-proxy of another running machine connects to this URL, which is the only one that it has.
+pub fn is_used_by_others(stage: &Stage<'_>, row: &FrameDocument, host: &str, url: &String) -> Result<bool> {
+    if stage.kubeadm().is_none() {
+        return Ok(false);
+    }
+    let uses_it = |record: &Record| {
+        let node = if record.spec.node_name.is_empty() { &record.metadata.name } else { &record.spec.node_name };
+        let (_, named, urls) = told(record);
+        node != host && !stage.has_failed(node) && named == Named::Servers && urls.contains(url)
+    };
+    Ok(records(stage, row, "/registry/minions/")?.iter().chain(&records(stage, row, "/registry/pods/")?).any(uses_it))
+}
+
 /// The URLs of machines that have failed, and the endpoint of before.
 fn to_be_replaced(stage: &Stage<'_>) -> Result<BTreeSet<String>> {
     let mut urls = BTreeSet::from_iter(stage.former_url());

@@ -23,6 +23,7 @@ use super::stage::Stage;
 use super::together;
 
 pub use balancers::{Balancer, balancers};
+pub use clients::is_used_by_others;
 pub use etcd::lost_data;
 pub use virtual_ip::holders;
 pub use writers::{Writer, writers};

@@ -10,7 +10,7 @@ use crate::verify::state::State;
 /// What the loss of one host would do.
 #[derive(Debug, Clone, Default)]
 pub struct Exposed {
-    /// Hosts whose failure loses etcd's quorum, the API or the virtual IP, by name.
+    /// Hosts whose failure loses etcd's quorum, the API or the virtual IP, or disconnects nodes from the API, by name.
     pub fatal: Vec<MachineName>,
     /// Hosts whose failure leaves no API server with a live member of etcd.
     pub fatal_to_api: Vec<MachineName>,
@@ -24,7 +24,11 @@ impl Exposed {
             if api {
                 exposed.fatal_to_api.push(host.clone());
             }
-            if api || !quorum_survives(state, host) || !virtual_ip_survives(state, migration, host) {
+            if api
+                || state.is_only_api_address(host, migration)
+                || !quorum_survives(state, host)
+                || !virtual_ip_survives(state, migration, host)
+            {
                 exposed.fatal.push(host.clone());
             }
         }

@@ -126,6 +126,13 @@ impl State {
             .chain(self.endpoint_machine.iter().filter(|_| self.new_endpoint.as_ref().is_none_or(|endpoint| self.is_used(endpoint))))
     }
 
+    /// Whether kubelets or service proxies connect to the API server of this machine and to no other. With a token, the address only
+    /// serves to join: the node's own load balancer then has all servers. With an inventory, nodes use a local proxy or a load balancer.
+    pub fn is_only_api_address(&self, machine: &MachineName, migration: &Migration) -> bool {
+        let is_its_address = |address: &JoinAddress| matches!(address, JoinAddress::Machine(name) if name == machine);
+        migration.architecture().control_planes_use_endpoint() && self.nodes.addresses().chain(&self.service_proxies).any(is_its_address)
+    }
+
     /// Whether the machine plays any role at this moment.
     pub fn role_of(&self, machine: &MachineName) -> Option<&'static str> {
         if self.etcd.member(machine).is_some() {
