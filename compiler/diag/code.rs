@@ -252,6 +252,7 @@ codes! {
     V211 Error "etcd-restarts-as-a-whole" "etcd would have no quorum until a member has started",
     V212 Error "etcd-revives-members" "this etcd release can bring removed members back",
     V213 Error "installer-release-unknown" "the installer is later than all releases that replank knows",
+    V214 Error "etcd-single-member" "etcd would have only one voting member",
     // The virtual IP.
     V301 Error "equal-priorities" "two candidates for the virtual IP would have equal priorities",
     V302 Error "virtual-ip-lacks-candidates" "the virtual IP would have too few candidates",

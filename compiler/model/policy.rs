@@ -22,7 +22,7 @@ impl Policy {
 }
 
 /// Whether a newcomer arrives before the one that it replaces leaves. Concerns etcd members and workers;
-/// control planes are always added first.
+/// control planes without a member are always added first.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Order {
     AddThenRemove,

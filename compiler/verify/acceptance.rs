@@ -26,6 +26,7 @@ pub const RISKS: &[(&str, Code)] = &[
     ("application-outage", Code::V407),
     ("data-loss", Code::V408),
     ("application-no-redundancy", Code::V410),
+    ("etcd-single-member", Code::V214),
 ];
 
 /// The name under which a finding can be accepted; `None` where it never can.

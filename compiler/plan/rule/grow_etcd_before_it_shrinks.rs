@@ -36,7 +36,18 @@ pub fn members_first(change: &Change<'_>) -> usize {
     }
     let wanted = match change.migration.policy.order.value {
         Order::AddThenRemove => MEMBERS_TO_NAME.saturating_sub(staying).max(1),
-        Order::RemoveThenAdd => 1_usize.saturating_sub(staying),
+        Order::RemoveThenAdd => {
+            let running = change.migration.source.etcd.len().saturating_sub(change.failed_members().count());
+            1_usize.saturating_sub(staying).max(vacancies(change, running))
+        }
     };
     wanted.min(joining)
+}
+
+/// How many members join before a running one leaves, even under `removeThenAdd`: those that replace failed members, and the third of
+/// two members that become more. Neither needs room that the cluster does not have.
+pub fn vacancies(change: &Change<'_>, voters: usize) -> usize {
+    let (source, target) = (change.migration.source.etcd.len(), change.migration.target.etcd.len());
+    let of_failed = source.saturating_sub(voters).min(change.failed_members().count());
+    of_failed.max(usize::from(voters == 2 && source > 1 && target > 2))
 }

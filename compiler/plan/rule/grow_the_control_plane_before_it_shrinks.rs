@@ -7,19 +7,51 @@ use crate::ir::Phase;
 use crate::model::{EtcdJoin, JoinAddress, MachineName, Order};
 use crate::plan::change::Change;
 use crate::plan::draft::Draft;
+use crate::plan::rule::grow_etcd_before_it_shrinks::vacancies;
+use crate::plan::rule::rebuild_machines_one_by_one_and_the_first_last::workers_wait;
 use crate::plan::together::join;
 use crate::source::Located;
 
 pub fn apply(change: &Change<'_>, draft: &mut Draft) {
-    let helpers = joining(change).into_iter().filter(|role| is_temporary(change, role)).count();
+    grow(change, draft, None);
+}
+
+/// Promotions that have waited for new workers come before any member is rebuilt. Volumes of failed machines are recovered first,
+/// because a promotion drains a node.
+pub fn when_new_workers_have_joined(change: &Change<'_>, draft: &mut Draft) {
+    let mut volumes = change.migration.storage.iter().flat_map(|application| &application.volumes);
+    if !volumes.any(|volume| change.migration.is_failed(&volume.on.value)) {
+        resume(change, draft, Phase::AddWorkers);
+    }
+}
+
+/// The same for those that have also waited for volumes.
+pub fn before_members_are_rebuilt(change: &Change<'_>, draft: &mut Draft) {
+    resume(change, draft, Phase::RebuildControlPlane);
+}
+
+/// If no member is rebuilt, none leaves before the swap, which has the remaining joins.
+fn resume(change: &Change<'_>, draft: &mut Draft, phase: Phase) {
+    let migration = change.migration;
+    let is_rebuilt_later = |name: &MachineName| !migration.is_failed(name) && !migration.rejoins_in_another_role(name);
+    if change.etcd.rebuilt.iter().any(|role| is_rebuilt_later(&role.value)) && !workers_wait(change) {
+        grow(change, draft, Some(phase));
+    }
+}
+
+/// `later` is the phase of the steps if the new workers have joined.
+fn grow(change: &Change<'_>, draft: &mut Draft, later: Option<Phase>) {
     let (joining, leaving) = (joining(change), leaving(change));
-    for (index, role) in joining.into_iter().enumerate() {
+    let helpers = joining.iter().filter(|role| is_temporary(change, role)).count();
+    let arrived = joining.iter().filter(|role| draft.has_joined(&role.value)).count();
+    for (index, role) in joining.into_iter().enumerate().skip(arrived) {
         let waits = index >= helpers && !all_at_first(change) && !is_needed_by_workers(change, draft, role);
-        if waits_for_new_workers(change, role) || waits && old_goes_first(change, draft, Some(role), leaving.first().copied()) {
+        let lacks_workers = later.is_none() && waits_for_new_workers(change, role);
+        if lacks_workers || waits && old_goes_first(change, draft, Some(role), leaving.first().copied()) {
             break;
         }
-        let phase = if change.migration.becomes_control_plane(&role.value) { Phase::AddControlPlane } else { Phase::GrowEtcd };
-        join(change, draft, phase, role);
+        let first = if change.migration.becomes_control_plane(&role.value) { Phase::AddControlPlane } else { Phase::GrowEtcd };
+        join(change, draft, later.unwrap_or(first), role);
     }
 }
 
@@ -89,16 +121,17 @@ fn is_temporary(change: &Change<'_>, role: &Located<MachineName>) -> bool {
 ///
 /// Under `addThenRemove` it can while what remains bears as many failures as the policy asks and the source did, also while the next
 /// newcomer is registered and not started. The last member never goes before another one is there, whatever the order of the policy.
+/// Under `removeThenAdd` it can when the vacancies in etcd are filled.
 pub fn old_goes_first(change: &Change<'_>, draft: &Draft, next: Option<&Located<MachineName>>, old: Option<&Located<MachineName>>) -> bool {
     let (Some(next), Some(old)) = (next, old) else { return next.is_none() };
     let policy = &change.migration.policy;
-    if draft.standing().etcd.len() == 1 && draft.standing().etcd.contains(&old.value) {
+    let voters = draft.standing().etcd.len();
+    if voters == 1 && draft.standing().etcd.contains(&old.value) {
         return false;
     }
     match policy.order.value {
-        Order::RemoveThenAdd => true,
+        Order::RemoveThenAdd => vacancies(change, voters) == 0 || !change.migration.becomes_etcd_member(&next.value),
         Order::AddThenRemove => {
-            let voters = draft.standing().etcd.len();
             let needed = usize::try_from(policy.minimum_etcd_tolerance.value).unwrap_or(usize::MAX);
             let enough = tolerance(change.migration.source.etcd.len(), 0).max(needed);
             let registered = match policy.etcd_join.value {
@@ -106,7 +139,9 @@ pub fn old_goes_first(change: &Change<'_>, draft: &Draft, next: Option<&Located<
                 EtcdJoin::Voter => usize::from(change.migration.becomes_etcd_member(&next.value)),
             };
             let was_member = draft.standing().etcd.contains(&old.value);
-            was_member && tolerance(voters.saturating_sub(1), registered) >= enough
+            let ends = change.migration.source.etcd.len().min(change.migration.target.etcd.len());
+            let leaves_one = voters == 2 && ends > 1;
+            was_member && !leaves_one && tolerance(voters.saturating_sub(1), registered) >= enough
         }
     }
 }

@@ -11,7 +11,8 @@ use super::word;
 #[derive(Debug, Clone, Serialize, Deserialize, JsonSchema)]
 #[serde(deny_unknown_fields, rename_all = "camelCase")]
 pub struct Policy {
-    /// Whether a new machine joins before the machine that it replaces leaves. Control planes are always added first.
+    /// Whether a new machine joins before the machine that it replaces leaves. With external etcd, control planes are always added
+    /// first. The replacement of a failed etcd member always joins before a running member leaves.
     #[serde(default)]
     pub order: Order,
     /// How etcd is changed.

@@ -7,6 +7,7 @@ mod library;
 mod priorities;
 mod random;
 mod runtime;
+mod single_member;
 mod single_points;
 mod sqlite;
 mod virtual_ip;

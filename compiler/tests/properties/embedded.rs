@@ -223,6 +223,7 @@ fn is_explained(code: Code, draw: &Draw, migration: &Migration) -> bool {
                 || policy.etcd_join.value == EtcdJoin::Voter
                 || target.etcd.len() < 5
         }
+        Code::V214 => alive == 2 && (rebuilds || remove_first && target.etcd.len() == 2),
         // Workers that join ask at a server that comes when others have gone.
         // A dead one that comes back asks there as well, before that one has come.
         Code::V101 => rebuilds || (remove_first && (draw.by_machine[1] || draw.virtual_ip == 0)),

@@ -38,6 +38,7 @@ fn is_explained(code: Code, migration: &Migration) -> bool {
         Code::V103 => remove_first || target.control_plane.len() == 1 || target.etcd.len() == 1,
         Code::V201 => voter,
         Code::V202 => remove_first || voter || tolerance(target.etcd.len()) < floor(migration),
+        Code::V214 => remove_first && source.etcd.len() == 2 && target.etcd.len() == 2,
         Code::V402 => migration.machines.values().all(|machine| machine.pods.is_some()) || !some_node_takes_pods_throughout(migration),
         _ => false,
     }

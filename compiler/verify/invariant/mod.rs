@@ -24,6 +24,7 @@ mod etcd_ends_with_an_odd_number_of_voters;
 mod etcd_has_at_most_seven_voters;
 mod etcd_is_not_restarted_as_a_whole;
 mod etcd_keeps_its_tolerance;
+mod etcd_keeps_more_than_one_voter;
 mod every_endpoint_reaches_the_api;
 mod every_need_comes_before;
 mod every_server_finds_others_when_it_starts;
@@ -96,6 +97,7 @@ pub fn at_every_moment(scene: &Scene<'_>, report: &mut Report) {
 /// Asked of the cluster at rest, after the step.
 pub fn after(scene: &Scene<'_>, report: &mut Report) {
     etcd_has_at_most_seven_voters::check(scene, report);
+    etcd_keeps_more_than_one_voter::check(scene, report);
     the_api_survives_any_one_host::check(scene, report);
     the_virtual_ip_has_candidates::check(scene, report);
     a_candidate_serves_the_api::check(scene, report);
