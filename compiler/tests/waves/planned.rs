@@ -147,3 +147,16 @@ fn the_verifier_refuses_waves_that_the_policy_does_not_allow() {
     };
     assert!(rebuilt().codes_after(one_after_the_other).contains(&"V506"));
 }
+
+#[test]
+fn the_verifier_counts_unavailable_workers_outside_of_waves() {
+    let g_leaves_early = |steps: &mut Vec<Step>| {
+        let place = |id: &str| steps.iter().position(|step| step.id.as_str() == format!("62-rebuild-workers/{id}")).unwrap();
+        let (add, remove) = (place("m-f/add"), place("m-g/remove"));
+        steps.swap(add, remove);
+    };
+    for spec in [rebuilt(), super::rebuilt_by_kubean()].map(|spec| spec.with("policy", json!({}))) {
+        assert_eq!(spec.codes_after(|_| ()), [""; 0]);
+        assert_eq!(spec.codes_after(g_leaves_early), ["V506"]);
+    }
+}

@@ -32,6 +32,7 @@ mod every_step_has_its_own_place;
 mod every_step_is_made_for_its_moment;
 mod no_address_outlives_its_machine;
 mod no_data_is_lost_with_a_volume;
+mod no_more_workers_are_away_than_allowed;
 mod no_two_candidates_have_equal_priority;
 mod no_volume_is_left_behind;
 mod one_api_server_writes_at_a_time;
@@ -111,6 +112,7 @@ pub fn of_the_whole(whole: &Whole<'_>, report: &mut Report) {
     every_step_has_its_own_place::check(whole, report);
     every_need_comes_before::check(whole, report);
     only_workers_change_in_parallel::check(whole, report);
+    no_more_workers_are_away_than_allowed::check(whole, report);
     each_hook_runs_once_at_its_place::check(whole, report);
     a_machine_is_cleaned_up_when_it_has_no_role_left::check_the_end(whole, report);
     a_candidate_has_the_certificate_for_the_address::check_the_end(whole, report);
