@@ -10,6 +10,7 @@ mod hand_over;
 mod installer;
 mod ledger;
 mod machines;
+pub mod order;
 mod overlap;
 mod reach;
 mod relocation;

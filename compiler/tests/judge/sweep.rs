@@ -1,4 +1,4 @@
-//! No step of a good plan is superfluous, and no two that depend on one another may change places.
+//! No step of a good plan is superfluous, and two that depend on one another change places only if they commute.
 
 use proptest::prelude::*;
 use replank::ir::{Plan, StepId};
@@ -6,6 +6,7 @@ use replank::verify::judge;
 
 use super::builder::plan;
 use super::flagship::{drafts, story};
+use super::order::{is_unsafe, may_commute};
 
 fn good() -> (super::builder::Story, Plan) {
     let story = story();
@@ -38,18 +39,24 @@ fn each_step_is_missed_when_it_is_left_out() {
 }
 
 #[test]
-fn dependent_steps_cannot_change_places() {
+fn dependent_steps_change_places_only_if_they_commute() {
     let (story, plan) = good();
+    assert!(!is_unsafe(&story.migration, &plan));
+    let mut accepted = 0;
     for later in 0..plan.steps.len() {
         for earlier in 0..later {
             if depends(&plan, later, &plan.steps[earlier].id) {
-                let mut swapped = without_needs(plan.clone());
-                swapped.steps.swap(earlier, later);
-                let (_, findings) = judge(&story.migration, &swapped);
-                assert!(findings.has_errors(), "{} and {}", plan.steps[earlier].id, plan.steps[later].id);
+                let mut swapped = drafts();
+                swapped.swap(earlier, later);
+                let is_refused = is_unsafe(&story.migration, &without_needs(super::builder::plan(&story.migration, &swapped)));
+                let (first, second) = (&plan.steps[earlier], &plan.steps[later]);
+                assert!(is_refused || may_commute(&story.migration, first, second), "{} and {}", first.id, second.id);
+                accepted += usize::from(!is_refused);
             }
         }
     }
+    // Most pairs that may commute are refused because of the steps between them. A weaker invariant raises this number.
+    assert_eq!(accepted, 91);
 }
 
 proptest! {

@@ -131,9 +131,8 @@ proptest! {
     fn what_a_random_plan_hands_out_is_read_by_a_kubeadm_of_its_release(spec in super::generate::spec(), drawn in drawn()) {
         let mut spec = spec;
         make(&mut spec, &drawn);
-        let Some(spec) = super::safety::accepting(&spec) else { return Ok(()) };
-        let Ok(compiled) = replank::pipeline::compile(&super::file(&spec.text()), &[]) else { return Ok(()) };
-        for (path, text) in compiled.tree.files.iter().filter(|(path, _)| path.starts_with("steps/") && path.ends_with(".yaml")) {
+        let Some(tree) = super::safety::rendered(&spec) else { return Ok(()) };
+        for (path, text) in tree.files.iter().filter(|(path, _)| path.starts_with("steps/") && path.ends_with(".yaml")) {
             let complaints = crate::kubeadm::schemas::complaints(drawn.0.version, text);
             prop_assert!(complaints.is_empty(), "{path}: {complaints:?}\n{text}");
         }

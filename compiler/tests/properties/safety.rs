@@ -7,12 +7,14 @@ use proptest::prelude::*;
 use replank::diag::{Code, Findings, Severity};
 use replank::ir::Plan;
 use replank::model::{EtcdJoin, Migration, Order, PodsOnControlPlanes};
+use replank::render::Tree;
 use replank::verify::judge;
 
 use super::generate::spec;
 use super::simulate::{Cluster, restood, tolerance, walk};
 use super::spec::Spec;
 use super::{cases, planned};
+use crate::judge::order::{is_unsafe, may_commute};
 
 fn errors(findings: &Findings) -> BTreeSet<Code> {
     findings.iter().filter(|finding| finding.severity() == Severity::Error).map(|finding| finding.code).collect()
@@ -78,6 +80,12 @@ pub fn compiled(spec: &Spec) -> Option<(Migration, Plan, String)> {
     judged(&migration, &plan).is_empty().then_some((migration, plan, text))
 }
 
+/// The files of a spec whose plan the verifier accepts. No later module may refuse that plan.
+pub fn rendered(spec: &Spec) -> Option<Tree> {
+    let (.., text) = compiled(spec)?;
+    Some(replank::pipeline::compile(&super::file(&text), &[]).unwrap_or_else(|refusal| panic!("{refusal:?}\n{text}")).tree)
+}
+
 /// The spec with every risk accepted that its plan takes.
 pub fn accepting(spec: &Spec) -> Option<Spec> {
     let mut spec = spec.clone();
@@ -124,15 +132,17 @@ proptest! {
     }
 
     #[test]
-    fn neighbours_that_need_one_another_cannot_change_places(spec in spec()) {
+    fn neighbours_that_need_one_another_change_places_only_if_they_commute(spec in spec()) {
         let Some((migration, plan, text)) = compiled(&spec) else { return Ok(()) };
         // There steps follow one another that are independent, so that one that fails ends the rest; see `systemd`.
         if migration.architecture().has_single_api_server() { return Ok(()) }
+        prop_assert!(!is_unsafe(&migration, &restood(&migration, &plan)), "{text}");
         for later in 1..plan.steps.len() {
-            if plan.steps[later].needs.contains(&plan.steps[later - 1].id) {
+            let (first, second) = (&plan.steps[later - 1], &plan.steps[later]);
+            if second.needs.contains(&first.id) && !may_commute(&migration, first, second) {
                 let mut swapped = plan.clone();
                 swapped.steps.swap(later - 1, later);
-                prop_assert!(!judged(&migration, &swapped).is_empty(), "{} and {}\n{text}", plan.steps[later - 1].id, plan.steps[later].id);
+                prop_assert!(is_unsafe(&migration, &restood(&migration, &swapped)), "{} and {}\n{text}", first.id, second.id);
             }
         }
     }

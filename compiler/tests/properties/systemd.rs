@@ -1,11 +1,12 @@
 //! What a random spec has of clusters of binaries: one control plane, nodes that are told in batches, flannel and DNS or neither.
 
 use super::generate::spec;
+use super::simulate::restood;
 use super::spec::{Machine, Spec, Tls};
+use crate::judge::order::is_unsafe;
 use proptest::prelude::*;
 use replank::ir::{Action, CutoverAction, EtcdAction, HostAction, Phase, Plan};
 use replank::model::Migration;
-use replank::verify::judge;
 use serde_json::{Value, json};
 
 #[derive(Debug, Clone)]
@@ -128,7 +129,6 @@ fn must_come_before(first: (Phase, &Action), second: (Phase, &Action), migration
 
 fn swapped(plan: &Plan, earlier: usize, later: usize) -> Plan {
     let mut plan = plan.clone();
-    plan.steps.iter_mut().for_each(|step| step.needs.clear());
     plan.steps.swap(earlier, later);
     plan
 }
@@ -139,12 +139,12 @@ proptest! {
     #[test]
     fn whoever_is_told_of_a_move_is_told_at_the_right_time(spec in spec(), drawn in drawn()) {
         let spec = of_binaries(spec, &drawn);
-        let Some((migration, plan)) = super::planned(&spec.text()) else { return Ok(()) };
+        let Some((migration, plan, text)) = super::safety::compiled(&spec) else { return Ok(()) };
         let of = |at: usize| (plan.steps[at].phase, &plan.steps[at].action);
         for later in 1..plan.steps.len() {
             for earlier in (0..later).filter(|earlier| must_come_before(of(*earlier), of(later), &migration)) {
-                let (_, findings) = judge(&migration, &swapped(&plan, earlier, later));
-                prop_assert!(findings.has_errors(), "{} and {}\n{}", plan.steps[earlier].id, plan.steps[later].id, spec.text());
+                let is_refused = is_unsafe(&migration, &restood(&migration, &swapped(&plan, earlier, later)));
+                prop_assert!(is_refused, "{} and {}\n{text}", plan.steps[earlier].id, plan.steps[later].id);
             }
         }
     }
@@ -171,9 +171,8 @@ proptest! {
     #[test]
     fn what_a_random_plan_hands_out_is_read_by_an_api_server(spec in spec(), drawn in drawn()) {
         let spec = of_binaries(spec, &drawn);
-        let Some(spec) = super::safety::accepting(&spec) else { return Ok(()) };
-        let Ok(compiled) = replank::pipeline::compile(&super::file(&spec.text()), &[]) else { return Ok(()) };
-        for (path, text) in compiled.tree.files.iter().filter(|(path, _)| path.starts_with("steps/") && path.ends_with(".yaml")) {
+        let Some(tree) = super::safety::rendered(&spec) else { return Ok(()) };
+        for (path, text) in tree.files.iter().filter(|(path, _)| path.starts_with("steps/") && path.ends_with(".yaml")) {
             let complaints = crate::kubeadm::schemas::complaints(spec.systemd.as_ref().unwrap().version, text);
             prop_assert!(complaints.is_empty(), "{path}: {complaints:?}\n{text}");
         }
