@@ -4,7 +4,7 @@ use crate::external::tree::HIDDEN;
 use crate::external::tree::boolean;
 use crate::spec::secret_form;
 
-/// `collect_hide_secrets` in `templates/lib/collect.sh` has the same endings.
+/// `collect_hide_named_secrets` in `templates/lib/collect.sh` has the same endings.
 const ENDINGS: &[&str] = &[
     "password",
     "passwd",

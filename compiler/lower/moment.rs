@@ -196,8 +196,12 @@ impl Moment<'_> {
 
     /// The member that is asked about the others: one that stays if there is one, never the one that is acted upon.
     pub fn etcd_witness(&self) -> Option<&MachineName> {
-        let standing = &self.step.standing.etcd;
-        let acted_on = self.step.action.machine();
+        self.etcd_witness_of(self.step)
+    }
+
+    pub(crate) fn etcd_witness_of<'s>(&self, step: &'s Step) -> Option<&'s MachineName> {
+        let standing = &step.standing.etcd;
+        let acted_on = step.action.machine();
         let others = || standing.iter().filter(|name| Some(*name) != acted_on);
         others().find(|name| self.migration.target.is_etcd_member(name)).or(others().next()).or(standing.first())
     }

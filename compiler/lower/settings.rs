@@ -4,7 +4,7 @@ use indexmap::IndexMap;
 
 use super::moment::Moment;
 use super::shared;
-use crate::model::{EtcdApi, EtcdProcess, SecretReference, StaticPod};
+use crate::model::{EtcdApi, EtcdProcess, Machine, MachineName, Migration, SecretReference, StaticPod, Topology};
 
 /// Names of bash variables, and their values. The empty string stands for false, and for a part that the cluster does not have.
 pub type Settings = Vec<(&'static str, String)>;
@@ -30,6 +30,7 @@ pub fn of(moment: &Moment<'_>, own: Settings) -> IndexMap<String, String> {
         ("PLAN_CERTIFICATES", "/etc/kubernetes/pki".to_owned()),
         ("PLAN_ACCEPTED_FINDINGS", migration.accepted_findings.keys().cloned().collect::<Vec<_>>().join(" ")),
         ("PLAN_FAILED_MACHINES", failed.collect::<Vec<_>>().join(" ")),
+        ("PLAN_RECORD_MACHINES", record_machines(migration)),
         ("PLAN_SSH_OPTIONS", migration.access.ssh_options()),
         ("PLAN_KUBECONFIG", optional(migration.access.kubeconfig.as_ref())),
         ("PLAN_KUBE_CONTEXT", optional(migration.access.context.as_ref())),
@@ -37,6 +38,24 @@ pub fn of(moment: &Moment<'_>, own: Settings) -> IndexMap<String, String> {
     ];
     let all = [general, etcd(moment), keepalived(moment), balancer(moment), own];
     all.into_iter().flatten().map(|(name, value)| (name.to_owned(), value)).collect()
+}
+
+/// Up to three machines that keep the lock of the cluster and the progress of a run. They keep their address; best of all they are in the cluster
+/// before and after, and are not reinstalled. If none is, one that leaves is among them: new machines may fail before the first of them has joined.
+fn record_machines(migration: &Migration) -> String {
+    const COUNT: usize = 3;
+    let (source, target) = (&migration.source, &migration.target);
+    let is_used = if migration.architecture().control_plane_is_described() { Topology::has_role } else { Topology::is_node };
+    let is_reachable =
+        |machine: &&Machine| machine.new_address.is_none() && machine.predecessor.is_none() && !migration.is_failed(&machine.name);
+    let names = || migration.machines.values().filter(is_reachable).map(|machine| &machine.name);
+    let mut chosen: Vec<&MachineName> = names().filter(|name| is_used(source, name) && is_used(target, name)).collect();
+    chosen.sort_by_cached_key(|name| (migration.is_rebuilt(name), !target.is_control_plane(name)));
+    if chosen.is_empty() {
+        chosen.extend(names().find(|name| is_used(source, name) && migration.successor(name).is_none()));
+    }
+    chosen.extend(names().filter(|name| !is_used(source, name) && is_used(target, name)).take(COUNT));
+    chosen.iter().take(COUNT).map(|name| name.as_str()).collect::<Vec<_>>().join(" ")
 }
 
 /// The shared variables that change in the course of the plan.

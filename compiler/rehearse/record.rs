@@ -16,6 +16,11 @@ pub fn files(stage: &Stage<'_>) -> Result<[String; 2]> {
     Ok([format!("{record}/log"), format!("{record}/steps-{plan}")])
 }
 
+/// What run.sh writes for other plans and workstations.
+pub(super) fn shared_files(stage: &Stage<'_>) -> [String; 2] {
+    [format!("{}/finished", folder(stage)), format!("/var/backups/replank/{}/shared", stage.plan.migration)]
+}
+
 /// Whether the last word about the step is that it is done. The log tells of steps of earlier plans as well, which may have the same ids.
 pub fn says_done(stage: &Stage<'_>, step: &StepDocument) -> Result<bool> {
     let [_, progress] = files(stage)?;

@@ -98,5 +98,6 @@ fn changing(stage: &Stage<'_>) -> Result<Vec<String>> {
     let mut paths: Vec<String> = fixed.map(str::to_owned).to_vec();
     paths.push(format!("{}/member", stage.cluster().etcd.data_dir));
     paths.extend(record::files(stage)?);
+    paths.extend(record::shared_files(stage));
     Ok(paths)
 }

@@ -1,6 +1,6 @@
 //! The bash library in `templates/lib`, and the linker that gives a call the definitions that it needs.
 //!
-//! `link_definitions` in `lib/ssh.sh` follows the same rules at run time: a word that is the name of a function or a setting refers to it, and a
+//! `link_definitions` in `lib/link.sh` follows the same rules at run time: a word that is the name of a function or a setting refers to it, and a
 //! word with a leading underscore continues the value of the setting before it.
 
 use std::collections::{BTreeMap, BTreeSet};

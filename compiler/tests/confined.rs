@@ -32,6 +32,8 @@ pub trait Confined {
 
 impl Confined for Command {
     fn confined<T: Send + 'static>(&mut self, start: fn(&mut Command) -> std::io::Result<T>) -> T {
+        // The lock of a machine is in /run.
+        self.env("REPLANK_ATTEMPT", "read-only");
         let (mut command, (sender, result)) = (std::mem::replace(self, Command::new("false")), mpsc::channel());
         RESTRICTED_THREAD.send(Box::new(move || drop(sender.send(start(&mut command))))).unwrap();
         result.recv().expect("this kernel has no Landlock: run ./test as an ordinary user").unwrap()

@@ -23,6 +23,7 @@ mod document;
 mod etcd;
 mod examples;
 mod failed;
+mod faults;
 mod fleet;
 mod front;
 mod getting_started;

@@ -64,6 +64,7 @@ fn checks_that_read_the_cluster_are_repeated() {
         "control_plane_assert_flags",
         "k3s_assert_settings",
         "k3s_assert_agent_settings",
+        "workstation_assert_identities",
         "kubeadm_assert_no_clients",
         "kubeadm_assert_unused",
         "binaries_wait_for_reports",

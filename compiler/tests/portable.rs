@@ -25,7 +25,9 @@ fn template_lines() -> Vec<(String, Vec<String>)> {
 fn every_script_that_is_sent_to_a_machine_sets_its_path() {
     let machine = Machine::new();
     machine.program("ssh", "exec bash -c \"${!#}\"");
-    let library = concat!(include_str!("../../templates/lib/core.sh"), include_str!("../../templates/lib/ssh.sh"));
+    let files = ["backup", "core", "identity", "link", "process", "ssh"];
+    let library =
+        files.map(|name| std::fs::read_to_string(crate::house::root().join(format!("templates/lib/{name}.sh"))).unwrap()).concat();
     let call = "declare -A PLAN_MACHINES=([a]='192.0.2.1 root@192.0.2.1 22'); on_machine a declare -p PATH";
     let ran = machine.run_as_it_is(&format!("{library}{call}"));
     assert!(String::from_utf8_lossy(&ran.stdout).contains(":/usr/local/sbin:/usr/local/bin:/usr/sbin:/sbin"), "{ran:?}");

@@ -23,7 +23,9 @@ impl Site {
         let site = Self(tempfile::tempdir().unwrap());
         fs::create_dir_all(site.path("bin")).unwrap();
         // The machine runs what it is told, without asking who tells it.
-        for (name, text) in [("bin/ssh", "for last; do :; done\nexec bash -c \"$last\""), ("bin/ip", "echo '2: eth0 inet'")] {
+        for (name, text) in
+            [("bin/ssh", "for last; do :; done\nexec bash -c \"$last\""), ("bin/ip", "echo '2: eth0 inet'"), ("bin/kubectl", "printf uid")]
+        {
             fs::write(site.path(name), format!("#!/bin/sh\n{text}\n")).unwrap();
             fs::set_permissions(site.path(name), fs::Permissions::from_mode(0o755)).unwrap();
         }
@@ -121,7 +123,10 @@ fn a_run_ends_where_somebody_else_has_migrated_the_machine_since() {
     let site = Site::new();
     done(&site.begin("there", "there", "home"));
     site.keep("there", "home");
+    refused(&site.begin("back", "back", "colleague"), "expected no other unfinished migration of this cluster");
+    fs::write(site.path("machine/there/shared/finished"), "").unwrap();
     done(&site.begin("back", "back", "colleague"));
+    fs::write(site.path("machine/back/shared/finished"), "").unwrap();
     refused(&site.begin("there", "there", "home"), "expected no other migration on node-1 since this run began");
     let record = site.path("home/replank-backups/there");
     fs::rename(&record, record.with_extension("old")).unwrap();

@@ -8,13 +8,13 @@ address_assert_route() {
 
 # address_assert_free ADDRESS: on the machine that gets it. It may have the address already, on another interface.
 address_assert_free() {
-  if ! holds_address "$1" && ping -c 2 -W 2 "$1" > /dev/null 2>&1; then
+  if ! holds_address "$1" && address_responds "$1"; then
     fail "$1, the new address of $THIS_HOST, to be free" 'a response to a ping' 'choose another address'
   fi
 }
 
 # address_mark ADDRESS: leaves a file by which this machine is recognized at its new address. Clones share their machine ID.
-address_mark() { echo "$PLAN_MIGRATION $THIS_HOST $1" > /etc/replank-new-address; }
+address_mark() { replace_file /etc/replank-new-address echo "$PLAN_MIGRATION $THIS_HOST $1"; }
 
 # address_unmark
 address_unmark() { rm -f /etc/replank-new-address; }
@@ -69,6 +69,7 @@ address_wait_for_successor() {
   echo 'If the host key changes, compare it with the one that the console shows, remove the old one with ssh-keygen -R, and connect once:'
   address_print_login "$1"
   address_wait "$1" 'hostname | cut -d . -f 1' "${1%%.*}" 'another host name'
+  machine_adopt "$1"
 }
 
 # address_assert_forgotten OLD_ADDRESS: the name of this machine and the flags of its kubelet do not have the old address.

@@ -16,7 +16,8 @@ binaries_assert_context() {
 # which the plan sets. If it moves, a flag that names this machine would be wrong on the new one, and is left out. Of an unknown flag only the name
 # is printed. The defaults are from --help of flannel, and of the API server up to v1.19.
 binaries_assert_flags() {
-  local pid flags flag name planned running=''
+  local pid file flags flag name planned running=''
+  file=$(unit_property "$1" FragmentPath)
   pid=$(unit_pid "$1")
   flags=$(process_flags "$pid" | awk -F = -v OFS== '{ gsub(/_/, "-", $1); print }')
   planned=$(printf '%s\n' "${@:4}")
@@ -32,7 +33,7 @@ binaries_assert_flags() {
       *) if [[ $'\n'$planned == *$'\n'"$name="* ]]; then running+=$flag$'\n'; elif [ "$name" != "$3" ]; then running+=$name$'\n'; fi ;;
     esac
   done <<< "$flags"
-  assert_same_settings "$1" "the flags of $1" "$running" "$planned" "$(unit_property "$1" FragmentPath)"
+  assert_same_settings "$1" "the flags of $1" "$running" "$planned" "$file"
 }
 
 # binaries_assert_no_drop_ins UNIT...: they would apply to the new units too.
@@ -170,10 +171,12 @@ binaries_start_api() {
 
 # binaries_assert_api_moved OLD_URL NEW_URL: on the workstation. The new API server lists the nodes in the file of the step.
 binaries_assert_api_moved() {
-  local names
+  local names status=0
   names=$(kube_at "$2" get nodes --no-headers | awk '{ print $1 }')
   assert_same_lines 'the nodes' "$(binaries_listed nodes)" "$names"
-  if curl --globoff --noproxy '*' --silent --max-time 5 --output /dev/null "$1/healthz"; then fail "no API server at $1" 'a response'; fi
+  curl --globoff --noproxy '*' --silent --max-time 5 --output /dev/null "$1/healthz" || status=$?
+  # No connection, or none in time (curl(1), "Exit codes").
+  case $status in 7 | 28) ;; 0) fail "no API server at $1" 'a response' ;; *) fail "no API server at $1" "exit status $status of curl" ;; esac
 }
 
 # binaries_backup_units UNIT...: the archive is written last, and marks the backup as complete.
@@ -230,6 +233,6 @@ binaries_assert_api_reads_etcd() { kube get nodes > /dev/null || fail "the API a
 
 # binaries_report_leftovers FLANNEL [FILE]...: FLANNEL may be empty.
 binaries_report_leftovers() {
-  if [ -n "$1" ] && systemctl is-active --quiet "$1"; then echo "$1 keeps running for other services: its settings must list current etcd members"; fi
+  if [ -n "$1" ] && service_runs "$1"; then echo "$1 keeps running for other services: its settings must list current etcd members"; fi
   existing_paths "${@:2}" | sed 's/^/not deleted, because other programs may read it: /'
 }

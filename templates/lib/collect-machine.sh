@@ -47,7 +47,7 @@ collect_static_pods() {
 }
 
 # collect_kubelet
-collect_kubelet() { if [ -e /var/lib/kubelet/kubeadm-flags.env ]; then echo '== kubelet'; kubelet_flags | collect_hide_secrets; fi; }
+collect_kubelet() { if [ -e /var/lib/kubelet/kubeadm-flags.env ]; then echo '== kubelet'; kubelet_flags | collect_hide_named_secrets; fi; }
 
 # collect_k3s: the address of an SQL database may contain a password in any form, so only its scheme stays.
 collect_k3s() {
@@ -55,7 +55,7 @@ collect_k3s() {
   for unit in k3s k3s-agent; do
     if ! service_runs "$(k3s_unit "$unit")" || ! grep -q "^[^ ]* $unit " <<< "$(k3s_units)"; then continue; fi
     echo "== $unit"
-    k3s_running_settings "$unit" | sed -E '/^!/d; s/^t=/token=/; s/^s=/server=/; /^datastore-endpoint=[^h]/s|(://).*|\1|' | collect_hide_secrets
+    k3s_running_settings "$unit" | sed -E '/^!/d; s/^t=/token=/; s/^s=/server=/; /^datastore-endpoint=[^h]/s|(://).*|\1|' | collect_hide_named_secrets
   done
 }
 
@@ -73,7 +73,7 @@ collect_etcd() {
   [ -n "$pid" ] || return 0
   settings=$(etcd_settings "$pid")
   echo '== etcd'
-  sort <<< "$settings" | collect_hide_secrets
+  sort <<< "$settings" | collect_hide_named_secrets
   if [ -n "$manifest" ]; then
     echo "@manifest=$manifest"
     sed -n 's/^[ -]*image: */@image=/p' "$manifest" | tr -d "\"'" | sed -n 1p
@@ -126,7 +126,7 @@ collect_nginx() {
   nginx -T 2> /dev/null | sed -n 's/^# configuration file \(.*\):$/\1/p' | while IFS= read -r file; do
     if ! grep -q proxy_pass "$file"; then continue; fi
     echo "== nginx $file"
-    collect_statements ';' 'events|stream|upstream|server|listen|proxy_pass' < "$file" | collect_hide_secrets
+    collect_statements ';' 'events|stream|upstream|server|listen|proxy_pass' < "$file" | collect_hide_named_secrets
   done
 }
 

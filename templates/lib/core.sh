@@ -27,17 +27,18 @@ soft() {
   wait "$!" || trap 'exit 97' EXIT
 }
 
-# wait_until SECONDS INTERVAL COMMAND...: repeats the command until it succeeds. Returns 1 at the deadline.
+# wait_until SECONDS INTERVAL CONDITION...: repeats the condition until it holds. Returns 1 at the deadline. Strict mode is suspended in a condition,
+# so it tests the status of each query itself. A `fail` in it ends only that attempt.
 wait_until() {
   local deadline=$((SECONDS + $1)) interval=$2
   shift 2
-  until "$@"; do
+  until ("$@"); do
     [ "$SECONDS" -lt "$deadline" ] || return 1
     sleep "$interval"
   done
 }
 
-# negate COMMAND...: succeeds if the command fails.
+# negate PREDICATE...: succeeds if the result is no. See query.sh for the third result.
 negate() { if "$@"; then return 1; fi; }
 
 # assert_same_lines WHAT EXPECTED FOUND: compares two lists with one entry per line, in any order.
@@ -73,6 +74,9 @@ nonempty_path() { if [ -s "$1" ]; then echo "$1"; fi; }
 # is_at_least VERSION MINIMUM
 is_at_least() { [ "$(printf '%s\n' "$1" "$2" | sort -V | sed -n 1p)" = "$2" ]; }
 
+# assert_number WHAT TEXT: bash runs commands that it finds in an operand of $((...)), so the output of a machine is checked first.
+assert_number() { [[ $2 =~ ^(0|[1-9][0-9]{0,17})$ ]] || fail "$1 as a number" "${2:-no output}"; }
+
 # machine_address NAME
 machine_address() { echo "${PLAN_MACHINES[$1]%% *}"; }
 
@@ -80,7 +84,11 @@ machine_address() { echo "${PLAN_MACHINES[$1]%% *}"; }
 machine_host() { machine_address "$1" | sed 's/.*:.*/[&]/'; }
 
 # holds_address ADDRESS: succeeds if an interface of this machine has the address.
-holds_address() { [ -n "$(ip -o addr show to "$1")" ]; }
+holds_address() {
+  local found
+  found=$(ip -o addr show to "$1") || fail 'the addresses of this machine' 'an error of ip'
+  [ -n "$found" ]
+}
 
 # assert_host NAME: comes before every call that runs on a machine. The PATH of a login lacks /usr/sbin on Enterprise Linux 7, and that of sudo
 # lacks /usr/local/bin.

@@ -26,19 +26,18 @@ etcd_list_add_setting() {
   local pid file
   pid=$(etcd_service_pid)
   file=$(etcd_configuration_file "$pid")
-  if [ -n "$file" ]; then echo "$1: $2" >> "$file"; return; fi
-  install -d -m 0755 /etc/systemd/system/etcd.service.d
-  printf '%s\n' "# Made by replank during $PLAN_MIGRATION for step $PLAN_STEP." '[Service]' "Environment=$3=$2" > "/etc/systemd/system/etcd.service.d/$1.conf"
+  if [ -n "$file" ]; then replace_file "$file" awk 1 "$file" - <<< "$1: $2"; return; fi
+  replace_file "/etc/systemd/system/etcd.service.d/$1.conf" \
+    printf '%s\n' "# Made by replank during $PLAN_MIGRATION for step $PLAN_STEP." '[Service]' "Environment=$3=$2"
 }
 
 # etcd_list_write MEMBER_NAME LIST: without these settings etcd defaults to a new cluster of one member. It refuses a list beside discovery.
 etcd_list_write() {
-  local file files settings
+  local file files text settings
   files=$(etcd_list_files)
   while IFS= read -r file; do
-    cp -p "$file" "$file.replank-new"
-    etcd_with_member_list "$file" "$1" "$2" > "$file.replank-new"
-    if cmp -s "$file" "$file.replank-new"; then rm -f "$file.replank-new"; else mv -f "$file.replank-new" "$file"; echo "written: $file"; fi
+    text=$(etcd_with_member_list "$file" "$1" "$2")
+    if [ "$text" != "$(cat "$file")" ]; then replace_file "$file" etcd_with_member_list "$file" "$1" "$2"; echo "written: $file"; fi
   done <<< "$files"
   settings=$(etcd_list_settings)
   if ! grep -qE 'discovery|DISCOVERY' <<< "$settings"; then
@@ -65,7 +64,7 @@ etcd_list_restore() {
   has_backup tar.gz || return 0
   for file in /etc/systemd/system/etcd.service.d/initial-cluster{,-state}.conf; do if made_in_this_run "$file"; then rm -f "$file"; fi; done
   rmdir /etc/systemd/system/etcd.service.d 2> /dev/null || true
-  tar -P -xzpf "$(backup_file tar.gz)"
+  restore_paths tar.gz
   systemctl daemon-reload
   mark_restored "$(backup_file tar.gz)"
 }

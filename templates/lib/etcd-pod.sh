@@ -10,10 +10,11 @@ etcd_pod_leftovers() { existing_paths "$PLAN_ETCD_MANIFEST"; }
 
 # etcd_pod_assert_kubelet: the kubelet runs, and reads the directory of the manifest.
 etcd_pod_assert_kubelet() {
-  local directory=${PLAN_ETCD_MANIFEST%/*} flags file
+  local directory=${PLAN_ETCD_MANIFEST%/*} pid flags file
   unit_wait_active kubelet 0
   runtime_assert_responds
-  flags=$(process_flags "$(unit_property kubelet MainPID)")
+  pid=$(unit_property kubelet MainPID)
+  flags=$(process_flags "$pid")
   file=$(sed -n 's/^config=//p' <<< "$flags")
   grep -qxE "pod-manifest-path=$directory/?" <<< "$flags" || grep -qxE "staticPodPath: \"?$directory/?\"?" "${file:-/var/lib/kubelet/config.yaml}" ||
     fail "a kubelet that reads $directory" 'another staticPodPath'
@@ -85,13 +86,13 @@ etcd_pod_stage_member_list() {
     fail 'a manifest with one flag per line' 'another form' \
       "write it to $PLAN_ETCD_STAGED with initial-cluster=$2 and initial-cluster-state=existing, then paste the next commands of run.sh show"
   fi
-  install -m 0600 "$next" "$PLAN_ETCD_STAGED"
+  place_file "$next" "$PLAN_ETCD_STAGED" 0600
 }
 
 # etcd_pod_stop_and_stage FILE: the old container exits before the new one starts.
 etcd_pod_stop_and_stage() {
   etcd_pod_retire ended
-  install -m 0600 "$1" "$PLAN_ETCD_STAGED"
+  place_file "$1" "$PLAN_ETCD_STAGED" 0600
 }
 
 # etcd_pod_restart: restarts the member with the staged manifest.

@@ -27,7 +27,12 @@ etcd_ctl() {
 etcd_members() { etcd_ctl "$1" member list; }
 
 # etcd_member_state NAME MEMBERS: prints the ID, `started` or `unstarted`, and whether it is a learner; nothing if it is no member.
-etcd_member_state() { "${PLAN_ETCD_CLIENT}_members" "$2" | awk -F ', ' -v url="$(etcd_url "$1" "$PLAN_ETCD_PEER_PORT")" '$4 == url { print $1, $2, $6 }'; }
+etcd_member_state() {
+  local list
+  list=$("${PLAN_ETCD_CLIENT}_members" "$2") || fail 'the member list of etcd' 'the error above'
+  [ -n "$list" ] || fail 'the member list of etcd' 'no output'
+  awk -F ', ' -v url="$(etcd_url "$1" "$PLAN_ETCD_PEER_PORT")" '$4 == url { print $1, $2, $6 }' <<< "$list"
+}
 
 # etcd_status_field MEMBERS FIELD: prints the distinct values of a field of `endpoint status`.
 etcd_status_field() { etcd_ctl "$1" endpoint status -w fields | awk -F ' : ' -v name="\"$2\"" '$1 == name { gsub(/"/, "", $2); print $2 }' | sort -u; }
@@ -78,13 +83,37 @@ etcd_assert_writable() {
   etcd_assert_healthy "$@" > /dev/null
 }
 
-# etcd_snapshot [FILE]: takes a snapshot from the member on this machine. Without FILE, it is the one before a membership change.
+# etcd_database_size: prints the KiB of the database of the member on this machine, which is the size of a snapshot.
+etcd_database_size() { if [ -e "$PLAN_ETCD_DATA_DIR/member/snap/db" ]; then du -kL "$PLAN_ETCD_DATA_DIR/member/snap/db" | cut -f 1; else echo 0; fi; }
+
+# etcd_assert_snapshot_space KIB COUNT: for that many snapshots of a database that grows by a quarter. etcd often has the same disk, and 128 MiB stay
+# free for its write-ahead log.
+etcd_assert_snapshot_space() {
+  local directory
+  directory=$(backup_directory)
+  while [ ! -d "$directory/" ]; do directory=${directory%/*}; done
+  assert_free_space "$directory/" "$(($1 * $2 * 5 / 4 + 131072))" 'etcd snapshots'
+}
+
+# etcd_check_snapshot_space MEMBER NAMES: on the workstation. A member keeps the first snapshot and the newest, and writes the next beside them.
+etcd_check_snapshot_space() {
+  local size name
+  size=$(on_machine "$1" etcd_database_size)
+  assert_number "the size of the etcd database on $1" "$size"
+  for name in ${2//,/ }; do soft with_prefix "on $name: " on_machine "$name" etcd_assert_snapshot_space "$size" 3; done
+}
+
+# etcd_snapshot [FILE]: takes a snapshot from the member on this machine. Without FILE, it is the one before a membership change, and replaces the last.
 etcd_snapshot() {
-  local file=${1:-$(backup_directory)/etcd-before-${PLAN_STEP//\//.}.db}
+  local size old file=${1:-$(backup_directory)/etcd-before-${PLAN_STEP//\//.}.db}
   install -d -m 0700 "$(backup_directory)"
+  rm -f "$(backup_directory)"/etcd-*.part
+  size=$(etcd_database_size)
+  etcd_assert_snapshot_space "$size" 1
   etcd_ctl "$THIS_HOST" --command-timeout=300s snapshot save "$file.part" || fail "an etcd snapshot in $file" 'the error above'
   chmod 0600 "$file.part"
   mv -f "$file.part" "$file"
+  for old in "$(backup_directory)"/etcd-before-*.db; do if [ -z "${1:-}" ] && [ "$old" != "$file" ]; then rm -f "$old"; fi; done
 }
 
 # etcd_try_change DEADLINE MEMBERS ARGUMENT...: tries `etcdctl member ...` once, and waits if etcd refuses it for now. A member counts as connected
@@ -184,11 +213,12 @@ etcd_assert_snapshot() {
 
 # etcd_back_up: takes the snapshot at the start of a migration, and checks it.
 etcd_back_up() {
-  local file
+  local file old
   file=$(backup_directory)/etcd-$(date -u +%Y%m%dT%H%M%SZ).db
   etcd_snapshot "$file"
   etcd_assert_snapshot "$file"
   ln -sfn "$file" "$(backup_directory)/etcd-latest.db"
+  for old in "$(backup_directory)"/etcd-[0-9]*Z.db; do if [ "$old" != "$file" ]; then rm -f "$old"; fi; done
 }
 
 # etcd_fetch_snapshot NAME [FILE]: on the workstation.

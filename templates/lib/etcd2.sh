@@ -82,13 +82,13 @@ etcd2_back_up() {
   local copy names
   copy=$(backup_directory)/etcd-v2
   install -d -m 0700 "$(backup_directory)"
-  rm -rf -- "$copy.part"
+  delete_tree "$copy.part"
   timeout 300 env -i ETCDCTL_API=2 "$PLAN_ETCD_BIN/etcdctl" backup --data-dir "$PLAN_ETCD_DATA_DIR" --backup-dir "$copy.part" ||
     fail "a copy of $PLAN_ETCD_DATA_DIR" 'the error above'
   etcd2_save_keys "$copy.part/keys.json"
   [ -n "$(find "$copy.part/member/wal" -name '*.wal' -size +0)" ] || fail "a write-ahead log in $copy.part" 'none, or an empty one'
   save_output "$copy.tar.gz" tar -C "$copy.part" -czf - .
-  rm -rf -- "$copy.part"
+  delete_tree "$copy.part"
   names=$(tar -tzf "$copy.tar.gz")
   grep -q 'member/wal/.*[.]wal$' <<< "$names" || fail "a write-ahead log in $copy.tar.gz" 'none'
 }

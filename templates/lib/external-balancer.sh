@@ -4,9 +4,10 @@
 # external_balancer_sample HOST PORT ADDRESS...: prints the API server that answered each of several new connections, spread over all addresses of
 # the name. An API server returns its own address at /api (serverAddressByClientCIDRs).
 external_balancer_sample() {
-  local host=$1 database=ahostsv4 targets request
+  local host=$1 database=ahostsv4 addresses targets request
   case $3 in *:*) database=ahostsv6 ;; esac
-  mapfile -t targets < <({ getent "$database" "$1" || true; } | awk '{ print $1 ~ /:/ ? "[" $1 "]" : $1 }' | sort -u)
+  addresses=$(resolve_name "$1" "$database" | sed 's/.*:.*/[&]/')
+  mapfile -t targets <<< "$addresses"
   case $host in *:*) host="[$host]" ;; esac
   if [ -z "${targets[1]:-}" ]; then targets=("$host"); fi
   for request in $(seq "$((8 * ($# - 1)))"); do

@@ -25,16 +25,27 @@ fence_wait_for_confirmation() {
 # fence_withdraw NAME
 fence_withdraw() { rm -f "$(fence_file "$1")"; }
 
-# fence_assert_silent NAME: nothing responds at its address, neither to a ping nor at the ports of ssh, the kubelet, the API server and etcd.
+# fence_assert_not_ready NAME: the workstation may have no route to a machine that runs. A node stays Ready for 50 seconds after its last report
+# (--node-monitor-grace-period of kube-controller-manager). Clusters of binaries have no failed nodes.
+fence_assert_not_ready() {
+  local ready
+  if [ -n "$PLAN_KUBECTL_IS_OLD" ]; then return; fi
+  ready=$(kube get node "$1" --ignore-not-found -o jsonpath='{.status.conditions[?(@.type=="Ready")].status}')
+  [ "$ready" != True ] || fail "$1 to be off" 'its node Ready' 'the machine runs, but has the state failed in the spec'
+}
+
+# fence_assert_silent NAME: its node is not Ready, and nothing responds at its address: neither to a ping nor at the ports of ssh, the kubelet, the
+# API server and etcd.
 fence_assert_silent() {
   local address port open
+  fence_assert_not_ready "$1"
   if grep -qsx 'its address belongs to another machine' "$(fence_file "$1")"; then return; fi
   address=$(machine_address "$1")
   open=$(for port in "${PLAN_MACHINES[$1]##* }" 10250 6443 2379 2380; do
     if tcp_connects "$address" "$port" 2> /dev/null; then echo "$port"; fi &
   done; wait)
   [ -z "$open" ] || fail "$1 to be off" "a response from $address at port $open"
-  if ping -c 2 -W 2 "$address" > /dev/null 2>&1; then fail "$1 to be off" "a response from $address to a ping"; fi
+  if address_responds "$address"; then fail "$1 to be off" "a response from $address to a ping"; fi
 }
 
 # fence_assert_off NAME: the operator has confirmed it within the last day, and nothing responds.

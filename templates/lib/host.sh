@@ -25,7 +25,11 @@ assert_reaches_machines() (
 )
 
 # machine_size: prints the number of processors, and the memory in KiB.
-machine_size() { echo "$(nproc) $(awk '$1 == "MemTotal:" { print $2 }' /proc/meminfo)"; }
+machine_size() {
+  local processors
+  processors=$(nproc)
+  awk -v processors="$processors" '$1 == "MemTotal:" { print processors, $2 }' /proc/meminfo
+}
 
 # pod_network_interfaces: prints those that network plugins and kube-proxy create.
 pod_network_interfaces() {
@@ -33,8 +37,12 @@ pod_network_interfaces() {
     $2 ~ /^(cni0|flannel[.]1|flannel-(v6[.]1|wg|wg-v6)|vxlan(-v6)?[.]calico|cilium_(host|vxlan)|weave|kube-(bridge|dummy-if|ipvs0))$/ { print $2 }'
 }
 
-# resolve_name NAME: prints its addresses, or nothing.
-resolve_name() { { getent ahosts "$1" || true; } | awk '{ print $1 }' | sort -u; }
+# pod_network_delete_interfaces
+pod_network_delete_interfaces() {
+  local name names
+  names=$(pod_network_interfaces)
+  for name in $names; do ip link delete "$name"; done
+}
 
 # assert_resolves NAME ADDRESS
 assert_resolves() {
@@ -53,24 +61,24 @@ assert_clock() {
   local name theirs skew
   for name in ${1//,/ }; do
     theirs=$(on_machine "$name" date +%s)
+    assert_number "the time of $name" "$theirs"
     skew=$((theirs - $(date +%s)))
     [ "${skew#-}" -le 2 ] || fail "a clock skew of at most 2 s on $name" "${skew#-} s" 'use the same time servers on all machines'
   done
 }
 
-# hosts_write_block [FILE]: replaces the block of this cluster in /etc/hosts with the file, or removes it. /etc/hosts may be a mount, and is
-# written in place.
+# hosts_write_block [FILE]: replaces the block of this cluster in /etc/hosts with the file, or removes it.
+# shellcheck disable=SC2016 # an awk program
 hosts_write_block() {
-  awk -v mark="# replank $PLAN_CLUSTER: " '$0 == mark "begin" { skip = 1 } !skip { print } $0 == mark "end" { skip = 0 }' /etc/hosts > /etc/hosts.replank-new
-  if [ -n "${1:-}" ]; then cat "$1" >> /etc/hosts.replank-new; fi
-  cat /etc/hosts.replank-new > /etc/hosts
-  rm -f /etc/hosts.replank-new /etc/hosts.replank
+  replace_file /etc/hosts awk -v mark="# replank $PLAN_CLUSTER: " '
+    FILENAME != "/etc/hosts" { print; next } $0 == mark "begin" { skip = 1 } !skip { print } $0 == mark "end" { skip = 0 }' /etc/hosts ${1:+"$1"}
+  rm -f /etc/hosts.replank
 }
 
 # assert_no_cluster_services PORT...: nothing of the cluster listens here, or starts at the next boot.
 assert_no_cluster_services() {
   assert_ports_free "$@"
-  if systemctl is-enabled --quiet etcd 2> /dev/null; then fail 'etcd.service to be disabled' 'it enabled'; fi
+  if service_is_enabled etcd; then fail 'etcd.service to be disabled' 'it enabled'; fi
 }
 
 # process_flags PID: prints the command line as lines of `name=value`. `--name` alone means `true`.
@@ -88,11 +96,12 @@ unit_property() { systemctl show -p "$2" "$1" | cut -d = -f 2-; }
 # unit_pid UNIT
 unit_pid() { unit_property "$1" MainPID | grep -x '[1-9][0-9]*' || fail "a process of $1.service" 'none' 'the unit must have that name'; }
 
-# unit_exists UNIT
-unit_exists() { systemctl cat "$1" > /dev/null 2>&1; }
-
 # unit_started_since UNIT TIMESTAMP
-unit_started_since() { [ "$(unit_property "$1" ExecMainStartTimestampMonotonic)" != "$2" ]; }
+unit_started_since() {
+  local now
+  now=$(unit_property "$1" ExecMainStartTimestampMonotonic) || fail "the start time of $1" 'no response from systemd'
+  [ "$now" != "$2" ]
+}
 
 # unit_restart UNIT: waits until systemd has started a new process, but not until that is ready.
 unit_restart() {
@@ -110,7 +119,7 @@ unit_fail() {
 
 # unit_wait_active UNIT SECONDS
 unit_wait_active() {
-  wait_until "$2" 2 systemctl is-active --quiet "$1" || unit_fail "$1" "$1 to be active within $2 s" "the state $(systemctl is-active "$1" || true)"
+  wait_until "$2" 2 service_runs "$1" || unit_fail "$1" "$1 to be active within $2 s" "the state $(systemctl is-active "$1" || true)"
 }
 
 # assert_same_settings PROGRAM KEY RUNNING PLANNED FILE...: compares lines of `name=value` in both directions. KEY is their place in the spec.

@@ -23,7 +23,8 @@ k3s_assert_can_join() {
 # k3s_assert_no_flags: flags in the unit override config.yaml.
 k3s_assert_no_flags() {
   local flags
-  flags=$(systemctl cat "$(k3s_unit)" | grep -v '^ *#' | grep -oE -e '--(server|cluster-init|cluster-reset|token)([^a-z-]|$)' || true)
+  flags=$(systemctl cat "$(k3s_unit)")
+  flags=$(grep -v '^ *#' <<< "$flags" | grep -oE -e '--(server|cluster-init|cluster-reset|token)([^a-z-]|$)' || true)
   [ -z "$flags" ] || fail 'no flags in the unit of k3s' "$flags"
 }
 
@@ -68,7 +69,7 @@ k3s_allow_restart() { rm -f "/run/systemd/system/$(k3s_unit).service.d/replank.c
 # k3s_stop_server: stops a server whose member is removed, and deletes its etcd data.
 k3s_stop_server() {
   k3s_stop k3s
-  rm -rf -- "$PLAN_K3S_DATA_DIR/server/db/etcd"
+  delete_tree "$PLAN_K3S_DATA_DIR/server/db/etcd"
   k3s_allow_restart
 }
 
@@ -89,8 +90,10 @@ k3s_unzip() { unzip -p "$1"; }
 
 # k3s_snapshot [OPTION]: the option names the server that takes the snapshot.
 k3s_snapshot() {
-  local directory newest file
+  local directory newest file size
   file=$(backup_directory)/etcd-latest.db
+  size=$(etcd_database_size)
+  etcd_assert_snapshot_space "$size" 2
   /usr/local/bin/k3s etcd-snapshot save "$@" --data-dir "$PLAN_K3S_DATA_DIR" --name "$PLAN_MIGRATION" > /dev/null ||
     fail 'k3s to take a snapshot' 'the error above'
   directory=$(k3s_running_setting k3s etcd-snapshot-dir)

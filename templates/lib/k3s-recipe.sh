@@ -48,15 +48,16 @@ k3s_check_etcd_with_input() {
   PLAN_ETCD_BIN=$(mktemp -d "$PLAN_K3S_DATA_DIR/replank.XXXXXX")
   { tar -C "$PLAN_ETCD_BIN" -xf - && etcd_check "$@"; } <&0 &
   wait "$!" || status=97
-  rm -rf -- "$PLAN_ETCD_BIN"
+  delete_temporary "$PLAN_ETCD_BIN"
   return "$status"
 }
 
 # k3s_check_etcd MEMBER SUPPLIERS ARGUMENT...: on the workstation. Until the first step has run, only a machine that joins may have etcdctl.
 k3s_check_etcd() {
-  local name programs
+  local name found programs
   for name in "$1" ${2//,/ }; do
-    read -r -a programs <<< "$(on_machine "$name" existing_paths "$PLAN_ETCD_BIN"/{etcdctl,etcdutl} | sed 's|.*/||' | tr '\n' ' ')"
+    found=$(on_machine "$name" existing_paths "$PLAN_ETCD_BIN"/{etcdctl,etcdutl} | sed 's|.*/||' | tr '\n' ' ')
+    read -r -a programs <<< "$found"
     if [ "${programs[0]:-}" != etcdctl ]; then continue; fi
     if [ "$name" = "$1" ]; then on_machine "$1" etcd_check "${@:3}"; return; fi
     on_machine "$name" tar -C "$PLAN_ETCD_BIN" -chf - "${programs[@]}" | into_machine "$1" k3s_check_etcd_with_input "${@:3}"

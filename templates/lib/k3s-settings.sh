@@ -55,9 +55,10 @@ k3s_environment_files() {
 
 # k3s_variables UNIT: the install script replaces its own environment file, and drops variables that are not for k3s.
 k3s_variables() {
-  local file
+  local file files
   k3s_unit_settings "$1" variables
-  for file in $(k3s_environment_files "$1"); do
+  files=$(k3s_environment_files "$1")
+  for file in $files; do
     if [ -e "$file" ]; then
       awk -v own="${file#*.service.}" '
         { sub(/^[ \t]+/, ""); sub(/[ \t\r]+$/, "") }
@@ -218,8 +219,10 @@ k3s_config_file() {
 
 # k3s_running_settings UNIT
 k3s_running_settings() {
+  local file
+  file=$(k3s_config_file "$1")
   k3s_variables "$1" | k3s_variables_as_settings
-  k3s_file_settings "$(k3s_config_file "$1")"
+  k3s_file_settings "$file"
   k3s_unit_settings "$1" arguments
 }
 
@@ -228,7 +231,9 @@ k3s_running_setting() { k3s_running_settings "$1" | sed -n "s/^\($2\)=//p" | tai
 
 # k3s_assert_config_is_replaceable UNIT: a unit with another name keeps its variables.
 k3s_assert_config_is_replaceable() {
-  if [ "$(k3s_unit "$1")" != "$1" ] && grep -q '^K3S_CONFIG_FILE=' <<< "$(k3s_variables "$1")"; then
+  local variables
+  variables=$(k3s_variables "$1")
+  if [ "$(k3s_unit "$1")" != "$1" ] && grep -q '^K3S_CONFIG_FILE=' <<< "$variables"; then
     fail 'k3s to read /etc/rancher/k3s/config.yaml, which the plan writes' 'K3S_CONFIG_FILE in its unit' 'move the file there, and remove the variable'
   fi
 }

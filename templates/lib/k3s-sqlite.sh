@@ -4,8 +4,9 @@
 
 # k3s_assert_sqlite
 k3s_assert_sqlite() {
-  local db=$PLAN_K3S_DATA_DIR/server/db
-  [ -z "$(k3s_running_setting k3s datastore-endpoint)" ] || fail "SQLite on $THIS_HOST" 'a datastore-endpoint' 'correct datastore in the spec'
+  local db=$PLAN_K3S_DATA_DIR/server/db endpoint
+  endpoint=$(k3s_running_setting k3s datastore-endpoint)
+  [ -z "$endpoint" ] || fail "SQLite on $THIS_HOST" 'a datastore-endpoint' 'correct datastore in the spec'
   [ ! -d "$db/etcd/member" ] || fail "SQLite on $THIS_HOST" "etcd data in $db/etcd" 'write datastore: embedded'
   assert_files "$db/state.db"
 }
@@ -17,20 +18,21 @@ k3s_sqlite_is_copied() {
 
 # k3s_assert_convertible: an interrupted attempt passes. The backup and etcd each take up to the size of the database, and the WAL of etcd 128 MB.
 k3s_assert_convertible() {
-  local db=$PLAN_K3S_DATA_DIR/server/db needed free path
+  local db=$PLAN_K3S_DATA_DIR/server/db size
   if [ -e "$(backup_file sqlite.tar.gz)" ]; then return; fi
   k3s_assert_sqlite
   assert_ports_free "$PLAN_ETCD_CLIENT_PORT" "$PLAN_ETCD_PEER_PORT"
-  needed=$(($(du -sk "$db/" | cut -f 1) * 2 + 524288))
-  for path in "$db" /var; do
-    free=$(df -Pk "$path" | awk 'NR == 2 { print $4 }')
-    [ "$free" -ge "$needed" ] || fail "$((needed / 1024)) MiB free in $path" "$((free / 1024)) MiB" 'free some space'
-  done
+  size=$(du -sk "$db/" | cut -f 1)
+  assert_free_space "$db" "$((size * 2 + 524288))"
+  assert_free_space /var "$((size * 2 + 524288))"
 }
 
 # k3s_conversion_has_ended UNIT: succeeds if the copy is complete, or k3s has stopped or serves without it.
 k3s_conversion_has_ended() {
-  k3s_sqlite_is_copied || [[ $(unit_property "$1" ActiveState) =~ ^(failed|inactive)$ && -z $(unit_property "$1" Job) ]] || k3s_server_is_ready
+  local state job
+  if k3s_sqlite_is_copied; then return; fi
+  state=$(unit_property "$1" ActiveState) && job=$(unit_property "$1" Job) || return 1
+  [[ $state =~ ^(failed|inactive)$ && -z $job ]] || k3s_server_is_ready
 }
 
 # k3s_request_conversion UNIT: in the file that k3s_prevent_restart has written, so that both settings end together.
@@ -78,11 +80,11 @@ k3s_discard_copy() {
   local db=$PLAN_K3S_DATA_DIR/server/db
   k3s_prevent_restart
   systemctl stop "$(k3s_unit)"
-  k3s_empty "$db/etcd"
+  delete_tree "$db/etcd"
   if [ ! -e "$db/state.db" ]; then
     # The write-ahead log is in files of its own, so all files of the database come from the backup.
     rm -f "$db"/state.db{-wal,-shm,.migrated}
-    restore_paths sqlite.tar.gz --keep-directory-symlink
+    restore_paths sqlite.tar.gz
   fi
   mark_restored "$(backup_file sqlite.tar.gz)"
   k3s_start_as_usual

@@ -16,7 +16,7 @@ handover_record_holder() { save_once "$(record_file holder)" vip_assert_holder "
 handover_stop_backup() { holds_address "$PLAN_VIP" || "${PLAN_KEEPALIVED_RUNNER}_disable" keepalived; }
 
 # handover_has_no_connections
-handover_has_no_connections() { [ -z "$(ss -tn state established "sport = :$PLAN_BALANCER_PORT" | sed 1d)" ]; }
+handover_has_no_connections() { local found; found=$(ss -tn state established "sport = :$PLAN_BALANCER_PORT" | sed 1d) && [ -z "$found" ]; }
 
 # handover_release: closes the connections, and stops keepalived. The API is unavailable meanwhile, so units get their signal directly, which is
 # faster than systemctl.

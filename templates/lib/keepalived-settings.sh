@@ -63,10 +63,11 @@ keepalived_settings() {
 
 # keepalived_assert_service: it runs as keepalived.service, with the usual file.
 keepalived_assert_service() {
-  local file
+  local pid file
   keepalived_runs_anywhere || fail 'an active keepalived.service' 'no keepalived'
   service_runs keepalived || fail 'an active keepalived.service' 'keepalived in a pod, or started by hand'
-  file=$(process_flags "$(service_pid keepalived)" | sed -nE 's/^(f|use-file)=//p')
+  pid=$(service_pid keepalived)
+  file=$(process_flags "$pid" | sed -nE 's/^(f|use-file)=//p')
   [ "${file:-/etc/keepalived/keepalived.conf}" = /etc/keepalived/keepalived.conf ] || fail 'keepalived to read /etc/keepalived/keepalived.conf' "$file"
 }
 

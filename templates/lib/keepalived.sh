@@ -2,7 +2,7 @@
 # Candidates for the virtual IP. PLAN_KEEPALIVED_RUNNER selects service.sh or static-pod.sh.
 
 # keepalived_runs_anywhere: as its unit or in another way, such as in a pod, which may read the same files.
-keepalived_runs_anywhere() { systemctl is-active --quiet keepalived || grep -qsx keepalived /proc/[0-9]*/comm; }
+keepalived_runs_anywhere() { service_runs keepalived || grep -qsx keepalived /proc/[0-9]*/comm; }
 
 # keepalived_assert_runs
 keepalived_assert_runs() { "${PLAN_KEEPALIVED_RUNNER}_runs" keepalived || fail 'keepalived to run' 'it stopped'; }
@@ -65,7 +65,7 @@ keepalived_check_step_file() { into_machine "$1" keepalived_check_text < "steps/
 # keepalived_assert_address_unused
 keepalived_assert_address_unused() {
   assert_programs ping
-  if ping -c 2 -W 1 "$PLAN_VIP" > /dev/null 2>&1 && ! holds_address "$PLAN_VIP"; then fail "no machine at $PLAN_VIP" 'a response to a ping'; fi
+  if address_responds "$PLAN_VIP" && ! holds_address "$PLAN_VIP"; then fail "no machine at $PLAN_VIP" 'a response to a ping'; fi
 }
 
 # keepalived_backup: saves the whole configuration, including the password.
@@ -141,7 +141,7 @@ keepalived_assert_no_fault() {
   local state
   keepalived_assert_runs
   if [ "$PLAN_KEEPALIVED_RUNNER" = service ]; then
-    state=$(journalctl --no-pager -q -u keepalived -n 200 -o cat 2> /dev/null | grep -oE 'Entering [A-Z]+ STATE' | tail -n 1 || true)
+    state=$(journalctl --no-pager -q -u keepalived -n 200 -o cat | sed -n 's/.*Entering \([A-Z]*\) STATE.*/\1/p' | tail -n 1)
     [[ $state != *FAULT* ]] || fail 'keepalived to pass its health check' 'the state FAULT' 'see journalctl -u keepalived'
   elif made_by_plan /etc/keepalived/check_apiserver.sh; then
     "${PLAN_KEEPALIVED_RUNNER}_run" keepalived /etc/keepalived/check_apiserver.sh || fail 'the health check to pass in the pod of keepalived' 'a failure'
@@ -187,8 +187,12 @@ keepalived_apply() {
 keepalived_restore() {
   has_backup keepalived.tar.gz || return 0
   rm -f /etc/keepalived/{check_apiserver.sh,keepalived.conf}.replank
-  if [ "$PLAN_KEEPALIVED_RUNNER" = service ]; then rm -f /etc/keepalived/check_apiserver.sh; fi
-  restore_paths keepalived.tar.gz --overwrite
+  if [ "$PLAN_KEEPALIVED_RUNNER" = service ]; then
+    rm -f /etc/keepalived/check_apiserver.sh
+    restore_paths keepalived.tar.gz
+  else
+    tar -C / -xzpf "$(backup_file keepalived.tar.gz)" --overwrite
+  fi
   "${PLAN_KEEPALIVED_RUNNER}_reload" keepalived
   mark_restored "$(backup_file keepalived.tar.gz)"
 }
@@ -211,7 +215,7 @@ keepalived_resume() {
 # keepalived_clean_up [keep-password]: deletes a configuration with the address of the cluster, after a backup. Files that another keepalived may read stay.
 keepalived_clean_up() {
   if grep -rqswF "$PLAN_VIP" /etc/keepalived; then
-    if systemctl is-active --quiet keepalived; then fail 'keepalived to be stopped' 'it running'; fi
+    if service_runs keepalived; then fail 'keepalived to be stopped' 'it running'; fi
     if keepalived_runs_anywhere; then echo 'another keepalived runs here: the files in /etc/keepalived stay'; return; fi
     keepalived_backup
     rm -f /etc/keepalived/{keepalived.conf,auth.conf,check_apiserver.sh}

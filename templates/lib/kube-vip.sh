@@ -10,8 +10,9 @@ kube_vip_setting() {
 
 # kube_vip_runs: a DaemonSet of kube-vip for Services has the same command line, and lacks cp_enable.
 kube_vip_runs() {
-  local pid
-  for pid in $(pgrep -f '^([^ ]*/)?kube-vip .*manager' || true); do
+  local pid pids
+  pids=$(process_ids -f '^([^ ]*/)?kube-vip .*manager') || exit
+  for pid in $pids; do
     if grep -qsizx cp_enable=true "/proc/$pid/environ"; then return; fi
   done
   return 1
@@ -52,12 +53,11 @@ kube_vip_assert_serves() { vip_assert_holder "$1"; api_assert_ready "$2" kuberne
 
 # kube_vip_start SERVER NAME: on the workstation. Only the machine that ran `kubeadm init` has super-admin.conf (kube-vip#684).
 kube_vip_start() {
-  local manifest next=/etc/kubernetes/manifests/.replank-new
+  local manifest
   manifest=$(on_machine "$2" existing_paths "$PLAN_KUBE_VIP_MANIFEST")
   if [ -n "$manifest" ]; then return; fi
   manifest=$(on_machine "$1" cat "$PLAN_KUBE_VIP_MANIFEST")
-  install_text "$2" "$next" "${manifest//super-admin.conf/admin.conf}"
-  on_machine "$2" mv -f "$next" "$PLAN_KUBE_VIP_MANIFEST"
+  install_text "$2" "$PLAN_KUBE_VIP_MANIFEST" "${manifest//super-admin.conf/admin.conf}"
 }
 
 # kube_vip_stop: a pod that is killed leaves the address behind (kube-vip#996).

@@ -39,5 +39,5 @@ kubeadm_assert_layout() {
 # kubeadm_delete_pki NAME...: deletes files by name. The directory may contain files of others, such as an etcd member.
 kubeadm_delete_pki() {
   local name
-  for name in "$@"; do rm -f "$PLAN_KUBEADM_PKI/$name"; done
+  for name in "$@"; do delete_tree "$PLAN_KUBEADM_PKI/$name"; done
 }

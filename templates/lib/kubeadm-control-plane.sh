@@ -15,7 +15,7 @@ kubeadm_assert_configuration() {
 # kubeadm_assert_node_versions: on the workstation.
 kubeadm_assert_node_versions() {
   local others
-  others=$(kube get nodes --no-headers -o custom-columns=NAME:.metadata.name,VERSION:.status.nodeInfo.kubeletVersion |
+  others=$(node_list --no-headers -o custom-columns=NAME:.metadata.name,VERSION:.status.nodeInfo.kubeletVersion |
     awk -v version="$PLAN_KUBEADM_VERSION" '$2 != version')
   [ -z "$others" ] || fail "$PLAN_KUBEADM_VERSION on all nodes" "$others"
 }
@@ -44,8 +44,10 @@ control_plane_assert_flags() { into_machine "$1" control_plane_compare_flags < "
 
 # kubeadm_assert_endpoint_elsewhere HOST: this machine neither holds the address of the endpoint nor is configured to.
 kubeadm_assert_endpoint_elsewhere() {
-  local address found
-  for address in $(resolve_name "$1" | grep -vxF "$THIS_ADDRESS" || true); do
+  local address addresses found
+  addresses=$(resolve_name "$1")
+  for address in $addresses; do
+    if [ "$address" = "$THIS_ADDRESS" ]; then continue; fi
     found=$(ip -o addr show scope global to "$address" | awk '$2 != "kube-ipvs0" && $2 != "lo" { print $2 }'
       grep -rlswF "$address" /etc/keepalived /etc/kubernetes/manifests/*vip* || true)
     [ -z "$found" ] || fail "the API address $address to be independent of $THIS_HOST" "it in $found"
@@ -84,17 +86,19 @@ control_plane_assert_backup() {
   tar -tzf "$(record_directory)/$1.tar.gz" | grep '/ca\.key$' || fail "a readable backup of $1 with ca.key" 'none'
 }
 
-# control_plane_unpack_keys
+# control_plane_unpack_keys NAME...: from the archive on standard input.
 control_plane_unpack_keys() {
+  local name
   (umask 022; mkdir -p "$PLAN_KUBEADM_PKI")
-  tar -C "$PLAN_KUBEADM_PKI" --no-same-owner -xpf -
+  tar -C "$PLAN_KUBEADM_PKI" --no-same-owner --transform='s|[^/]*$|.&.replank-new|' -xpf -
+  for name in "$@"; do commit_file "$PLAN_KUBEADM_PKI/$name"; done
 }
 
 # control_plane_copy_keys FROM TO [FILE]...: on the workstation. Other certificates would have the names of the other machine.
 control_plane_copy_keys() {
   local names
   read -r -a names <<< "$(control_plane_shared_keys) ${*:3}"
-  on_machine "$1" tar -C "$PLAN_KUBEADM_PKI" -chf - "${names[@]}" | into_machine "$2" control_plane_unpack_keys
+  on_machine "$1" tar -C "$PLAN_KUBEADM_PKI" -chf - "${names[@]}" | into_machine "$2" control_plane_unpack_keys "${names[@]}"
   control_plane_assert_same_keys "$1,$2"
 }
 
@@ -109,12 +113,13 @@ control_plane_assert_possible() {
 
 # control_plane_assert_mounts: the disk of etcd is mounted at boot, by /etc/fstab, a mount unit or ZFS. `findmnt --verify` came with util-linux 2.29.
 control_plane_assert_mounts() {
-  local mount
-  if grep -qe --verify <<< "$(findmnt --help)"; then findmnt --verify --tab-file /etc/fstab || fail 'a valid /etc/fstab' 'the errors above'; fi
+  local help mount
+  help=$(findmnt --help)
+  if grep -qe --verify <<< "$help"; then findmnt --verify --tab-file /etc/fstab || fail 'a valid /etc/fstab' 'the errors above'; fi
   mount=$(findmnt -n -o TARGET --target "$(dirname "$PLAN_ETCD_DATA_DIR")")
   if mountpoint -q "$PLAN_ETCD_DATA_DIR"; then mount=$PLAN_ETCD_DATA_DIR; fi
   [ "$mount" = / ] || findmnt -n --fstab --target "$mount" > /dev/null || [ "$(findmnt -n -o FSTYPE --target "$mount")" = zfs ] ||
-    systemctl is-enabled --quiet "$(systemd-escape -p --suffix=mount "$mount")" ||
+    service_is_enabled "$(systemd-escape -p --suffix=mount "$mount")" ||
     fail "a line for $mount in /etc/fstab" 'none' 'after a reboot etcd would find an empty directory'
 }
 
@@ -134,7 +139,7 @@ control_plane_pull_images() {
 }
 
 # control_plane_runs: compares whole command lines, because the short name of Calico's kube-controllers is the same.
-control_plane_runs() { pgrep -f '^([^ ]*/)?kube-(apiserver|controller-manager|scheduler)( |$)' > /dev/null; }
+control_plane_runs() { process_exists -f '^([^ ]*/)?kube-(apiserver|controller-manager|scheduler)( |$)'; }
 
 # control_plane_stop: an API server that stops normally closes its connections and leaves the `kubernetes` Service. What is left after the time limit
 # ends with the reset.

@@ -8,7 +8,7 @@ certificate_names() { openssl x509 -in "$1" -noout -text | grep -oE '(DNS|IP Add
 # API server reloads it within a minute (kubernetes/kubernetes#84200).
 control_plane_issue_certificate() {
   local old new lost directory=/etc/kubernetes/replank/pki config=/etc/kubernetes/replank/kubeadm.yaml
-  rm -rf -- "$directory"
+  delete_tree "$directory"
   install -d -m 0700 "$directory"
   ln -s "$PLAN_KUBEADM_PKI/ca.crt" "$PLAN_KUBEADM_PKI/ca.key" "$directory"
   cri_configure_kubeadm "$config"
@@ -17,8 +17,9 @@ control_plane_issue_certificate() {
   new=$(certificate_names "$directory/apiserver.crt")
   lost=$(grep -vxF -e "$(printf '%s\n' "$new" "$@")" <<< "$old" || true)
   [ -z "$lost" ] || fail 'a new certificate with all names of the old one' "it without $lost"
-  cp -p "$directory/apiserver.key" "$directory/apiserver.crt" "$PLAN_KUBEADM_PKI/"
-  rm -rf -- "$directory" "$config"
+  place_file "$directory/apiserver.key" "$PLAN_KUBEADM_PKI/apiserver.key"
+  place_file "$directory/apiserver.crt" "$PLAN_KUBEADM_PKI/apiserver.crt"
+  delete_tree "$directory" "$config"
 }
 
 # control_plane_assert_serves_certificate
@@ -31,7 +32,7 @@ control_plane_assert_serves_certificate() {
 
 # control_plane_restore_certificate
 control_plane_restore_certificate() {
-  rm -rf -- /etc/kubernetes/replank/pki /etc/kubernetes/replank/kubeadm.yaml
+  delete_tree /etc/kubernetes/replank/pki /etc/kubernetes/replank/kubeadm.yaml
   rmdir /etc/kubernetes/replank 2> /dev/null || true
   has_backup tar.gz || return 0
   restore_paths tar.gz

@@ -12,10 +12,11 @@ control_plane_assert_can_start() {
 
 # control_plane_wait_ready
 control_plane_wait_ready() {
-  local log
-  if wait_until 300 2 api_responds "https://$(machine_host "$THIS_HOST"):$PLAN_API_PORT"; then return; fi
+  local log url
+  url=https://$(machine_host "$THIS_HOST"):$PLAN_API_PORT
+  if wait_until 300 2 api_responds "$url"; then return; fi
   for log in /var/log/pods/kube-system_kube-apiserver-*/kube-apiserver/*.log; do if [ -e "$log" ]; then tail -n 20 "$log" >&2; fi; done
-  unit_fail kubelet 'a ready API server within 5 minutes' "the response $API_STATUS"
+  unit_fail kubelet 'a ready API server within 5 minutes' "the response $(api_status "$url")"
 }
 
 # control_plane_start ENDPOINT_HOST: controller manager and scheduler use the API server of this machine, which has their release. From v1.20 on
@@ -33,8 +34,9 @@ control_plane_start() {
 
 # control_plane_etcd_servers: prints the --etcd-servers of the running API server.
 control_plane_etcd_servers() {
-  local pid
-  for pid in $(pgrep -x kube-apiserver || true); do { process_flags "$pid" 2> /dev/null || true; } | sed -n 's/^etcd-servers=//p'; done
+  local pid pids
+  pids=$(process_ids -x kube-apiserver) || exit
+  for pid in $pids; do { process_flags "$pid" 2> /dev/null || true; } | sed -n 's/^etcd-servers=//p'; done
 }
 
 # control_plane_uses MEMBERS
@@ -59,7 +61,7 @@ control_plane_undo_start() {
   if ! made_in_this_run /etc/kubernetes/replank/kubeadm.yaml; then echo 'nothing to undo: the step had not begun here'; return; fi
   control_plane_remove
   "$1"
-  rm -rf -- /etc/kubernetes/replank
+  delete_tree /etc/kubernetes/replank
 }
 
 # control_plane_backup_server
@@ -154,11 +156,18 @@ control_plane_backup_for_demotion() {
 # control_plane_restart: the kubelet starts the static pods that were restored.
 control_plane_restart() { unit_restart kubelet; control_plane_wait_ready; }
 
+# control_plane_unpack_backup: from standard input.
+control_plane_unpack_backup() {
+  save_output "$(recipe_incoming)" cat
+  unpack_archive "$(recipe_incoming)"
+  rm -f "$(recipe_incoming)"
+}
+
 # control_plane_undo_demotion NAME: on the workstation.
 control_plane_undo_demotion() {
   if [ -e "$(record_file tar.gz)" ]; then
     tar -tzf "$(record_file tar.gz)" > /dev/null
-    into_machine "$1" tar -C / -xzpf - < "$(record_file tar.gz)"
+    into_machine "$1" control_plane_unpack_backup < "$(record_file tar.gz)"
   fi
   on_machine "$1" control_plane_restart
   control_plane_restore_marks "$1"

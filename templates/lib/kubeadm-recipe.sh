@@ -15,7 +15,7 @@ kubelet_flags() { kubelet_flags_with /var/lib/kubelet/kubeadm-flags.env; }
 # kubelet_compare_flags NODE KEY [FLAG VALUE]...: on the new machine. Standard input has the flags of the node, and the arguments are those of the
 # spec. The first pattern has those that kubeadm sets itself (cmd/kubeadm/app/phases/kubelet/flags.go).
 kubelet_compare_flags() {
-  local theirs ours flag
+  local theirs ours flag swap
   theirs=$(cat) ours=$(kubelet_flags_with /dev/null; printf '%s=%s\n' "${@:3}")
   for flag in $theirs; do
     case ${flag%%=*} in
@@ -26,7 +26,8 @@ kubelet_compare_flags() {
         "expected the kubelet flags of $1 in the spec, found no $flag; add it under kubeletExtraArgs.$2 of kubeadm" ;;
     esac
   done
-  if [ -n "$(swapon --show --noheadings)" ] && ! grep -qxE 'swap|fail-swap-on=false' <<< "$theirs"; then
+  swap=$(swapon --show --noheadings)
+  if [ -n "$swap" ] && ! grep -qxE 'swap|fail-swap-on=false' <<< "$theirs"; then
     soft fail 'no swap' 'an active one' 'the kubelet refuses to start with it: run swapoff -a, and remove it from /etc/fstab'
   fi
 }
@@ -53,8 +54,9 @@ kubeadm_assert_preflight() {
 
 # kubeadm_assert_size: the preflight checks NumCPU and Mem, which only control planes have (cmd/kubeadm/app/constants).
 kubeadm_assert_size() {
-  local ignored=,${PLAN_KUBEADM_IGNORED_ERRORS,,}, cpus memory advice='use a larger machine, or name the check under ignorePreflightErrors of kubeadm'
-  read -r cpus memory <<< "$(machine_size)"
+  local ignored=,${PLAN_KUBEADM_IGNORED_ERRORS,,}, size cpus memory advice='use a larger machine, or name the check under ignorePreflightErrors of kubeadm'
+  size=$(machine_size)
+  read -r cpus memory <<< "$size"
   if [[ $ignored == *,all,* ]]; then return; fi
   if [ "$cpus" -lt 2 ] && [[ $ignored != *,numcpu,* ]]; then soft fail '2 processors (NumCPU)' "$cpus" "$advice"; fi
   if [ "$memory" -lt 1740800 ] && [[ $ignored != *,mem,* ]]; then soft fail '1700 MiB of memory (Mem)' "$((memory / 1024)) MiB" "$advice"; fi
@@ -90,7 +92,8 @@ kubeadm_copy_patches() {
   files=$(on_machine "$1" kubeadm_patch_files)
   on_machine "$2" mkdir -p "$PLAN_KUBEADM_PATCHES"
   for file in $files; do
-    if [ -n "$(on_machine "$2" existing_paths "$file")" ]; then continue; fi
+    text=$(on_machine "$2" existing_paths "$file")
+    if [ -n "$text" ]; then continue; fi
     text=$(on_machine "$1" cat "$file" | sed "s/\b$(machine_address "$1" | sed 's/[.]/[.]/g')\b/$(machine_address "$2")/g")
     install_text "$2" "$(recipe_incoming)" "$text"
     on_machine "$2" recipe_place "$file"

@@ -19,10 +19,11 @@ kubeadm_api_host() {
 # kubeadm_assert_route LEAVING GONE [now]: GONE do not come back, so a proxy on a worker would lose them (sealos, KubeKey, kubespray). Others may
 # change a DNS name during the plan: until `now`, only /etc/hosts counts.
 kubeadm_assert_route() {
-  local host address name
+  local host address addresses name
   assert_not_using "$THIS_HOST" "$(grep -hs server: /etc/kubernetes/{kubelet,admin,controller-manager,scheduler}.conf || true)" "$1"
   host=$(kubeadm_api_host)
-  for address in $(resolve_name "$host"); do
+  addresses=$(resolve_name "$host")
+  for address in $addresses; do
     for name in ${1//,/ }; do
       if [ "$name" = "$THIS_HOST" ] || [ "$address" = "$host" ] || [ "$address" != "$(machine_address "$name")" ]; then continue; fi
       if [ -z "${3:-}" ] && ! grep -v '^ *#' /etc/hosts | grep -wF "$host" > /dev/null; then continue; fi
@@ -53,7 +54,7 @@ kubeadm_assert_no_clients() {
 kubeadm_assert_unused() {
   local rows lists
   mapfile -t lists < <(existing_paths "steps/$PLAN_STEP/machines" steps/10-prepare/workstation/machines)
-  rows=$(kube get nodes --no-headers | awk -v leaving=",$1,$3," '
+  rows=$(node_list --no-headers | awk -v leaving=",$1,$3," '
     list == "" { if ($2 ~ /^Ready/ && !index(leaving, "," $1 ",")) stays[$1] = 1; next }
     $1 in stays && !seen[$1]++' - list=machines "${lists[@]}")
   [ -z "$rows" ] || for_each_machine <(echo "$rows") on_machine kubeadm_assert_route "$1" "$2" now

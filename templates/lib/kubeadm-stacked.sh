@@ -19,9 +19,10 @@ stacked_without_defaults() {
 
 # stacked_assert_member_flags [NAME=VALUE]...: the member also runs with the flags that new members will get.
 stacked_assert_member_flags() {
-  local running
+  local pid running
   stacked_assert_member
-  running=$(process_flags "$(etcd_listener_pid)" | stacked_without_defaults | kubeadm_without_patched)
+  pid=$(etcd_listener_pid)
+  running=$(process_flags "$pid" | stacked_without_defaults | kubeadm_without_patched)
   assert_same_settings "etcd on $THIS_HOST" clusterConfiguration.etcd.local.extraArgs "$running" \
     "$(printf '%s\n' "$@" | stacked_without_defaults | kubeadm_without_patched)" /etc/kubernetes/manifests/etcd.yaml
 }
@@ -45,8 +46,7 @@ stacked_copy_etcdctl() {
   inside=$(stacked_program_directory)
   for program in etcdctl etcdutl; do
     if [ ! -x "$inside/$program" ] || [ -x "$PLAN_ETCD_BIN/$program" ]; then continue; fi
-    install -D -m 0755 "$inside/$program" "$PLAN_ETCD_BIN/$program.replank-new"
-    mv "$PLAN_ETCD_BIN/$program.replank-new" "$PLAN_ETCD_BIN/$program"
+    place_file "$inside/$program" "$PLAN_ETCD_BIN/$program" 0755
   done
   ETCDCTL_API=3 "$PLAN_ETCD_BIN/etcdctl" version || fail "a working etcdctl in $PLAN_ETCD_BIN" 'the error above'
 }
@@ -126,7 +126,7 @@ stacked_remove() {
   on_machine "$2" etcd_remove_member "$1" "$3"
   stacked_reset "$1" "$2"
   node_delete "$1"
-  on_machine "$1" rm -rf -- /etc/kubernetes/replank
+  on_machine "$1" delete_tree /etc/kubernetes/replank
 }
 
 # stacked_clear_failed_join NAME MEMBER MEMBERS: on the workstation.

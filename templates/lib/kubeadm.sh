@@ -44,18 +44,15 @@ kubeadm_assert_can_be_node() {
 # kubeadm_print_discovery NAME: on a control plane. Prints a kubeconfig with a token that is valid for an hour. Without --kubeconfig, `kubeadm token`
 # prefers ~/.kube/config, which may belong to another cluster (cmd/kubeadm/app/cmd/util, GetKubeConfigPath).
 kubeadm_print_discovery() {
-  local token
+  local token authority
   token=$(kubeadm token create --kubeconfig /etc/kubernetes/admin.conf --ttl 1h --description "replank $PLAN_MIGRATION $1")
-  DISCOVERY_FILE=$(mktemp)
-  trap 'rm -f "$DISCOVERY_FILE"' EXIT
-  {
-    kubectl --kubeconfig="$DISCOVERY_FILE" config set-cluster "$PLAN_KUBEADM_CLUSTER_NAME" --server="$PLAN_KUBEADM_ENDPOINT" \
-      --certificate-authority="$PLAN_KUBEADM_PKI/ca.crt" --embed-certs
-    kubectl --kubeconfig="$DISCOVERY_FILE" config set-credentials joiner --token="$token"
-    kubectl --kubeconfig="$DISCOVERY_FILE" config set-context joiner --cluster="$PLAN_KUBEADM_CLUSTER_NAME" --user=joiner
-    kubectl --kubeconfig="$DISCOVERY_FILE" config use-context joiner
-  } > /dev/null
-  cat "$DISCOVERY_FILE"
+  [[ $token =~ ^[a-z0-9]{6}\.[a-z0-9]{16}$ ]] || fail 'a bootstrap token from kubeadm' 'another output'
+  authority=$(base64 < "$PLAN_KUBEADM_PKI/ca.crt" | tr -d '\n')
+  # printf is a builtin, so the token is in the arguments of no process.
+  printf '%s\n' 'apiVersion: v1' 'kind: Config' 'current-context: joiner' \
+    'clusters:' "- name: \"$PLAN_KUBEADM_CLUSTER_NAME\"" '  cluster:' "    server: $PLAN_KUBEADM_ENDPOINT" "    certificate-authority-data: $authority" \
+    'users:' '- name: joiner' '  user:' "    token: $token" \
+    'contexts:' '- name: joiner' '  context:' "    cluster: \"$PLAN_KUBEADM_CLUSTER_NAME\"" '    user: joiner'
 }
 
 # kubeadm_send_discovery NAME SERVER: on the workstation.
@@ -103,15 +100,15 @@ kubeadm_revoke_token() {
 # kubeadm_remove_pod_network: with the old bridge no pod starts after another join, and with the old CNI configuration the node is Ready too early.
 # Files of other tools stay, and so do those from before a join of this plan. iptables gets one transaction for each table, as from kube-proxy.
 kubeadm_remove_pod_network() {
-  local file link tables
+  local file tables
   for file in /etc/cni/net.d/*; do
     case ${file##*/} in '*' | *podman* | nerdctl* | *crio* | *loopback*) continue ;; esac
     if [ /etc/kubernetes/replank/join.yaml -nt "$file" ]; then continue; fi
     mkdir -p "$(backup_directory)/cni"
     cp -a "$file" "$(backup_directory)/cni/"
-    rm -rf -- /etc/cni/net.d/"${file##*/}"
+    delete_tree "$file"
   done
-  for link in $(pod_network_interfaces); do ip link delete "$link"; done
+  pod_network_delete_interfaces
   for tables in iptables ip6tables; do
     command -v "$tables-save" > /dev/null || continue
     "$tables-save" | awk -v own='^(KUBE-|cali-|FLANNEL-|CILIUM_)' '
@@ -122,11 +119,16 @@ kubeadm_remove_pod_network() {
   done
 }
 
+# kubeadm_assert_can_reset: `kubeadm reset` empties these directories (cmd/kubeadm/app/cmd/phases/reset/cleanupnode.go; the last three up to v1.26).
+kubeadm_assert_can_reset() { deletion_assert_safe /etc/kubernetes/{manifests,tmp} /var/lib/kubelet /var/lib/{cni,dockershim} /var/run/kubernetes; }
+
 # kubeadm_reset: resets the node, and nothing that an etcd member on the machine needs. From v1.26 on, the skipped phase empties /var/lib/etcd even if
 # the member is not kubeadm's (kubernetes/kubeadm#3225). kubeadm also empties the certificate directory, so it is given an empty one. The reset deletes
 # the files that name the runtime socket, which is saved for a second attempt.
 kubeadm_reset() {
   local socket empty name
+  kubeadm_assert_can_reset
+  kubelet_unmount_volumes
   socket=$(cri_kubelet_socket)
   if [ -n "$socket" ]; then save_output "$(backup_directory)/cri-socket" echo "$socket"; fi
   socket=$(cat "$(backup_directory)/cri-socket" 2> /dev/null || true)
@@ -147,7 +149,7 @@ kubeadm_leave() {
 kubeadm_undo_join() {
   if ! made_in_this_run /etc/kubernetes/replank/join.yaml; then echo 'nothing to undo: the step had not begun here'; return; fi
   kubeadm_reset
-  rm -rf -- /etc/kubernetes/replank
+  delete_tree /etc/kubernetes/replank
 }
 
 # kubelet_stop_standalone DIRECTORY: stops a kubelet that ran only the etcd pod.
@@ -156,21 +158,34 @@ kubelet_stop_standalone() {
   systemctl disable --now kubelet
 }
 
+# kubeadm_save_authorities: this may be the only machine with the key of a CA, such as that of an external etcd. The backups move to the workstation.
+kubeadm_save_authorities() {
+  local found files
+  found=$(existing_paths {/etc/kubernetes,/etc/kubernetes/{pki,ssl},"$PLAN_KUBEADM_PKI"}/{,etcd/}*ca{.key,-key.pem} | sort -u)
+  [ -n "$found" ] || return 0
+  mapfile -t files <<< "$found"
+  backup_paths authorities.tar.gz "${files[@]}" "${files[@]/%.key/.crt}" "${files[@]/%-key.pem/.pem}"
+  echo "note: the backups of $THIS_HOST contain ${found//$'\n'/, }; keep them, unless another machine has these keys"
+}
+
 # kubeadm_clean_up FILE...: deletes these files of the certificate directory, and /etc/kubernetes.
 kubeadm_clean_up() {
-  if systemctl is-active --quiet kubelet; then fail 'a stopped kubelet' 'an active one'; fi
+  if service_runs kubelet; then fail 'a stopped kubelet' 'an active one'; fi
+  kubeadm_save_authorities
   kubeadm_delete_pki "$@"
-  rm -rf -- /etc/kubernetes
+  delete_tree /etc/kubernetes
 }
 
 # kubeadm_assert_only_worker ENDPOINT_HOST: a reset ends all static pods, and the spec may not describe everything on the machine.
 kubeadm_assert_only_worker() {
-  local found address
+  local found address addresses
   found=$(grep -lsE 'image"?:.*(etcd|kube-apiserver|kube-vip|keepalived|haproxy)' /etc/kubernetes/manifests/* || true)
   [ -z "$found" ] || fail 'only a worker' "the static pod $found"
-  [ -z "$(ss -ltn "sport = :$PLAN_ETCD_PEER_PORT" | sed 1d)" ] || fail 'only a worker' "a listener on the etcd peer port $PLAN_ETCD_PEER_PORT"
-  for address in $(resolve_name "$1" | awk '$1 !~ /^(127\.|::1$)/'); do
-    [ -z "$(ip -o addr show to "$address" | awk '$2 != "kube-ipvs0"')" ] || fail 'only a worker' "$address, the address of the API"
+  if port_is_served "$PLAN_ETCD_PEER_PORT"; then fail 'only a worker' "a listener on the etcd peer port $PLAN_ETCD_PEER_PORT"; fi
+  addresses=$(resolve_name "$1" | awk '$1 !~ /^(127\.|::1$)/')
+  for address in $addresses; do
+    found=$(ip -o addr show to "$address" | awk '$2 != "kube-ipvs0"')
+    [ -z "$found" ] || fail 'only a worker' "$address, the address of the API"
     if grep -rqswF "$address" /etc/keepalived; then fail 'only a worker' "$address, the address of the API, in /etc/keepalived"; fi
   done
 }

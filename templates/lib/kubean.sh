@@ -108,8 +108,8 @@ kubean_assert_no_passwords() {
 kubean_assert_other_cluster() {
   local theirs ours
   theirs=$(kubean_kubectl get namespace kube-system -o jsonpath='{.metadata.uid}')
-  ours=$(kube get namespace kube-system -o jsonpath='{.metadata.uid}')
-  if [ -z "$theirs" ] || [ -z "$ours" ]; then fail 'a UID of the namespace kube-system in both clusters' 'none'; fi
+  ours=$(cluster_uid "$PLAN_API_SERVER")
+  [ -n "$theirs" ] || fail 'a UID of the namespace kube-system in both clusters' 'none'
   [ "$theirs" != "$ours" ] || fail 'the operator in another cluster' 'one cluster in both kubeconfigs' 'an operation would drain the node of its own pod'
 }
 

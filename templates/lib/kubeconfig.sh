@@ -1,15 +1,23 @@
 # shellcheck shell=bash
 # Changes the address of the API in kubeconfigs.
 
-# kubeconfig_server [OPTION]: prints the address in the current context.
-kubeconfig_server() { kubectl config view "$@" --minify -o jsonpath='{.clusters[0].cluster.server}'; }
+# kubeconfig_server: prints the address in the current context.
+kubeconfig_server() { kubectl config view --minify -o jsonpath='{.clusters[0].cluster.server}'; }
+
+# kubeconfig_cluster [OPTION]: prints the name of the cluster entry of the current context.
+kubeconfig_cluster() { kubectl config view "$@" --minify -o jsonpath='{.clusters[0].name}'; }
+
+# kubeconfig_set_entry NAME URL [OPTION]: kubectl locks every file of the list, and the plan directory may be read-only.
+kubeconfig_set_entry() {
+  local files=${KUBECONFIG:-}
+  KUBECONFIG=${files#*/kube-context.yaml:} kubectl config set-cluster "$1" --server="$2" "${@:3}"
+}
 
 # kubeconfig_set_server URL [OPTION]: changes the address in the current context.
 kubeconfig_set_server() {
-  local cluster files=${KUBECONFIG:-}
-  cluster=$(kubectl config view "${@:2}" --minify -o jsonpath='{.clusters[0].name}')
-  # kubectl locks every file of the list, and the plan directory may be read-only.
-  KUBECONFIG=${files#*/kube-context.yaml:} kubectl config set-cluster "$cluster" --server="$1" "${@:2}"
+  local cluster
+  cluster=$(kubeconfig_cluster "${@:2}")
+  kubeconfig_set_entry "$cluster" "$@"
 }
 
 # kubeconfig_repoint_files URL FILE...: changes the address in those that exist.
@@ -18,10 +26,16 @@ kubeconfig_repoint_files() {
   for file in "${@:2}"; do if [ -e "$file" ]; then kubeconfig_set_server "$1" --kubeconfig="$file"; fi; done
 }
 
-# kubeconfig_repoint URL: backs up the kubeconfig of the workstation, and changes its address.
+# kubeconfig_repoint URL: saves the name and the address of the cluster entry of the workstation, without credentials, and changes the address.
 kubeconfig_repoint() {
-  save_once "$(record_file kubeconfig)" kubectl config view --raw
-  kubeconfig_set_server "$1"
+  local cluster server saved
+  cluster_assert_identity "$1"
+  cluster=$(kubeconfig_cluster)
+  server=$(kubeconfig_server)
+  save_once "$(record_file kubeconfig)" echo "$server $cluster"
+  read -r _ saved < "$(record_file kubeconfig)"
+  [ "$cluster" = "$saved" ] || fail "a context for the cluster entry $saved" "one for $cluster" 'select it with kubectl config use-context'
+  kubeconfig_set_entry "$cluster" "$1"
 }
 
 # kubeconfig_assert_works URL: the kubeconfig of the workstation has this address, and the API accepts it.
@@ -29,13 +43,14 @@ kubeconfig_assert_works() {
   local found
   found=$(kubeconfig_server)
   [ "$found" = "$1" ] || fail "the server $1 in the kubeconfig" "$found"
-  timeout 60 kubectl get nodes > /dev/null || fail "the API at $1 to list the nodes" 'the error above'
+  timeout 60 kubectl get nodes | grep . > /dev/null || fail "the API at $1 to list the nodes" 'the error above'
 }
 
-# kubeconfig_restore: the rollback of kubeconfig_repoint.
+# kubeconfig_restore: the rollback of kubeconfig_repoint. It changes the saved entry, whichever context is current now.
 kubeconfig_restore() {
-  local server
+  local server cluster
   [ -e "$(record_file kubeconfig)" ] || return 0
-  server=$(kubeconfig_server --kubeconfig="$(record_file kubeconfig)")
-  kubeconfig_set_server "$server"
+  read -r server cluster < "$(record_file kubeconfig)"
+  kubeconfig_set_entry "$cluster" "$server"
+  mark_restored "$(record_file kubeconfig)"
 }

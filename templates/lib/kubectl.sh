@@ -6,8 +6,14 @@ kube_at() {
   if [ -n "$PLAN_KUBECTL_IS_OLD" ]; then timeout 60 kubectl --server="$1" "${@:2}"; else kubectl --server="$1" --request-timeout=20s "${@:2}"; fi
 }
 
-# kube ARGUMENT...: kubectl with the API server of this step, which runs throughout the step.
-kube() { kube_at "$PLAN_API_SERVER" "$@"; }
+# kube ARGUMENT...: kubectl with the API server of this step, which runs throughout the step. Before a change, it compares the UID of the cluster.
+kube() {
+  case " $* " in
+    *' get '* | *' wait '* | *' rollout status '* | *' api-versions '* | *' api-resources '* | *' --dry-run=client '*) ;;
+    *) cluster_assert_identity "$PLAN_API_SERVER" ;;
+  esac
+  kube_at "$PLAN_API_SERVER" "$@"
+}
 
 # configmap_set NAMESPACE NAME KEY: on the workstation. Sets one key to standard input.
 configmap_set() {

@@ -55,7 +55,7 @@ kubespray_run_playbooks() (
   export INVENTORY=$1 FILES=$2 ANSIBLE_CACHE_PLUGIN=jsonfile ANSIBLE_CACHE_PLUGIN_CONNECTION=$private/facts ANSIBLE_SSH_CONTROL_PATH_DIR=$private/ssh
   bash "$2/playbooks.sh" < /dev/null || status=$?
   kubespray_close_connections "$private/ssh"
-  rm -rf -- "$private"
+  delete_temporary "$private"
   return "$status"
 )
 

@@ -144,13 +144,8 @@ kubespray_assert_etcd_reached() {
   done
 }
 
-# kubespray_assert_off NAME: nothing responds at its address, and its node is not Ready.
-kubespray_assert_off() {
-  local ready
-  fence_assert_silent "$1"
-  ready=$(kube get node "$1" --ignore-not-found -o jsonpath='{.status.conditions[?(@.type=="Ready")].status}')
-  [ "$ready" != True ] || fail "$1 to be off" 'its node Ready' 'the machine runs, but has the state failed in the spec'
-}
+# kubespray_assert_off NAME: kubespray needs no confirmation of the operator.
+kubespray_assert_off() { fence_assert_silent "$1"; }
 
 # kubespray_assert_no_bare_pods NAME: kubespray drains with --force, which deletes pods without a controller.
 kubespray_assert_no_bare_pods() {

@@ -74,6 +74,7 @@ kubespray_replace_inventory() (
   cp -p -- "$file" "$new"
   "${@:2}" > "$new"
   kubespray_assert_digest "$new" "$1"
+  sync "$new"
   mv -f -- "$new" "$file"
 )
 

@@ -25,17 +25,21 @@ kubespray_assert_no_cluster() {
 
 # kubespray_assert_no_nginx: kubespray writes /etc/nginx/nginx.conf for its own nginx, which is a pod, and its reset deletes /etc/nginx.
 kubespray_assert_no_nginx() {
-  if systemctl is-active --quiet nginx; then fail 'no nginx service' 'one that runs' 'kubespray would replace or delete its files in /etc/nginx'; fi
+  if service_runs nginx; then fail 'no nginx service' 'one that runs' 'kubespray would replace or delete its files in /etc/nginx'; fi
 }
 
-# kubespray_assert_can_reset: the reset removes all Docker containers with their volumes (roles/container-engine/docker/tasks/reset.yml).
+# kubespray_assert_can_reset: the reset removes all Docker containers with their volumes (roles/container-engine/docker/tasks/reset.yml), and deletes
+# these directories (roles/reset/tasks/main.yml).
 kubespray_assert_can_reset() {
-  local all others
-  if command -v docker > /dev/null && all=$(docker ps -aq --filter name=. 2> /dev/null); then
-    others=$(grep -vxF -f <(docker ps -aq --filter name=^k8s_) <<< "$all" || true)
+  local all own others
+  if command -v docker > /dev/null; then
+    all=$(docker ps -aq --filter name=.) || fail 'a response of docker' 'the error above' 'start it, or uninstall it: the reset would delete its containers'
+    own=$(docker ps -aq --filter name=^k8s_)
+    others=$(grep -vxF -e "$own" <<< "$all" || true)
     [ -z "$others" ] || fail 'no Docker containers outside Kubernetes' "$others" 'the reset would delete them with their volumes (docker ps -a)'
   fi
   kubespray_assert_no_nginx
+  deletion_assert_safe /etc/{kubernetes,cni,ssl/etcd,calico,nginx} /opt/cni /var/lib/{kubelet,cni,calico,containerd,docker} /var/log/pods "$PLAN_ETCD_DATA_DIR"
 }
 
 # kubespray_system_name
@@ -73,21 +77,22 @@ kubespray_save_host_settings() {
 # kubespray_use_own_api_server URL OTHER_URL...: kubeconfigs with one of the other URLs get that of this control plane, if it works. kubespray calls
 # kubectl with admin.conf, which since kubernetes-sigs/kubespray#12870 keeps the `controlPlaneEndpoint` from the time of the join.
 kubespray_use_own_api_server() {
-  local file
+  local file new
   umask 077
   for file in /etc/kubernetes/admin.conf /etc/kubernetes/super-admin.conf /root/.kube/config; do
     [ -f "$file" ] || continue
+    new=$(staged_path "$file")
     awk -v others=" ${*:2} " -v own="$1" '
       { url = $2; gsub(/["\047]/, "", url) }
       $1 == "server:" && index(others, " " url " ") { sub(/server:.*/, "server: " own) }
-      { print }' "$file" > "$file.replank-new"
-    if [ "$(cat "$file.replank-new")" != "$(cat "$file")" ]; then
-      kubespray_assert_kubeconfig "$file.replank-new"
+      { print }' "$file" > "$new"
+    if [ "$(cat "$new")" != "$(cat "$file")" ]; then
+      kubespray_assert_kubeconfig "$new"
       install -D -m 0600 "$file" "$(backup_file kubeconfigs)$file"
-      cat "$file.replank-new" > "$file"
+      replace_file "$file" echo "$(cat "$new")"
       echo "$file now has the server $1"
     fi
-    rm -f -- "$file.replank-new"
+    rm -f -- "$new"
   done
   kubespray_assert_kubeconfig /etc/kubernetes/admin.conf
 }
@@ -100,7 +105,7 @@ kubespray_assert_kubeconfig() {
 }
 
 # kubespray_kubelet_state: prints `joined` if the kubelet runs with a kubeconfig.
-kubespray_kubelet_state() { if [ -e /etc/kubernetes/kubelet.conf ] && systemctl is-active --quiet kubelet; then echo joined; fi; }
+kubespray_kubelet_state() { if [ -e /etc/kubernetes/kubelet.conf ] && service_runs kubelet; then echo joined; fi; }
 
 # kubespray_member_data_state: prints `present` or `absent`.
 kubespray_member_data_state() { if [ -e "$PLAN_ETCD_DATA_DIR/member/snap/db" ]; then echo present; else echo absent; fi; }
@@ -110,8 +115,8 @@ kubespray_assert_member_data() { [ "$(kubespray_member_data_state)" = present ] 
 
 # kubespray_delete_member_data: the data belongs to a member whose ID is never used again.
 kubespray_delete_member_data() {
-  systemctl stop etcd 2> /dev/null || true
-  rm -rf "$PLAN_ETCD_DATA_DIR/member"
+  if unit_exists etcd; then systemctl stop etcd; fi
+  delete_tree "$PLAN_ETCD_DATA_DIR/member"
 }
 
 # kubespray_kill_pods: pods keep running after their kubelet has stopped.
@@ -123,7 +128,7 @@ kubespray_kill_pods() {
 }
 
 # kubespray_is_stopping_pods: a kubelet that runs stops the pods whose manifests are gone.
-kubespray_is_stopping_pods() { systemctl is-active --quiet kubelet && [ -n "$(ss -ltn "sport = :$PLAN_API_PORT" | sed 1d)" ]; }
+kubespray_is_stopping_pods() { service_runs kubelet && port_is_served "$PLAN_API_PORT"; }
 
 # kubespray_undo_join: deletes the leftovers of `kubeadm join`, and nothing of etcd. Since v1.26, `kubeadm reset` empties /var/lib/etcd even if a
 # member runs there as a service (kubernetes/kubeadm#3225). config.yaml is deleted last, because it shows that there are leftovers.
@@ -132,7 +137,7 @@ kubespray_undo_join() {
   wait_until 60 2 negate kubespray_is_stopping_pods || true
   if unit_exists kubelet; then systemctl stop kubelet; fi
   kubespray_kill_pods
-  rm -rf /var/lib/kubelet/pki /etc/kubernetes/ssl/*
+  delete_tree /var/lib/kubelet/pki /etc/kubernetes/ssl/*
   rm -f /etc/kubernetes/admin.conf /etc/kubernetes/super-admin.conf /etc/kubernetes/controller-manager.conf /etc/kubernetes/scheduler.conf
   rm -f /etc/kubernetes/kubelet.conf /etc/kubernetes/bootstrap-kubelet.conf
   rm -f /var/lib/kubelet/config.yaml
@@ -141,39 +146,29 @@ kubespray_undo_join() {
 # kubespray_undo_stacked_join: the same, with the data of an etcd member that was a pod of this join.
 kubespray_undo_stacked_join() {
   kubespray_undo_join
-  rm -rf "$PLAN_ETCD_DATA_DIR/member"
+  delete_tree "$PLAN_ETCD_DATA_DIR/member"
 }
 
 # kubespray_assert_stopped PORT...
 kubespray_assert_stopped() {
-  if systemctl is-active --quiet kubelet; then fail 'the kubelet to be stopped' 'it running'; fi
+  if service_runs kubelet; then fail 'the kubelet to be stopped' 'it running'; fi
   assert_ports_free "$@"
 }
 
 # kubespray_stop_leftovers: the reset deletes the interfaces of flannel, Calico, Cilium and kube-router only, and only if kubespray has installed
 # that plugin (roles/network_plugin).
 kubespray_stop_leftovers() {
-  local link
   service_disable kubelet
   service_disable etcd
   kubespray_kill_pods
-  for link in $(pod_network_interfaces); do ip link delete "$link"; done
+  pod_network_delete_interfaces
 }
 
 # kubespray_delete_snapshots DIRECTORY: kubespray takes one before each restart of etcd (roles/etcd/handlers/backup.yml), and its reset leaves them.
-kubespray_delete_snapshots() {
-  local backup
-  for backup in "$1"/etcd-????-??-??_??:??:??; do
-    [ -d "$backup" ] || continue
-    case $(stat -f -c %T "$backup") in
-      ext2/ext3 | xfs | btrfs | zfs | overlayfs | tmpfs) rm -rf -- "$backup"; echo "deleted $backup" ;;
-      *) echo "$backup is kept: it is not on a local disk, and may belong to another member" ;;
-    esac
-  done
-}
+kubespray_delete_snapshots() { delete_tree "$1"/etcd-????-??-??_??:??:??; }
 
 # kubespray_assert_clean
 kubespray_assert_clean() {
   kubespray_assert_no_cluster
-  if systemctl is-enabled --quiet kubelet 2> /dev/null; then fail 'kubelet.service to be disabled' 'it enabled'; fi
+  if service_is_enabled kubelet; then fail 'kubelet.service to be disabled' 'it enabled'; fi
 }

@@ -38,7 +38,7 @@ balancer_check_text() {
   directory=$(mktemp -d)
   sed "s|^pid .*|pid $directory/pid;|" > "$directory/file"
   "${PLAN_BALANCER}_check_file" "$directory/file" || status=$?
-  rm -rf -- "$directory"
+  delete_temporary "$directory"
   [ "$status" = 0 ] || fail "$PLAN_BALANCER to accept the configuration of the plan" 'the errors above' 'install a later release, or the missing module'
 }
 
@@ -46,7 +46,10 @@ balancer_check_text() {
 balancer_check_step_file() { into_machine "$2" balancer_check_text < "steps/$PLAN_STEP/$1"; }
 
 # balancer_state
-balancer_state() { systemctl is-active "$PLAN_BALANCER" || true; systemctl is-enabled "$PLAN_BALANCER" 2> /dev/null || true; }
+balancer_state() {
+  unit_state "$PLAN_BALANCER"
+  if unit_is_enabled "$PLAN_BALANCER"; then echo enabled; fi
+}
 
 # balancer_backup: saves the file and the state of the unit. The state is written last, and marks both as complete.
 balancer_backup() {
@@ -60,17 +63,17 @@ balancer_backup() {
 }
 
 # balancer_has_new_worker MASTER OLD_WORKERS
-balancer_has_new_worker() { pgrep -P "$1" | grep -vxF "$2" > /dev/null; }
+balancer_has_new_worker() { process_ids -P "$1" | grep -vxF "$2" > /dev/null; }
 
 # balancer_reload: a reload only sends a signal, and succeeds although the old configuration stays. HAProxy 2.6 ignores the signal during another
 # reload. A reload that has worked starts a new worker.
 balancer_reload() {
   local master workers deadline=$((SECONDS + 30))
   master=$("${PLAN_BALANCER_RUNNER}_pid" "$PLAN_BALANCER")
-  workers=$(pgrep -P "$master" || echo none)
+  workers=$(process_ids -P "$master")
   while [ "$SECONDS" -lt "$deadline" ]; do
     "${PLAN_BALANCER_RUNNER}_reload" "$PLAN_BALANCER"
-    if wait_until 10 0.5 balancer_has_new_worker "$master" "$workers"; then return; fi
+    if wait_until 10 0.5 balancer_has_new_worker "$master" "${workers:-none}"; then return; fi
   done
   fail "a new worker of $PLAN_BALANCER after the reload" 'none, so the old configuration is still in use' 'see its log'
 }
@@ -79,7 +82,7 @@ balancer_reload() {
 balancer_apply() {
   "${PLAN_BALANCER_RUNNER}_accept" "$PLAN_BALANCER_FILE" 0644
   if ! "${PLAN_BALANCER}_check"; then
-    cp -p "$(backup_file "$PLAN_BALANCER.conf")" "$PLAN_BALANCER_FILE"
+    "${PLAN_BALANCER_RUNNER}_restore" "$(backup_file "$PLAN_BALANCER.conf")" "$PLAN_BALANCER_FILE"
     fail "a valid configuration of $PLAN_BALANCER" 'the errors above' 'the old file is restored'
   fi
   balancer_reload
@@ -89,7 +92,7 @@ balancer_apply() {
 balancer_restore() {
   [ -e "$(backup_file "$PLAN_BALANCER.state")" ] || return 0
   rm -f "$PLAN_BALANCER_FILE.replank"
-  cp -p "$(backup_file "$PLAN_BALANCER.conf")" "$PLAN_BALANCER_FILE"
+  "${PLAN_BALANCER_RUNNER}_restore" "$(backup_file "$PLAN_BALANCER.conf")" "$PLAN_BALANCER_FILE"
   "${PLAN_BALANCER}_check"
   balancer_reload
   mark_restored "$(backup_file "$PLAN_BALANCER.state")"
@@ -111,8 +114,7 @@ balancer_undo_start() {
   if [ "$PLAN_BALANCER_RUNNER" = pod ]; then "${PLAN_BALANCER_RUNNER}_stop" "$PLAN_BALANCER"; fi
   rm -f "$PLAN_BALANCER_FILE.replank"
   if made_in_this_run "$PLAN_BALANCER_FILE"; then
-    rm -f "$PLAN_BALANCER_FILE"
-    if [ -e "$backup.conf" ]; then cp -p "$backup.conf" "$PLAN_BALANCER_FILE"; fi
+    if [ -e "$backup.conf" ]; then place_file "$backup.conf" "$PLAN_BALANCER_FILE"; else rm -f "$PLAN_BALANCER_FILE"; fi
   fi
   if [ "$PLAN_BALANCER_RUNNER" = pod ]; then rmdir "${PLAN_BALANCER_FILE%/*}" 2> /dev/null || true; else balancer_restore_unit "$backup.state"; fi
   mark_restored "$backup.state"
@@ -145,9 +147,8 @@ balancer_retire() {
   if [ -n "$PLAN_BALANCER_IS_WHOLE" ]; then "${PLAN_BALANCER_RUNNER}_disable" "$PLAN_BALANCER"; return; fi
   saved=$(backup_directory)$PLAN_BALANCER_FILE.removed-by-replank
   if [ -s "$PLAN_BALANCER_FILE" ]; then
-    mkdir -p "${saved%/*}"
-    cp -p "$PLAN_BALANCER_FILE" "$saved"
-    : > "$PLAN_BALANCER_FILE"
+    place_file "$PLAN_BALANCER_FILE" "$saved"
+    replace_file "$PLAN_BALANCER_FILE" true
   fi
   "${PLAN_BALANCER}_check"
   systemctl restart "$PLAN_BALANCER"
@@ -156,10 +157,10 @@ balancer_retire() {
 # balancer_undo_retire: does nothing while its port is served.
 balancer_undo_retire() {
   local saved
-  if [ -n "$(ss -ltn "sport = :$PLAN_BALANCER_PORT" | sed 1d)" ]; then return; fi
+  if port_is_served "$PLAN_BALANCER_PORT"; then return; fi
   if [ -n "$PLAN_BALANCER_IS_WHOLE" ]; then "${PLAN_BALANCER_RUNNER}_enable" "$PLAN_BALANCER"; return; fi
   saved=$(backup_directory)$PLAN_BALANCER_FILE.removed-by-replank
-  if [ -e "$saved" ]; then mv -f "$saved" "$PLAN_BALANCER_FILE"; fi
+  if [ -e "$saved" ]; then place_file "$saved" "$PLAN_BALANCER_FILE"; rm -f "$saved"; fi
   rmdir -p "${saved%/*}" 2> /dev/null || true
   "${PLAN_BALANCER}_check"
   systemctl restart "$PLAN_BALANCER"

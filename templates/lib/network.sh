@@ -14,14 +14,19 @@ network_assert_open() {
 network_interface() { ip -o route get "$1" | sed -n 's/.* dev \([^ ]*\).*/\1/p'; }
 
 # network_mtu NAME: prints the MTU towards the machine.
-network_mtu() { ip -o link show dev "$(network_interface "$(machine_address "$1")")" | sed -n 's/.* mtu \([0-9]*\).*/\1/p'; }
+network_mtu() {
+  local interface
+  interface=$(network_interface "$(machine_address "$1")")
+  ip -o link show dev "$interface" | sed -n 's/.* mtu \([0-9]*\).*/\1/p'
+}
 
 # network_check_packet_size NAME MTU: packets of the other machine's size arrive whole. The headers of IP and ICMP take 28 bytes, or 48 with IPv6.
 network_check_packet_size() {
   local address headers=28
   address=$(machine_address "$1")
   if [[ $address == *:* ]]; then headers=48; fi
-  ping -c 1 -W 2 "$address" > /dev/null 2>&1 || return 0
+  assert_number "the MTU of $1" "$2"
+  command -v ping > /dev/null && address_responds "$address" 1 || return 0
   ping -c 1 -w 3 -M 'do' -s "$(($2 - headers))" "$address" > /dev/null 2>&1 || finding problem "mtu/$THIS_HOST" \
     "expected packets of $2 bytes, the MTU of $1, to reach it, found no reply (the MTU here is $(network_mtu "$1")); correct the MTU of interface or switch"
 }
@@ -41,13 +46,17 @@ network_send_datagrams() {
 
 # network_check_vxlan NODE NAME: on the workstation. A pod on a node without this port starts, and reaches no other node.
 network_check_vxlan() {
-  local port ports before after
+  local port ports own before after
   ports=$(on_machine "$1" network_vxlan_ports)
-  if [ -z "$ports" ] || [ -n "$(on_machine "$2" network_vxlan_ports)" ]; then return; fi
+  if [ -z "$ports" ]; then return; fi
+  own=$(on_machine "$2" network_vxlan_ports)
+  if [ -n "$own" ]; then return; fi
   for port in $ports; do
     before=$(on_machine "$2" network_unclaimed_datagrams)
     on_machine "$1" network_send_datagrams "$2" "$port"
     after=$(on_machine "$2" network_unclaimed_datagrams)
+    assert_number "the UDP counter of $2" "$before"
+    assert_number "the UDP counter of $2" "$after"
     [ "$((after - before))" -ge 15 ] ||
       finding problem "port/$2/$port" "expected UDP from $1 to $2 port $port, which the pod network uses, found it filtered; open $port/udp"
   done
@@ -100,6 +109,11 @@ network_check_proxy() {
 # check_selinux_boolean PROGRAM BOOLEAN: without it, the policy keeps the program from the port of the API (fedora-selinux/selinux-policy,
 # keepalived.te, rhcs.te and apache.te).
 check_selinux_boolean() {
-  if [ "$(getenforce 2> /dev/null || true)" != Enforcing ] || [[ $(getsebool "$2" 2> /dev/null || true) != *' off' ]]; then return; fi
+  local found
+  found=$(selinux_mode)
+  if [ "$found" != Enforcing ]; then return; fi
+  # A policy without the boolean does not confine the program.
+  found=$(LC_ALL=C getsebool "$2" 2>&1) || [[ $found == *'Error getting active value'* ]] || fail "the SELinux boolean $2" "$found"
+  if [[ $found != *' off' ]]; then return; fi
   finding problem "selinux/$THIS_HOST/$2" "expected SELinux to let $1 connect to the API, found $2 off; run: setsebool -P $2 on"
 }

@@ -33,7 +33,8 @@ nginx_mark_server() {
   if ! service_runs nginx; then echo 'nginx does not run here'; return; fi
   host=$(machine_host "$1" | sed 's/[].[]/\\&/g')
   entry="server[[:space:]]+($host|${1//./[.]}([.][^:[:space:]]+)?):$PLAN_API_PORT"
-  files=$(nginx -T 2> /dev/null | sed -n 's/^# configuration file \(.*\):$/\1/p' | xargs -r -d '\n' grep -lE "${entry}[[:space:];]" || true)
+  files=$(nginx -T 2> /dev/null | sed -n 's/^# configuration file \(.*\):$/\1/p') || fail 'a valid configuration of nginx' 'errors' 'see nginx -t'
+  files=$(xargs -r -d '\n' grep -lE "${entry}[[:space:];]" <<< "$files" || true)
   if [ -z "$files" ]; then echo "nginx lists $1 neither by address nor by name"; return; fi
   while read -r file; do sed -E -i --follow-symlinks "s/($entry)( down)?([[:space:];])/\\1${2:+ down}\\5/g" "$file"; done <<< "$files"
   nginx_check

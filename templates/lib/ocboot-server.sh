@@ -3,16 +3,18 @@
 
 # ocboot_assert_requirements: those of its role `common`, which would stop ocboot in the middle of a run.
 ocboot_assert_requirements() {
-  local memory
-  [ "$(nproc)" -ge 4 ] || fail '4 processors, which ocboot requires' "$(nproc)"
+  local processors memory name
+  processors=$(nproc)
+  [ "$processors" -ge 4 ] || fail '4 processors, which ocboot requires' "$processors"
   memory=$(awk '$1 == "MemTotal:" { print int($2 / 1024) }' /proc/meminfo)
   [ "$memory" -ge 5600 ] || fail '6 GB of memory, which ocboot requires' "$memory MiB"
-  [[ $(hostname) != localhost* ]] || fail 'a host name that ocboot accepts' "$(hostname)"
+  name=$(hostname)
+  [[ $name != localhost* ]] || fail 'a host name that ocboot accepts' "$name"
   assert_programs python3
 }
 
 # ocboot_assert_no_keepalived_service: it would run beside the pod.
-ocboot_assert_no_keepalived_service() { if systemctl is-active --quiet keepalived; then fail 'keepalived.service to be stopped' 'it active'; fi; }
+ocboot_assert_no_keepalived_service() { if service_runs keepalived; then fail 'keepalived.service to be stopped' 'it active'; fi; }
 
 # ocboot_assert_absent
 ocboot_assert_absent() { k3s_assert_absent; ocboot_assert_no_keepalived_service; }
@@ -89,7 +91,7 @@ ocboot_assert_pod_routes() {
 # ocboot_back_up_host DIRECTORY: saves what ocboot changes outside of k3s.
 ocboot_back_up_host() {
   local file
-  rm -rf -- "$1"
+  delete_tree "$1"
   install -d -m 0700 "$1/files"
   if command -v iptables-save > /dev/null; then iptables-save > "$1/iptables"; fi
   { systemctl is-enabled firewalld || true; systemctl is-active firewalld || true; } > "$1/firewalld" 2> /dev/null
@@ -114,23 +116,14 @@ ocboot_back_up() {
   backup_paths tar.gz "${files[@]}"
 }
 
-# ocboot_restore_files [primary]: each file is replaced by one rename. The kubelet reads the directory of the keepalived manifest at any time, so no
-# temporary file is created there. Manifests that did not exist are removed; k3s keeps the objects that it has deployed from them.
+# ocboot_restore_files [primary]: manifests that did not exist are removed; k3s keeps the objects that it has deployed from them.
 ocboot_restore_files() {
   local file files
   has_backup tar.gz || return 0
-  OCBOOT_UNPACKED=$(mktemp -d /var/lib/rancher/k3s/agent/replank-XXXXXX)
-  trap 'rm -rf -- "$OCBOOT_UNPACKED"' EXIT
-  tar -C "$OCBOOT_UNPACKED" -xzf "$(backup_file tar.gz)"
+  restore_paths tar.gz
   files=$(tar -tzf "$(backup_file tar.gz)")
-  while read -r file; do
-    case $file in
-      *pod-manifests*) mv -f "$OCBOOT_UNPACKED/$file" "/$file" ;;
-      *) cp -p "$OCBOOT_UNPACKED/$file" "/$file.replank-new"; mv -f "/$file.replank-new" "/$file" ;;
-    esac
-  done <<< "$files"
   if [ -n "${1:-}" ]; then
-    for file in /var/lib/rancher/k3s/server/manifests/{calico,traefik-config,traefik-ds}.yaml; do [ -e "$OCBOOT_UNPACKED$file" ] || rm -f "$file"; done
+    for file in /var/lib/rancher/k3s/server/manifests/{calico,traefik-config,traefik-ds}.yaml; do grep -qxF "${file#/}" <<< "$files" || rm -f "$file"; done
   fi
   systemctl daemon-reload
 }
@@ -155,7 +148,7 @@ ocboot_restore_host() {
   saved=$(backup_file host)
   chattr -i /etc/resolv.conf 2> /dev/null || true
   for file in /etc/fstab /etc/resolv.conf /etc/sysconfig/iptables /etc/selinux/config; do
-    if [ -e "$saved/files$file" ] || [ -L "$saved/files$file" ]; then cp -a "$saved/files$file" "$file.replank-new"; mv -fT "$file.replank-new" "$file"; fi
+    if [ -e "$saved/files$file" ] || [ -L "$saved/files$file" ]; then cp -a "$saved/files$file" "$(staged_path "$file")"; commit_file "$file"; fi
   done
   if grep -q i "$saved/attributes"; then chattr +i /etc/resolv.conf; fi
   if grep -qsx Enforcing "$saved/selinux"; then setenforce 1 || echo 'SELinux is enforcing again after the next reboot'; fi
@@ -170,12 +163,10 @@ ocboot_restore_host() {
   mark_restored "$(backup_file tar.gz)"
 }
 
-# ocboot_uninstall MANIFEST: removes what ocboot has installed on a new server, even if the uninstall script fails.
+# ocboot_uninstall MANIFEST: removes what ocboot has installed on a new server.
 ocboot_uninstall() {
   rm -f "$1"
   k3s_stop k3s
-  if [ -x /usr/local/bin/k3s-uninstall.sh ]; then /usr/local/bin/k3s-uninstall.sh || echo 'k3s-uninstall.sh ended with an error' >&2; fi
-  k3s_remount
-  rm -rf -- /var/lib/rancher/k3s/server
+  k3s_uninstall
   k3s_allow_restart
 }

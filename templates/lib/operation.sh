@@ -21,7 +21,7 @@ kubespray_undo_cordons() {
   operation_find_attempt "$1"
   if ! operation_needs_attempt; then operation_describe_attempt; return 0; fi
   if [ "$ATTEMPT_NUMBER" = 0 ]; then
-    names=$(kube get nodes --no-headers | awk -v names=",$2," 'index(names, "," $1 ",") && $2 !~ /SchedulingDisabled/ { print $1 }')
+    names=$(node_list --no-headers | awk -v names=",$2," 'index(names, "," $1 ",") && $2 !~ /SchedulingDisabled/ { print $1 }')
     save_output "$file" echo "$names"
   elif [ -e "$file" ]; then
     names=$(cat "$file")

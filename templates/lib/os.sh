@@ -11,7 +11,7 @@ os_matches() {
 }
 
 # os_mark_installation: before a reinstallation that /etc/os-release would not show.
-os_mark_installation() { echo "To be reinstalled: migration $PLAN_MIGRATION waits until this file is gone." > /etc/replank-old-installation; }
+os_mark_installation() { replace_file /etc/replank-old-installation echo "To be reinstalled: migration $PLAN_MIGRATION waits until this file is gone."; }
 
 # os_assert ID VERSION: this machine runs a new installation of that system, under its own host name.
 os_assert() {
@@ -59,7 +59,7 @@ os_wait_for_reinstallation() {
     if system=$(ssh_to "$1" ". /etc/os-release; echo \"\$ID \$VERSION_ID\"" < /dev/null 2> /dev/null | tail -n 1); then
       state="the system $system"
       if os_matches "$2" "$3" "${system% *}" "${system##* }"; then
-        if ssh_to "$1" 'test ! -e /etc/replank-old-installation' < /dev/null 2> /dev/null; then return; fi
+        if ssh_to "$1" 'test ! -e /etc/replank-old-installation' < /dev/null 2> /dev/null; then machine_adopt "$1"; return; fi
         state='the old installation, with the file /etc/replank-old-installation'
       fi
     else

@@ -43,7 +43,7 @@ packages_import() {
   if packages_are_served "${@:5}"; then return 0; fi
   if [ "$2" = dce5Installer ]; then dce5-installer import-artifact --os-pkgs-path="$3" --iso-path="$4"; return 0; fi
   PACKAGES_DIRECTORY=$(mktemp -d)
-  trap 'rm -rf -- "$PACKAGES_DIRECTORY"' EXIT
+  trap 'delete_temporary "$PACKAGES_DIRECTORY"' EXIT
   cd "$PACKAGES_DIRECTORY" || exit
   bash "${3%/*}/import_ospkgs.sh" "$1" "$3"
   if [ "$(id -u)" = 0 ]; then

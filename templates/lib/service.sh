@@ -1,14 +1,9 @@
 # shellcheck shell=bash
-# keepalived or a load balancer as a systemd unit. static-pod.sh has the same functions; a setting such as PLAN_BALANCER_RUNNER selects one.
+# keepalived or a load balancer as a systemd unit. With query.sh, it has the same functions as static-pod.sh;
+# a setting such as PLAN_BALANCER_RUNNER selects one.
 
 # service_pid NAME
 service_pid() { unit_property "$1" MainPID; }
-
-# service_runs NAME
-service_runs() { systemctl is-active --quiet "$1"; }
-
-# service_is_enabled NAME
-service_is_enabled() { systemctl is-enabled --quiet "$1"; }
 
 # service_start NAME
 service_start() { systemctl start "$1"; }
@@ -40,6 +35,9 @@ service_configuration() { echo "$2"; }
 
 # service_accept PATH MODE: a file of the step is in its place already.
 service_accept() { assert_files "$1"; }
+
+# service_restore SOURCE PATH: puts the backup of a configuration file in its place.
+service_restore() { place_file "$1" "$2"; }
 
 # flatten_config END: prints one line for each statement of a configuration with braces, after the heads of the blocks around it, separated by tabs.
 # END is `;` for nginx (core/ngx_conf_file.c), and empty for keepalived (lib/parser.c, decomment).

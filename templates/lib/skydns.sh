@@ -78,6 +78,7 @@ skydns_rolling_update() {
   local names
   names=$(skydns_controllers "$1")
   grep -qxF -e "$2" <<< "$names" || return 0
+  cluster_assert_identity "$PLAN_API_SERVER"
   timeout --foreground 600 kubectl --server="$PLAN_API_SERVER" --namespace "$1" rolling-update "$2" -f "steps/$PLAN_STEP/$3" --update-period=10s ||
     fail "a rolling update of $2 within 10 minutes" 'the error above'
 }

@@ -8,7 +8,7 @@ pod_manifest() { if [ "$1" = keepalived ]; then echo "$PLAN_KEEPALIVED_MANIFEST"
 pod_pid() { pgrep --oldest --exact --ns 1 --nslist net "$1"; }
 
 # pod_runs NAME
-pod_runs() { pod_pid "$1" > /dev/null; }
+pod_runs() { process_exists --exact --ns 1 --nslist net "$1"; }
 
 # pod_is_enabled NAME
 pod_is_enabled() { [ -e "$(pod_manifest "$1")" ]; }
@@ -18,12 +18,12 @@ pod_annotated() { kubectl annotate --local --overwrite -f "$1" -o yaml replank/s
 
 # pod_start NAME
 pod_start() {
-  local saved next=/etc/kubernetes/manifests/.replank-new
-  saved=$(backup_directory)/$1.yaml
+  local saved next
+  saved=$(backup_directory)/$1.yaml next=$(staged_path "$(pod_manifest "$1")")
   if ! pod_is_enabled "$1"; then
     install -m 0600 "$saved" "$next"
     if [ -e "$saved.ran" ]; then pod_annotated "$saved" > "$next"; fi
-    mv -f "$next" "$(pod_manifest "$1")"
+    commit_file "$(pod_manifest "$1")"
   fi
   wait_until 90 0.5 pod_runs "$1" || fail "the pod of $1 to start within 90 s" 'no process' 'see crictl ps -a, crictl logs and journalctl -u kubelet'
 }
@@ -35,7 +35,7 @@ pod_enable() { pod_start "$1"; }
 pod_stop() {
   local pid
   if pod_is_enabled "$1"; then
-    install -D -m 0600 "$(pod_manifest "$1")" "$(backup_directory)/$1.yaml"
+    save_output "$(backup_directory)/$1.yaml" cat "$(pod_manifest "$1")"
     touch "$(backup_directory)/$1.yaml.ran"
   fi
   rm -f "$(pod_manifest "$1")"
@@ -71,36 +71,40 @@ pod_configuration() {
   echo "${file:-$2}"
 }
 
-# pod_accept PATH MODE: writes PATH.replank into the file. After a rename, the pod would still see the old one (mount(8), bind mounts).
+# pod_accept PATH MODE: writes PATH.replank into the file.
 pod_accept() {
   assert_files "$1.replank"
   touch "$1"
   chmod "$2" "$1"
-  cat "$1.replank" > "$1"
+  overwrite_file "$1.replank" "$1"
   rm -f "$1.replank"
 }
+
+# pod_restore SOURCE PATH
+pod_restore() { overwrite_file "$@"; }
 
 # pod_images FILE
 pod_images() { sed 's/#.*//' "$1" | tr -d "\"'\r" | { grep -oE '(^|[ {,])image: *[^ ,}]+' || true; } | sed 's/.*image: *//'; }
 
 # pod_assert_expected NAME PATH: the pod has one container, runs alone, and its manifest fits another machine.
 pod_assert_expected() {
-  local manifest file pid
+  local manifest file pid pids
   manifest=$(pod_manifest "$1")
   [ -s "$manifest" ] || fail "the pod of $1 in $manifest" 'no such file'
-  if systemctl is-active --quiet "$1"; then fail "the pod of $1 alone" "$1.service too"; fi
+  if service_runs "$1"; then fail "the pod of $1 alone" "$1.service too"; fi
   [ "$(pod_images "$manifest" | wc -l)" = 1 ] || fail "the pod of $1 to have one container" "the images $(pod_images "$manifest")"
   if grep -qwF "$THIS_ADDRESS" "$manifest"; then fail "the pod of $1 to fit any machine" "$THIS_ADDRESS in its manifest"; fi
   pod_annotated "$manifest" > /dev/null || fail "kubectl to read the manifest of the pod of $1" 'the error above'
   file=$(pod_configuration "$1" "$2")
-  for pid in $(pgrep --exact --ns 1 --nslist net "$1"); do
+  pids=$(process_ids --exact --ns 1 --nslist net "$1")
+  for pid in $pids; do
     [ "/proc/$pid/root$file" -ef "$2" ] || [ ! -e "/proc/$pid/root" ] || fail "the pod of $1 alone" "another $1 as process $pid"
   done
 }
 
 # pod_assert_absent NAME
 pod_assert_absent() {
-  if pod_runs "$1" || pod_is_enabled "$1" || systemctl is-enabled --quiet "$1" 2> /dev/null; then
+  if pod_runs "$1" || pod_is_enabled "$1" || service_is_enabled "$1"; then
     fail "no $1 on this machine" 'one that runs, or starts at boot' "disable it, and remove $(pod_manifest "$1")"
   fi
 }

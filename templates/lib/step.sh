@@ -64,41 +64,46 @@ step_command() {
   printf '(\n%s\n)\n' "$text"
 }
 
-# step_try: runs `text` once, and sets `status`. Its output is relayed from files, because a service that it starts may keep them open.
+# step_start: becomes the command. Its output is relayed from files, because a service that it starts may keep them open.
+step_start() { exec timeout -k 10 "$((within > SECONDS ? within - SECONDS : 1))" bash -c "$text" > "$files/out" 2> "$files/err" 3<&- 4<&-; }
+
+# step_try: runs `text` once, and sets `status`.
 step_try() {
-  local relay
-  : > "$files/out"
-  : > "$files/err"
+  : > "$files/out" && : > "$files/err" || exit 1
   exec 3< "$files/out" 4< "$files/err"
-  timeout -k 10 "$((within > SECONDS ? within - SECONDS : 1))" bash -c "$text" > "$files/out" 2> "$files/err" < /dev/null 3<&- 4<&- 5<&- 9>&- &
-  child=$!
-  while sleep 0.5 > /dev/null 2>&1 && kill -0 "$child" 2> /dev/null; do cat <&3; cat <&4 >&2; done 5<&- 9>&- &
+  while sleep 0.5 > /dev/null 2>&1 && kill -0 "$$" 2> /dev/null; do cat <&3; cat <&4 >&2; done 5<&- 9>&- &
   relay=$!
-  wait "$child"
-  status=$?
+  process_run "$silence" step_start
+  status=$PROCESS_STATUS
   { kill -KILL "$relay"; wait "$relay"; } 2> /dev/null
-  child=''
+  relay=''
+  step_relay
+}
+
+step_relay() {
   if [ -s "$files/out" ]; then cat <&3; fi
   if [ -s "$files/err" ]; then cat <&4 >&2; fi
 }
 
-# step_execute: runs `text` until it succeeds or its time is over. In an attached run, the end of the input means that run.sh has ended.
-# `once` repeats a command only once, for `run.sh check`.
+step_pause() { exec sleep "$every" > /dev/null 2>&1; }
+
+# step_enter: on a machine, what machine_serve does. run.sh and the playbook set the two variables.
+step_enter() {
+  export PATH="$PATH:/usr/local/sbin:/usr/local/bin:/usr/sbin:/sbin"
+  (machine_assert_identity "$on" "${REPLANK_IDENTITY:-}") || exit 1
+  machine_lock "$REPLANK_ATTEMPT" || exit 75
+}
+
+# step_execute: runs `text` until it succeeds or its time is over. In an attached run, the end of the input means that run.sh has ended; on a machine,
+# so does a minute of silence. `once` repeats a command only once, for `run.sh check`.
 step_execute() {
-  local status reason
+  local status reason silence=${attached:+0}
   # Not local: bash 4.2 runs the EXIT trap after it has dropped the local variables.
-  child='' guard='' files=$(mktemp -d) || exit 1
-  trap 'kill $guard 2> /dev/null; rm -rf "$files"' EXIT
-  trap 'trap "" TERM; kill $child 2> /dev/null; wait $child 2> /dev/null; echo "ended, because the connection or run.sh has ended" >&2; exit 143' TERM HUP INT
-  if [ "$on" != workstation ] && [ -w /run ] && type -P flock > /dev/null; then
-    exec 9> "/run/replank.$PLAN_MIGRATION.lock"
-    flock -w 10 9 || { echo 'stop: a command of a plan still runs on this machine, from an attempt whose connection was lost: wait for it' >&2; exit 75; }
-  fi
-  if [ -n "$attached" ]; then
-    { while read -r || [ "$?" -gt 128 ]; do :; done <&5; kill "$$"; } > /dev/null 2>&1 9>&- &
-    guard=$!
-  fi
-  if [ "$on" != workstation ]; then export PATH="$PATH:/usr/local/sbin:/usr/local/bin:/usr/sbin:/sbin"; fi
+  relay='' files=$(mktemp -d) || exit 1
+  trap '{ if [ -n "$relay" ]; then kill -KILL "$relay"; wait "$relay"; fi; } 2> /dev/null; if [ -n "$relay" ]; then step_relay; fi; rm -rf "$files"' EXIT
+  if [ "$on" != workstation ] && [ -n "${REPLANK_ATTEMPT:-}" ]; then silence=${attached:+60}; fi
+  export REPLANK_ATTEMPT=${REPLANK_ATTEMPT:-$HOSTNAME.$$}
+  if [ "$on" != workstation ]; then step_enter; fi
   if [ "$on" = workstation ] && [ -z "${call[0]:-}" ] && [ -n "${PLAN_KUBECONFIG:-}${PLAN_KUBE_CONTEXT:-}" ]; then kubeconfig_select; fi
   SECONDS=0
   while :; do
@@ -110,9 +115,7 @@ step_execute() {
     esac
     if [ "$once" = repeated ]; then break; elif [ -n "$once" ]; then once=repeated every=${every:+1}; fi
     if [ -z "$every" ] || [ "$((SECONDS + every))" -ge "$within" ]; then break; fi
-    sleep "$every" > /dev/null 2>&1 9>&- &
-    child=$!
-    wait "$child"
+    process_run "$silence" step_pause
   done
   echo "failed: $reason" >&2
   exit "$status"
@@ -131,6 +134,7 @@ main() {
   if [ "$what" = standalone ]; then cat "$0"; return; fi
   commands
   case $what in list | show) ;; *) echo "stop: this step has no command $what" >&2; exit 64 ;; esac
+  if [ -n "${PLAN_API_SERVER:-}" ]; then step_list api "$PLAN_API_SERVER"; fi
   if [ "$what" = show ] || [ -z "${step_help:-}" ]; then return; fi
   while IFS=$'\t' read -r id symptom action; do
     if [ "$id" = "$step_id" ]; then trouble "$symptom" "$action"; fi

@@ -2,21 +2,18 @@
 # Starts and stops the systemd units of a control plane. With --job-mode=ignore-dependencies, a service that requires a unit keeps running, such as
 # docker, which may require flannel.
 
-# unit_is_enabled UNIT: `is-enabled` also succeeds for a unit without [Install].
-unit_is_enabled() { [ "$(systemctl is-enabled "$1" 2> /dev/null || true)" = enabled ]; }
-
 # units_enabled UNIT...: prints those that start at boot.
 units_enabled() {
   local unit
   for unit in "$@"; do if unit_is_enabled "$unit"; then echo "$unit"; fi; done
 }
 
-# units_assert_stopped UNIT...: no response from systemd proves nothing.
+# units_assert_stopped UNIT...: one that is starting or stopping fails too.
 units_assert_stopped() {
   local unit state
   for unit in "$@"; do
-    state=$(systemctl is-active "$unit" || true)
-    case $state in inactive | failed | unknown) ;; *) fail "$unit to be stopped on $THIS_HOST" "${state:-no response from systemd}" ;; esac
+    state=$(unit_state "$unit")
+    case $state in inactive | failed | unknown) ;; *) fail "$unit to be stopped on $THIS_HOST" "$state" ;; esac
   done
 }
 
@@ -26,7 +23,7 @@ units_assert_dormant() {
   units_assert_stopped "$@"
   for unit in "$@"; do
     unit_exists "$unit" || fail "the unit $unit" 'none'
-    if systemctl is-enabled --quiet "$unit" 2> /dev/null; then fail "$unit to be disabled" 'it enabled'; fi
+    if service_is_enabled "$unit"; then fail "$unit to be disabled" 'it enabled'; fi
   done
 }
 
@@ -58,7 +55,7 @@ unit_dependents() {
     grep -lsE "^(Requires|Requisite|BindsTo)=(.* )?$1\.service( |\$)" "$directory"/*.service "$directory"/*.service.d/*.conf || true
     ls -d "$directory"/*.service.requires/"$1.service" 2> /dev/null || true
   done | sed -e 's|.*/systemd/system/||' -e 's|\.service.*||' | sort -u | while read -r other; do
-    if [[ ,$2, != *",$other,"* ]] && { systemctl is-active --quiet "$other" || unit_is_enabled "$other"; }; then echo "$other"; fi
+    if [[ ,$2, != *",$other,"* ]] && { service_runs "$other" || unit_is_enabled "$other"; }; then echo "$other"; fi
   done
 }
 
@@ -99,7 +96,7 @@ unit_retire() {
     rm -f "$file"
     systemctl daemon-reload
   fi
-  wait_until 30 2 negate systemctl is-active --quiet "$1" || fail "$1 to be stopped" 'it active'
+  wait_until 30 2 negate service_runs "$1" || fail "$1 to be stopped" 'it active'
 }
 
 # unit_reinstate UNIT: the rollback of unit_retire. The unit is enabled if it was before.
@@ -108,8 +105,8 @@ unit_reinstate() {
   backup=$(backup_file "$1")
   if [ -e "$backup.service" ]; then
     file=$(cat "$backup.path")
-    cp -a "$backup.service" "$file.replank-new"
-    mv -f "$file.replank-new" "$file"
+    cp -a "$backup.service" "$(staged_path "$file")"
+    commit_file "$file"
   fi
   systemctl daemon-reload
   unit_exists "$1" || return 0

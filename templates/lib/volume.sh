@@ -3,7 +3,10 @@
 # the old volume, and marks the step as begun.
 
 # volume_nodes VOLUME: prints the values in its node affinity; nothing if it is gone, or has none.
-volume_nodes() { kube get pv "$1" --ignore-not-found -o jsonpath='{.spec.nodeAffinity.required.nodeSelectorTerms[*].matchExpressions[*].values[*]}'; }
+volume_nodes() {
+  local terms='.spec.nodeAffinity.required.nodeSelectorTerms[*]'
+  kube get pv "$1" --ignore-not-found -o jsonpath="{$terms.matchExpressions[*].values[*]} {$terms.matchFields[*].values[*]}" | sed 's/^ //; s/ $//'
+}
 
 # volume_assert_on VOLUME NODE
 volume_assert_on() {
@@ -129,6 +132,7 @@ volume_recreate() {
   old=$(cat "$(record_file volume)")
   others=$(node_names | awk -v name="$3" '$1 != name { printf "%s,", $1 }')
   trap node_uncordon EXIT
+  trap 'trap "" TERM; exit 143' TERM
   node_cordon "$others"
   deadline=$((SECONDS + 600)) again=$((SECONDS + 30))
   while [ "$SECONDS" -lt "$deadline" ]; do

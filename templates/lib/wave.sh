@@ -27,7 +27,7 @@ wave_assert_capacity() {
 # wave_assert_replicas WORKERS: Longhorn holds a drain only for the last healthy replica of a volume (node-drain-policy).
 wave_assert_replicas() {
   local groups
-  groups=$(kube api-versions)
+  groups=$(kube api-versions | grep .)
   grep -q '^longhorn\.io/' <<< "$groups" || return 0
   kube_list replicas.longhorn.io -A -o jsonpath='{range .items[*]}{.spec.volumeName}|{.spec.nodeID}|{.spec.failedAt}{"\n"}{end}' |
     awk -F '|' -v names=",$1," -v advice='give these machines different zones' '
@@ -42,7 +42,7 @@ wave_assert_replicas() {
 
 # wave_schedulable NAMES: prints the name and the UID of those that are not cordoned.
 wave_schedulable() {
-  kube get nodes --no-headers -o custom-columns=NAME:.metadata.name,UID:.metadata.uid,CORDONED:.spec.unschedulable |
+  node_list --no-headers -o custom-columns=NAME:.metadata.name,UID:.metadata.uid,CORDONED:.spec.unschedulable |
     awk -v names=",$1," '$3 != "true" && index(names, "," $1 ",") { print $1, $2 }'
 }
 
@@ -71,16 +71,16 @@ wave_restore_cordons() {
   rm -f "$file" "$(wave_file "$1" workloads)"
 }
 
-# wave_is_no_worse WAVE FILE: if another worker has passed this check in the last five minutes, its drain is the cause of what is worse now.
+# wave_is_no_worse WAVE WORKERS FILE: if another worker has passed this check in the last five minutes, its drain is the cause of what is worse now.
 wave_is_no_worse() {
   local file
   file=$(wave_file "$1" workloads)
   if [ -e "$file" ] && [ "$(($(date +%s) - $(date -r "$file" +%s)))" -lt 300 ]; then return; fi
-  workloads_are_no_worse "$2"
+  workloads_are_no_worse "$2" "$3"
 }
 
-# wave_wait_no_worse WAVE
-wave_wait_no_worse() { workloads_wait_until wave_is_no_worse "$1"; }
+# wave_wait_no_worse WAVE [WORKERS]
+wave_wait_no_worse() { workloads_wait_until wave_is_no_worse "$1" "${2:-}"; }
 
 # wave_save_workloads WAVE NAMES: as node_save_workloads, but a pod that another worker of the wave has evicted still counts.
 wave_save_workloads() {

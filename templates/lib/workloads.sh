@@ -1,10 +1,10 @@
 # shellcheck shell=bash disable=SC2016,SC2034
-# What would keep a drain from ending, or be lost with a node. `run.sh check` calls these on the workstation, and they only read.
+# What would keep a drain from ending, or be lost with a node. These run on the workstation, and only read.
 # Each check is an awk program over records whose fields are separated by `|`: those of the step's file node-changes, and those of the objects.
 
-# workloads_objects: prints kind, namespace, name, labels and selector of each object, and then the fields of its kind.
+# workloads_objects KINDS: prints kind, namespace, name, labels and selector of each object, and then the fields of its kind.
 workloads_objects() {
-  kube_list nodes,pods,services,persistentvolumes,poddisruptionbudgets,validatingwebhookconfigurations,mutatingwebhookconfigurations -A -o go-template='
+  kube_list "$1" -A -o go-template='
     {{- define "map"}}{{range $key, $value := .}}{{$key}}={{$value}},{{end}}{{end}}
     {{- define "rules"}}{{range .}}{{.key}} {{.operator}}{{range .values}} {{.}}{{end}},{{end}}{{end}}
     {{- define "terms"}}{{range .}}{{template "rules" .matchExpressions}}{{template "rules" .matchFields}};{{end}}{{end}}
@@ -26,15 +26,19 @@ workloads_objects() {
       {{- or .spec.claimRef.namespace ""}}/{{or .spec.claimRef.name ""}}|{{or .spec.hostPath.path .spec.local.path ""}}
     {{- else}}|{{range .webhooks}}{{.failurePolicy}} {{.clientConfig.service.namespace}}/{{.clientConfig.service.name}}
       {{- range .rules}}{{range .resources}} {{.}}{{end}}{{end}},{{end}}
-    {{- end}}{{"\n"}}{{end}}'
+    {{- end}}{{"\n"}}{{end}}' | awk '/^Node[|]/ { found = 1 } { print } END { exit !found }' || fail "the $1" 'an error, or no node'
 }
 
 # workloads_new_nodes: prints the machines that join as Node records. The first ten are measured, and the others count like the tenth.
+# A successor is not at its address yet.
 workloads_new_nodes() {
   local name row labels taints annotations size='1000 1000000000' count=0
   while IFS='|' read -r _ name row labels taints annotations; do
     PLAN_MACHINES["$name"]=$row
-    if [ "$((count += 1))" -le 10 ]; then size=$(on_machine "$name" machine_size 2> /dev/null) || size='1000 1000000000'; fi
+    if [ "$((count += 1))" -le 10 ] && ! size=$(on_machine "$name" machine_size 2> /dev/null); then
+      size='1000 1000000000'
+      if grep -qs "^$name " "steps/$PLAN_STEP/machines"; then echo "unmeasured|$name"; fi
+    fi
     echo "Node||$name|${labels}kubernetes.io/hostname=$name,|new||${size% *}|${size#* }Ki|$taints|$annotations"
   done < <(grep '^joins|' "steps/$PLAN_STEP/node-changes" || true)
 }
@@ -75,6 +79,27 @@ workloads_query() {
     $1 == "Pod" { is_live = $7 != "Succeeded" && $7 != "Failed" }'"$1" <<< "$RECORDS"
 }
 
+# workloads_bound_volumes: prints name, claim and node of each PersistentVolume whose data is on a node that is drained or leaves. The check and the
+# steps both use it. A volume that its affinity allows on a node that stays is replicated, unless it has a path on the nodes that it names. An
+# affinity to a zone binds only a volume with such a path. The labels of a deleted node are unknown, so its name counts.
+workloads_bound_volumes() {
+  workloads_query '
+    function is_named(terms, name,   rules, i) {
+      for (i = split(terms, rules, /[,;]/); i > 0; i--) if (rules[i] ~ /^[^ ]* In / && index(rules[i] " ", " " name " ")) return 1
+    }
+    $1 == "drained" || $1 == "leaves" { going[$2] = 1 }
+    $1 == "recreated" { recreated[$2] = 1 }
+    $1 == "PersistentVolume" && !($6 in recreated) && ($5 ~ /(hostname|node|name) In / || $5 != "" && $7 != "") {
+      bound = named = ""; others = 0
+      for (name in going) {
+        if (name in node_labels ? !matches_any($5, node_labels[name]) : !is_named($5, name)) continue
+        bound = name; if (is_named($5, name)) named = name
+      }
+      for (i = 1; bound != "" && i <= nodes && !others; i++) others = !(node[i] in going) && matches_any($5, node_labels[node[i]])
+      if (bound != "" && !others) print $3, $6, bound; else if (named != "" && $7 != "") print $3, $6, named
+    }'
+}
+
 # workloads_check_drains: Longhorn and Rook release their own budgets when a node is cordoned and the data is safe. A pod on a failed node is
 # replaced when the plan has deleted that node, which it does before any drain.
 workloads_check_drains() {
@@ -107,14 +132,11 @@ workloads_check_data() {
         if (type == "emptyDir" && owner[1] == "StatefulSet") print "note empty-dir/" workload[pod], "the drain deletes its volume " value
       }
     }
-    $1 == "PersistentVolume" && !($6 in recreated) {
-      name = $6 == "/" ? $3 : $6; bound = ""; others = 0
-      if ($5 == "" && $7 != "" && $6 in used_on) print "note host-path/" name, "the volume is " $7 " of " used_on[$6] ", and is empty on another node"
-      if ($5 ~ /(hostname|node|name) In /) for (i = 1; i <= nodes; i++) if (matches_any($5, node_labels[node[i]])) {
-        if (node[i] in drained || node[i] in leaves) bound = node[i]; else others++
-      }
-      if (bound != "" && !others) print "problem local-volume/" name, "its data is on " bound "; move it, or declare it under storage in the spec"
+    $1 == "PersistentVolume" && !($6 in recreated) && $5 == "" && $7 != "" && $6 in used_on {
+      print "note host-path/" $6, "the volume is " $7 " of " used_on[$6] ", and is empty on another node"
     }'
+  workloads_bound_volumes |
+    awk '{ print "problem local-volume/" ($2 == "/" ? $1 : $2), "its data is on " $3 "; move it, or declare it under storage in the spec" }'
 }
 
 # workloads_check_placement: puts each pod that moves on the next node that fits its selectors, its tolerations and its requests.
@@ -132,6 +154,7 @@ workloads_check_placement() {
       }
       return 1
     }
+    $1 == "unmeasured" { print "problem size/" $2, "expected the processors and memory of " $2 ", found no response; check again when ssh works" }
     $1 == "Node" { cpu[$3] = amount($7); memory[$3] = amount($8) }
     $1 == "Pod" && is_live {
       selector[pod] = $5; terms[pod] = $9; tolerated[pod] = "," $10
@@ -204,11 +227,12 @@ workloads_check_node_metadata() {
 
 # workloads_check_storage: Longhorn holds a drain while the node has the last replica of a volume (node-drain-policy).
 workloads_check_storage() {
-  local health
+  local health replicas
   health=$(workloads_health)
   awk '$1 ~ /^(volume|cephcluster)\// && $2 { print "problem degraded/" $1, "it is " $3 ", and each removal takes a copy away; repair it first" }' <<< "$health"
   grep -q '^volume/' <<< "$health" || return 0
-  RECORDS+=$'\n'$(kube_list replicas.longhorn.io -A -o jsonpath='{range .items[*]}Replica|{.spec.volumeName}|{.spec.nodeID}|{.spec.failedAt}{"\n"}{end}')
+  replicas=$(kube_list replicas.longhorn.io -A -o jsonpath='{range .items[*]}Replica|{.spec.volumeName}|{.spec.nodeID}|{.spec.failedAt}{"\n"}{end}')
+  RECORDS+=$'\n'$replicas
   workloads_query '
     $1 == "Replica" && $4 == "" { only[$2] = only[$2] == "" || only[$2] == $3 ? $3 : "several nodes" }
     END { for (name in only) if (only[name] in drained) print "problem last-replica/" name, "its only replica is on " only[name] "; add one on another node" }'
@@ -216,8 +240,9 @@ workloads_check_storage() {
 
 # workloads_findings
 workloads_findings() {
-  local RECORDS metadata
-  RECORDS=$(grep -v '^#' "steps/$PLAN_STEP/node-changes"; workloads_objects; workloads_new_nodes)
+  local RECORDS metadata kinds=nodes,pods,services,persistentvolumes,poddisruptionbudgets
+  kinds+=,validatingwebhookconfigurations,mutatingwebhookconfigurations
+  RECORDS=$(grep -v '^#' "steps/$PLAN_STEP/node-changes"; workloads_objects "$kinds"; workloads_new_nodes)
   metadata=$(workloads_check_node_metadata)
   workloads_check_drains
   workloads_check_data

@@ -1,6 +1,6 @@
 // Reads a rehearsal.json, or the record of run.sh: its `log`, or its `steps-<plan>`. Both give a run, with the state and seconds of each step.
-const LOG_LINE = /^(?<time>\S+Z) (?<id>\S+): (?<what>begun|done|undone), by (?<who>.*)/;
-const STEPS_LINE = /^(?<what>begun|done|undone) (?<id>\S+) (?<time>\S+Z) by (?<who>.*)/;
+const LOG_LINE = /^(?<time>\S+Z) (?<id>\S+): (?<what>begun|done|undoing|undone), by (?<who>.*)/;
+const STEPS_LINE = /^(?<what>begun|done|undoing|undone) (?<id>\S+) (?<time>\S+Z) by (?<who>.*)/;
 const FAILURE = /^\S+Z (?<id>\S+) (?<part>[a-z]+)\.\d+ on .*: FAILED( after \d+ s)?, by /;
 const BEGINNING = /^\S+: begun by .*, run (?<number>\d+), plan (?<plan>[0-9a-f]{12}); now /;
 
@@ -41,6 +41,7 @@ function follow(run, event) {
   run.last = event;
   run.isRehearsal = event.who.endsWith(' in a rehearsal');
   if (event.what === 'undone') run.steps.set(event.id, {});
+  else if (event.what === 'undoing') run.steps.set(event.id, { state: 'begun' });
   else if (event.what === 'done') run.steps.set(event.id, { state: 'done', seconds: time >= before?.since ? time - before.since : undefined });
   // run.sh begins no step that is done: that was another plan, which may have stopped before it began a run.
   else if (before?.state !== 'done') run.steps.set(event.id, { state: 'begun', since: time });

@@ -53,6 +53,7 @@ main() {
   unset TMOUT 2> /dev/null
   strict_mode
   [ -z "$(ls -A "${COLLECT[directory]}" 2> /dev/null || true)" ] || fail 'a new or empty directory' "files in ${COLLECT[directory]}" 'choose another'
+  export REPLANK_ATTEMPT=read-only
   export PLAN_SSH_OPTIONS="${COLLECT[identity-file]:+-i ${COLLECT[identity-file]}} ${COLLECT[jump]:+-o ProxyJump=${COLLECT[jump]}}"
   collect_cluster ${machines[@]+"${machines[@]}"}
   echo "next: replank import $(print_words "${COLLECT[directory]}") --replace OLD=NEW:ADDRESS -o migration.yaml" >&2

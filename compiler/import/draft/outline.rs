@@ -56,8 +56,11 @@ fn any_text(value: &Value, holds: &dyn Fn(&str) -> bool) -> bool {
 }
 
 fn without_secrets(key: &str, value: &Value, origin: &Origin) -> Value {
-    let hidden =
-        || question(&format!("The value in {origin} is a secret, which a spec must not contain. Write a reference to it, or remove it."));
+    let hidden = || {
+        question(&format!(
+            "The value in {origin} is a secret, or collect.sh does not know its key. Write a reference to a secret, or the value; or remove it."
+        ))
+    };
     match value {
         Value::String(text) if is_secret(key, text) => hidden(),
         Value::String(text) if text.contains('\u{fffd}') => question(&format!("The value in {origin} is not UTF-8. Write it here.")),

@@ -1,12 +1,13 @@
 //! The machine that holds the plan: what it must reach, and where its kubeconfig points.
 
+use indexmap::IndexSet;
 use serde_json::{Map, Value, json};
 
 use crate::ir::{Action, HostAction, NodeAction, Step};
 use crate::lower::artifact::{Artifact, ArtifactKind, Body, Destination};
 use crate::lower::moment::{Moment, row};
 use crate::lower::sheet::Sheet;
-use crate::model::{JoinAddress, Machine, MachineName, Topology};
+use crate::model::{EtcdApi, JoinAddress, Machine, MachineName, Topology};
 
 /// Ten thousand machines, asked one after the other, would not all answer within the half hour that the command has. A jump host that all are
 /// reached through drops connections from the tenth on that is still logging in (sshd_config(5), `MaxStartups`): so fewer.
@@ -33,7 +34,21 @@ pub fn prepare(moment: &Moment<'_>) -> Sheet {
     // Whether the cluster still knows a machine that does not answer is of no interest yet.
     context.insert("failed_nodes".into(), json!(failed));
     context.insert("kubectl_is_of_today".into(), json!(migration.architecture().supports_current_kubectl()));
+    context.insert("snapshots".into(), snapshots(moment));
     Sheet::new("workstation/prepare", context).with(machines(taking_part)).with(list("nodes", ArtifactKind::NodeList, &nodes))
+}
+
+/// The members that take a snapshot before a later change of membership, and a member that has the database now. Null without such a change.
+fn snapshots(moment: &Moment<'_>) -> Value {
+    let migration = moment.migration;
+    let changes = moment.later.iter().zip(moment.later.iter().skip(1)).filter(|(step, next)| step.standing.etcd != next.standing.etcd);
+    let is_reachable = |name: &&MachineName| !migration.is_failed(name) && migration.predecessor(name).is_none();
+    let members: IndexSet<_> = changes.filter_map(|(step, _)| moment.etcd_witness_of(step)).filter(is_reachable).collect();
+    let source = migration.source.etcd.iter().map(|role| &role.value).find(is_reachable);
+    match source.filter(|_| !members.is_empty() && migration.cluster.etcd.api == EtcdApi::V3) {
+        Some(source) => json!({ "source": source, "members": members }),
+        None => Value::Null,
+    }
 }
 
 /// One line for each machine: its name, its `address`, its ssh login, which may name another address, and its ssh port.

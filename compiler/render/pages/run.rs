@@ -55,6 +55,9 @@ const KUBE_CONTEXT: &str = "kube-context.yaml";
 
 const SETTINGS: &str = "settings.sh";
 
+/// Runs library functions for run.sh.
+const CALLER: &str = "call.sh";
+
 /// How the file with the commands of a step is called.
 const SCRIPT: &str = "step.sh";
 
@@ -83,11 +86,14 @@ pub fn render(
     let head = Context::new(&json!({
         "generator": plan.generator, "migration": plan.migration, "title": plan.title,
         "ssh_options": ssh_options, "jump_host": jump_host, "ssh_options_of_jump_host": ssh_options_of_jump_host,
-        "has_waves": !plan.waves.is_empty(),
+        "has_waves": !plan.waves.is_empty(), "api_server": first_api_server(said),
     }));
     let script = |section: &Section| step_script::render(engine, plan, said.get(section.range()).unwrap_or_default(), &head);
     let scripts = sections.par_iter().map(script).collect::<Result<Vec<_>, RenderError>>()?;
-    let mut files = if step_script::loads_library(plan) { shared(engine, plan, &scripts, &head)? } else { BTreeMap::new() };
+    let caller = step_script::render_caller(engine, plan, &head)?;
+    let all: Vec<&Script> = scripts.iter().chain([&caller]).collect();
+    let mut files = if step_script::loads_library(plan) { shared(engine, plan, &all, &head)? } else { BTreeMap::new() };
+    files.insert(CALLER.to_owned(), caller.text);
     files.extend(scripts.into_iter().map(|script| (format!("steps/{}/{SCRIPT}", script.first), script.text)));
     for (path, template) in WHOLE.iter().chain(WITH_WAVES.iter().filter(|_| !plan.waves.is_empty())) {
         files.insert((*path).to_owned(), engine.render(template, &head)?);
@@ -111,6 +117,12 @@ pub fn render(
     Ok(files)
 }
 
+/// The API server of the first step that has one. Hooks may come before it.
+fn first_api_server(said: &[Said<'_>]) -> String {
+    let server = |step: &Said<'_>| step.whole()?.settings.get(library::API_SERVER).cloned();
+    said.iter().find_map(server).unwrap_or_default()
+}
+
 /// A line for each step.
 fn index(said: &[Said<'_>], sections: &[Section], places: &[Option<WavePlace<'_>>]) -> Vec<Value> {
     let scripts = sections.iter().flat_map(|section| section.range().map(|_| said.get(section.first()).map(|first| &first.outline.id)));
@@ -122,7 +134,7 @@ fn index(said: &[Said<'_>], sections: &[Section], places: &[Option<WavePlace<'_>
 }
 
 /// What the short scripts load: the library files that they use, the settings that those read, and the help texts.
-fn shared(engine: &Engine, plan: &PlanDocument, scripts: &[Script], head: &Context) -> Result<BTreeMap<String, String>, RenderError> {
+fn shared(engine: &Engine, plan: &PlanDocument, scripts: &[&Script], head: &Context) -> Result<BTreeMap<String, String>, RenderError> {
     let used: BTreeSet<&str> = scripts.iter().flat_map(|script| &script.files).copied().chain([library::RUNNER]).collect();
     let read: BTreeSet<&str> = scripts.iter().flat_map(|script| &script.settings).copied().collect();
     let mut files = BTreeMap::new();

@@ -15,6 +15,27 @@ use crate::render::requirements::WORKSTATION;
 /// The runner names its lock after this setting. Plans before format 1.12 have no settings.
 const MIGRATION: &str = "PLAN_MIGRATION";
 
+/// The library functions that `lib/step.sh` calls for every command.
+const OF_THE_RUNNER: [&str; 3] = ["process_run", "machine_assert_identity", "machine_lock"];
+
+/// The library functions that run.sh calls through `call.sh`.
+const OF_RUN_SH: [&str; 11] = [
+    "kubeconfig_is_chosen",
+    "kubeconfig_select",
+    "machine_identity",
+    "record_prepare",
+    "record_print_unfinished",
+    "shared_begin",
+    "shared_disown_runs",
+    "shared_install",
+    "shared_other_runs",
+    "shared_read",
+    "shared_write",
+];
+
+/// The machines that keep the lock of the cluster and the progress of a run.
+const RECORD_MACHINES: &str = "PLAN_RECORD_MACHINES";
+
 pub struct Script {
     /// The id of its first step, whose directory contains it.
     pub first: String,
@@ -55,7 +76,7 @@ pub fn render(engine: &Engine, plan: &PlanDocument, steps: &[Said<'_>], head: &C
             names.filter_map(|name| Some((name, library::machine_row(plan.machines.get(name)?)))).collect();
         values.insert("machines".into(), json!(machines));
         values.insert("settings".into(), json!(settings(plan, |name| linked.settings.contains(&name))));
-        values.insert("library".into(), json!(definitions(&linked)?));
+        values.insert("library".into(), json!(definitions(&linked) + library::file(library::RUNNER)?.1));
     }
     let one_line = |text: &str| text.replace(['\n', '\r', '\t'], " ");
     let help =
@@ -69,9 +90,36 @@ pub fn render(engine: &Engine, plan: &PlanDocument, steps: &[Said<'_>], head: &C
     })
 }
 
+/// `call.sh`, which belongs to no step.
+pub(super) fn render_caller(engine: &Engine, plan: &PlanDocument, head: &Context) -> Result<Script, RenderError> {
+    let mut linked = Linked::default();
+    linked.add(WORKSTATION, &OF_RUN_SH.map(str::to_owned), &plan.settings);
+    let mut values = json!({ "library": "" });
+    if !loads_library(plan) {
+        let names = plan.setting(RECORD_MACHINES).unwrap_or_default().split(' ');
+        let machines: IndexMap<&str, String> =
+            names.filter_map(|name| Some((name, library::machine_row(plan.machines.get(name)?)))).collect();
+        let mut settings = settings(plan, |name| linked.settings.contains(&name));
+        // Plans of earlier formats lack some of them.
+        for name in [RECORD_MACHINES, "PLAN_KUBECTL_IS_OLD"] {
+            settings.entry(name).or_default();
+        }
+        values = json!({ "library": definitions(&linked), "machines": machines, "settings": settings });
+    }
+    Ok(Script {
+        first: String::new(),
+        text: engine.render("run/call.sh.j2", &Context::new(&values).over(head))?,
+        files: linked.functions.iter().map(|function| function.file).collect(),
+        settings: linked.settings,
+        help: Vec::new(),
+    })
+}
+
 /// The runner links each call again with `link_call`, to run it or to print it.
 fn link(plan: &PlanDocument, step: &StepDocument) -> Linked {
     let mut linked = Linked::default();
+    // Not the start of the workstation, which selects the kubeconfig.
+    linked.add(WORKSTATION, &OF_THE_RUNNER.map(str::to_owned), &IndexMap::new());
     for (on, call) in step.commands().filter_map(|command| Some((&command.on, command.call.as_ref()?))) {
         linked.add(on, call, &plan.settings);
         linked.add(on, &["link_call".to_owned()], &plan.settings);
@@ -84,9 +132,8 @@ fn link(plan: &PlanDocument, step: &StepDocument) -> Linked {
     linked
 }
 
-fn definitions(linked: &Linked) -> Result<String, RenderError> {
-    let functions = linked.functions.iter().flat_map(|function| [function.documentation, function.definition, "\n\n"]);
-    Ok(functions.chain([library::file(library::RUNNER)?.1]).collect())
+fn definitions(linked: &Linked) -> String {
+    linked.functions.iter().flat_map(|function| [function.documentation, function.definition, "\n\n"]).collect()
 }
 
 fn row(step: &Said<'_>) -> Option<Value> {

@@ -90,7 +90,7 @@ fn has(tree: &Tree, machine: &str, program: &str) -> bool {
 #[test]
 fn a_program_is_required_where_it_runs_and_nowhere_else() {
     let tree = example("kubeadm-workers", &[]);
-    assert!(has(&tree, "control-1", "kubectl") && has(&tree, "worker-3", "kubelet") && has(&tree, "workstation", "ssh"));
+    assert!(has(&tree, "control-1", "kubeadm") && has(&tree, "worker-3", "kubelet") && has(&tree, "workstation", "ssh"));
     assert!(!has(&tree, "worker-3", "kubectl") && !has(&tree, "worker-2", "kubeadm") && !has(&tree, "workstation", "curl"));
     assert!(tree.files["steps/programs"].lines().any(|line| line.contains(",worker-3,") && line.contains(" kubelet:kubelet")));
 }

@@ -88,11 +88,16 @@ fn data_on_the_disk_of_a_drained_node_is_found() {
         volume("bound", "kubernetes.io/hostname In old,;"),
         volume("declared", "kubernetes.io/hostname In old,;"),
         volume("stays", "kubernetes.io/hostname In master,;"),
-        volume("zonal", "zone In a,;"),
+        "PersistentVolume||pv-zonal||zone In a,;|shop/zonal|".to_owned(),
+        volume("by-label", "zone In a,;"),
+        volume("by-name", "metadata.name In old,;"),
+        volume("one-of-two", "kubernetes.io/hostname In old master,;"),
+        "PersistentVolume||pv-replicated||linbit.com/hostname In old,;kubernetes.io/hostname In master,;|shop/replicated|".to_owned(),
         volume("loose", ""),
     ];
-    let expected = ["note empty-dir/shop/db", "note host-path/shop/files", "note host-path/shop/loose", "problem local-volume/shop/bound"];
-    assert_eq!(found("data", &records), expected);
+    let notes = ["empty-dir/shop/db", "host-path/shop/files", "host-path/shop/loose"].map(|name| format!("note {name}"));
+    let problems = ["bound", "by-label", "by-name", "one-of-two"].map(|name| format!("problem local-volume/shop/{name}"));
+    assert_eq!(found("data", &records), [&notes[..], &problems].concat());
 }
 
 #[test]
@@ -147,7 +152,9 @@ Secret/a/kubeconfig "password https://[fd00::1]:6443""#;
 
 #[test]
 fn a_removal_waits_for_what_was_better_before_the_first() {
-    let shell = Shell::new("PLAN_ACCEPTED_FINDINGS=''\nwait_until() { \"${@:3}\"; }\nkube() { if [ \"$1\" = get ]; then cat state; fi; }");
+    let shell = Shell::new(
+        "PLAN_ACCEPTED_FINDINGS=''\nwait_until() { \"${@:3}\"; }\nkube() { if [ \"$1\" = get ]; then cat state; else echo v1; fi; }",
+    );
     let run = |state: &str| {
         fs::write(shell.path("state"), state).unwrap();
         shell.run("workloads_wait_no_worse")

@@ -22,7 +22,7 @@ impl Example {
         let read = |file: &str| std::fs::read_to_string(folder.join(file)).unwrap();
         let name = folder.file_name().unwrap().to_str().unwrap().to_owned();
         let spec = with_inventories("migration.yaml", &read("migration.yaml"));
-        Self { name, spec, plan: serde_json::from_str(&read("plan/plan.json")).unwrap() }
+        Self { plan: crate::examples::document(&name), name, spec }
     }
 
     pub fn named(name: &str) -> Self {

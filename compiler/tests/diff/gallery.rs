@@ -86,7 +86,7 @@ fn painted() -> BTreeMap<String, String> {
 }
 
 #[test]
-#[ignore = "takes a minute"]
+#[ignore = "takes a minute: ./test release"]
 fn the_stories_without_a_snapshot_agree_with_the_oracle() {
     assert!(compared(|story| !has_snapshot(story)).len() > 100);
 }

@@ -20,7 +20,10 @@ fn program(machine: &Machine, name: &str) -> String {
 /// The member `a` has its programs in srv/etcd, and they are of another release.
 fn with_member() -> Machine {
     let machine = Machine::new();
-    machine.write("bin/ssh", "#!/bin/bash\ncase $* in *@192.0.2.11*) sed s,/opt/etcd,/srv/etcd,g ;; *) cat ;; esac | bash -c \"${!#}\"\n");
+    machine.write(
+        "bin/ssh",
+        "#!/bin/bash\ncase $* in *@192.0.2.11*) exec < <(sed -u s,/opt/etcd,/srv/etcd,g 2> /dev/null) ;; esac\nbash -c \"${!#}\"\n",
+    );
     for name in ["etcd", "etcdctl"] {
         machine.write(&format!("srv/etcd/{name}"), "of the cluster");
     }

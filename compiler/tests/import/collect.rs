@@ -32,7 +32,23 @@ fn secrets_are_hidden_and_all_else_stays() {
         ("- password: |\n    hunter2\n\n    hunter2\n  user: ops", "- password: <secret>\n  user: ops"),
         ("join_token:\n- hunter2\nnext: 1", "join_token: <secret>\nnext: 1"),
         ("- name: DB_PASSWORD\n  value: hunter2\n- name: a\n  value: b", "- name: DB_PASSWORD\n  value: <secret>\n- name: a\n  value: b"),
-        ("pem: |\n  -----BEGIN EC PRIVATE KEY-----\n  hunter2\n  -----END EC PRIVATE KEY-----", "pem: |\n  <secret>"),
+        ("pem: |\n  -----BEGIN EC PRIVATE KEY-----\n  hunter2\n  -----END EC PRIVATE KEY-----", "pem: <secret>"),
+        (
+            "containerd_extra_args: |\n  [a]\n\n  x = \"hunter2\"\nkube_proxy_mode: ipvs",
+            "containerd_extra_args: <secret>\nkube_proxy_mode: ipvs",
+        ),
+        ("kube_vip_bgppeers: [\"10.0.0.1:65000:hunter2:false\", 10.0.0.2]", "kube_vip_bgppeers: [<secret>, 10.0.0.2]"),
+        ("alerts_url: https://chat.example/hooks/hunter2 # hunter2\npin: 98765432", "alerts_url: <secret>\npin: <secret>"),
+        (
+            "motto: one\n  hunter2\nours: 'a: b\n  hunter2'\nlist:\n- n: 1\n- x hunter2",
+            "motto: one\n  <secret>\nours: <secret>\nlist:\n- n: 1\n- <secret>",
+        ),
+        (
+            "m:\n- host: https://a.example\n  header: {Authorization: Basic hunter2}",
+            "m:\n- host: https://a.example\n  header: {Authorization: <secret>}",
+        ),
+        ("{\"a\": {\n  \"ip\": \"fd00::1\",\n  \"mine\": \"hunter2\"}}", "{\"a\": {\n  \"ip\": \"fd00::1\",\n  \"mine\": <secret>}}"),
+        ("apiServer:\n  extraEnvs:\n  - name: SEED\n    value: hunter2", "apiServer:\n  extraEnvs:\n  - name: SEED\n    value: <secret>"),
         ("# was: hunter2\na: b", "a: b"),
     ];
     for (input, output) in pairs {
@@ -41,6 +57,9 @@ fn secrets_are_hidden_and_all_else_stays() {
     let harmless =
         "initial-cluster-token=shop\ntoken-auth-file=/etc/tokens\nkube_token_auth: false\ndb_password: \"{{ lookup('env', 'A') }}\"\n";
     assert_eq!(filtered("collect_hide_secrets", harmless), harmless);
+    let variables = crate::house::files("e2e/guest").into_iter().find(|(path, _)| path.ends_with("kubespray.yaml")).unwrap().1;
+    let read = |text: &str| serde_yaml::from_str::<serde_yaml::Value>(text).unwrap();
+    assert_eq!(read(&filtered("collect_hide_secrets", &variables)), read(&variables));
 }
 
 #[test]

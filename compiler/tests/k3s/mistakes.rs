@@ -81,7 +81,7 @@ fn the_dead_member_is_removed_by_hand_only_if_it_stays() {
         let node = Node::new();
         let member = "a1, started, old, https://192.168.0.254:2380, https://192.168.0.254:2379, false";
         let etcdctl = format!(
-            "echo \"$*\" >> ROOT/asked\nif [ $(wc -l < ROOT/asked) -le {lists} ] && ! grep -q remove ROOT/asked; then echo '{member}'; fi"
+            "echo \"$*\" >> ROOT/asked; echo 'b2, started, own, , , false'\nif [ $(wc -l < ROOT/asked) -le {lists} ] && ! grep -q remove ROOT/asked; then echo '{member}'; fi"
         );
         node.executable("/usr/local/bin/etcdctl", &etcdctl);
         node.run(&awaits).unwrap();

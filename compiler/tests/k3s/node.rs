@@ -24,6 +24,8 @@ impl Node {
         }
         node.write("/etc/fstab", "");
         node.write("/proc/self/mounts", "");
+        node.write("/proc/self/mountinfo", "1 1 8:1 / / rw - ext4 /dev/sda1 rw\n");
+        node.program("kubectl", "");
         // Whoever is reached by ssh is this machine, and so is whoever asks.
         node.program("ssh", "for last; do :; done\nexec bash -c \"$last\"");
         node.program("ip", "echo held");
@@ -32,13 +34,13 @@ impl Node {
             node.program(name, "");
         }
         // Only a listener of the test responds.
-        node.program("timeout", "[[ $* == */dev/tcp/127.0.0.2/* ]] && exec \"${@:2}\"");
+        node.program("timeout", "[ \"$1\" = --foreground ] && exec \"${@:3}\"; [[ $* == */dev/tcp/127.0.0.2/* ]] && exec \"${@:2}\"");
         node.program("ping", "exit 1");
         node.program(
             "systemctl",
             "if [ \"$1\" = cat ]; then for file in ROOT/etc/systemd/system/$2.service ROOT/etc/systemd/system/$2.service.d/*.conf; do\n\
              if [ -e \"$file\" ]; then printf '# %s\\n' \"$file\"; cat \"$file\"; echo; fi; done; fi\n\
-             if [ \"$1\" = is-active ]; then for last; do :; done; grep -qsx \"$last\" ROOT/active; exit; fi",
+             if [ \"$1\" = is-active ]; then for last; do :; done; grep -qsx \"$last\" ROOT/active && echo active && exit; echo inactive; exit 3; fi",
         );
         node
     }

@@ -119,8 +119,8 @@ fn two_machines() -> Node {
     let node = Node::new();
     node.program(
         "ssh",
-        "for last; do :; done\nthere() { sed 's#ROOT/#ROOT/newcomer/#g'; }\n\
-         case $* in *@192.168.40.14*) there | bash -c \"$(there <<< \"$last\")\" ;; *) exec bash -c \"$last\" ;; esac",
+        "for last; do :; done\nthere() { sed -u 's#ROOT/#ROOT/newcomer/#g'; }\n\
+         case $* in *@192.168.40.14*) bash -c \"$(there <<< \"$last\")\" < <(there 2> /dev/null) ;; *) exec bash -c \"$last\" ;; esac",
     );
     std::fs::create_dir_all(node.path("/newcomer/etc/rancher/k3s")).unwrap();
     node

@@ -22,6 +22,11 @@ const TOOLS: &[&str] = &[
     "ls",
     "mkdir",
     "mktemp",
+    "base64",
+    "readlink",
+    "sync",
+    "head",
+    "timeout",
     "mv",
     "rm",
     "rmdir",
@@ -52,6 +57,7 @@ impl Machine {
             std::fs::create_dir_all(machine.path("/bin")).unwrap();
             symlink(place.unwrap(), machine.path("/bin").join(tool)).unwrap();
         }
+        machine.write("/proc/self/mountinfo", "1 1 8:1 / / rw - ext4 /dev/sda1 rw\n");
         machine.program("ip", "echo '2: eth0 inet'");
         for name in ["systemctl", "sleep", "chown"] {
             machine.program(name, "exit 0");

@@ -168,7 +168,7 @@ fn a_directory_of_certificates_that_others_use_stays() {
     let plan =
         edited(&[("certificatesDir: /etc/kubernetes/pki", "certificatesDir: /etc/ssl"), ("    workers: [oldmaster-1, ", "    workers: [")]);
     let machine = machine("90-clean-up/oldmaster-1");
-    machine.program("systemctl", "[ \"$1\" != is-active ]");
+    machine.program("systemctl", "[ \"$1\" != is-active ] || exit 3");
     for file in ["openssl.cnf", "certs/ca-certificates.crt", "ca.key"] {
         machine.write(&format!("/etc/ssl/{file}"), "something");
     }

@@ -96,7 +96,7 @@ fn a_machine_is_reset_only_when_another_member_says_that_it_is_none() {
         ("echo timeout; exit 1", false),
     ] {
         let machine = Machine::new();
-        machine.program("ssh", r#"case $* in *root@10.40.0.11*) cat > "$root/reset" ;; *) exec bash -c "${!#}" ;; esac"#);
+        machine.program("ssh", r#"case $* in *root@10.40.0.11*) sed -z q > "$root/reset" ;; *) exec bash -c "${!#}" ;; esac"#);
         machine.program("etcdctl", answer);
         assert_eq!((machine.run(&reset).status.success(), machine.has("/reset")), (is_reset, is_reset), "{answer}");
     }

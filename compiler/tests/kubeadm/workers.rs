@@ -122,8 +122,8 @@ fn a_worker_that_is_more_than_the_spec_says_is_not_drained() {
     ] {
         let machine = Machine::new();
         machine.program("getent", "echo '10.40.0.10 STREAM api.shop.example'");
-        machine.program("ss", "cat \"$root/listening\" 2> /dev/null");
-        machine.program("ip", "case $* in *10.40.0.21*) echo '2: eth0 inet' ;; *) cat \"$root/held\" 2> /dev/null ;; esac");
+        machine.program("ss", "cat \"$root/listening\" 2> /dev/null || true");
+        machine.program("ip", "case $* in *10.40.0.21*) echo '2: eth0 inet' ;; *) cat \"$root/held\" 2> /dev/null || true ;; esac");
         machine.write(file, text);
         let found = complaint(&machine, &shell, Machine::run);
         assert_eq!(found.as_ref().map(|found| said.is_some_and(|said| found.contains(said))), said.map(|_| true), "{text}: {found:?}");

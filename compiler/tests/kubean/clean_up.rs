@@ -18,8 +18,11 @@ fn command(spec: &str, machine: &str, function: &str) -> Option<&'static str> {
 }
 
 fn machine_with(file_system: &str, files: &[&str]) -> Machine {
-    let machine = Machine::new();
-    machine.program("stat", &format!("echo {file_system}"));
+    let (machine, temporary) = (Machine::new(), std::env::temp_dir().display().to_string());
+    machine.write(
+        "/proc/self/mountinfo",
+        &format!("1 1 8:1 / / rw - ext4 /dev/sda1 rw\n2 1 8:2 / {temporary} rw - {file_system} /dev/sdb1 rw\n"),
+    );
     for file in files {
         machine.write(file, "data");
     }
@@ -30,9 +33,9 @@ fn machine_with(file_system: &str, files: &[&str]) -> Machine {
 fn snapshots_of_kubespray_are_deleted_from_a_local_disk_and_other_backups_stay() {
     let shell = command(SPEC, "etcd-1", "kubespray_delete_snapshots").unwrap();
     let files = [&format!("/var/backups/{BACKUP}"), "/var/backups/etcd-before-upgrade/snapshot.db", "/var/backups/dpkg.status.0"];
-    for (file_system, is_kept) in [("ext2/ext3", false), ("xfs", false), ("nfs", true), ("fuseblk", true)] {
+    for (file_system, is_kept) in [("ext4", false), ("xfs", false), ("nfs", true), ("fuseblk", true)] {
         let machine = machine_with(file_system, &files);
-        assert_eq!(machine.done(shell).contains("is kept"), is_kept);
+        assert_eq!(machine.done(shell).contains("is not deleted"), is_kept);
         assert_eq!(files.map(|file| machine.has(file)), [is_kept, true, true], "{file_system}");
     }
     assert_eq!(machine_with("xfs", &[]).done(shell), "");

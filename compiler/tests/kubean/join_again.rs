@@ -80,11 +80,11 @@ fn a_member_that_never_started_is_removed_but_not_while_an_attempt_runs() {
     for (status, is_removed) in [("Failed", true), ("Running", false), ("", false), ("Succeeded", false)] {
         let site = worker();
         site.write("operations", &format!("new-racks-30-x-02 billing {status}\nnew-racks-30-x billing Failed\n"));
-        site.write("members", "b2, unstarted, , https://192.0.2.18:2380, , false\n");
+        site.write("members", "a1, started, a, https://192.0.2.1:2380, , false\nb2, unstarted, , https://192.0.2.18:2380, , false\n");
         for function in [CLEAR, TAKE_OUT] {
             let (is_well, said) = site.run(BOTH, "30-grow-etcd/x", "run", function);
             assert!(is_well, "{said}");
         }
-        assert_eq!([site.has(SETTINGS), site.has(DATA), !site.read("members").is_empty()], [!is_removed; 3], "{status}");
+        assert_eq!([site.has(SETTINGS), site.has(DATA), site.read("members").contains("b2,")], [!is_removed; 3], "{status}");
     }
 }

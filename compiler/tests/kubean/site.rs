@@ -16,7 +16,10 @@ const PROGRAMS: &[(&str, &str)] = &[
     ("ssh", "for last; do :; done\nexec bash -c \"$last\""),
     ("ip", "echo here"),
     ("ss", ":"),
-    ("systemctl", "echo \"systemctl $*\" >> @/asked\ncase $1 in is-active) grep -qx \"${3:-$2}\" @/active ;; is-enabled) exit 1 ;; esac"),
+    (
+        "systemctl",
+        "echo \"systemctl $*\" >> @/asked\ncase $1 in is-active) grep -qx \"${3:-$2}\" @/active || exit 3 ;; is-enabled) exit 1 ;; esac",
+    ),
     // As it does since v1.26.
     ("kubeadm", "echo \"kubeadm $*\" >> @/asked\nrm -rf @/var/lib/etcd/member"),
     (

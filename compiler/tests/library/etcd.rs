@@ -17,7 +17,7 @@ impl Cluster {
         let listeners = [(); 2].map(|()| TcpListener::bind("127.0.0.1:0").unwrap());
         let ports = listeners.map(|listener| listener.local_addr().unwrap().port());
         let settings = format!(
-            "PLAN_ETCD_BIN=$(dirname \"$(command -v etcdctl)\") PLAN_ETCD_CLIENT=etcd PLAN_ETCD_SCHEME=http PLAN_ETCD_CA=''\n\
+            "PLAN_ETCD_BIN=$(dirname \"$(command -v etcdctl)\") PLAN_ETCD_CLIENT=etcd PLAN_ETCD_SCHEME=http PLAN_ETCD_CA='' PLAN_ETCD_DATA_DIR=$PWD/a\n\
              PLAN_ETCD_CLIENT_PORT={} PLAN_ETCD_PEER_PORT={}",
             ports[0], ports[1]
         );

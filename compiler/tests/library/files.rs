@@ -32,7 +32,8 @@ fn a_file_that_arrives_in_part_replaces_nothing() {
     shell.run("mkdir -p steps/phase/step; seq 100000 > steps/phase/step/file; echo old > target").says(0, &[]);
     let install = "install_file file b \"$PWD/target\" \"$(id -u):$(id -g)\" 0640";
     shell.program("ssh", "head -c 50000 | bash -c \"${!#}\"");
-    shell.run(install).says(97, &["target to arrive, found another checksum"]);
+    shell.run(install).says(97, &["expected the whole input of the command"]);
+    shell.run("seq 10 | write_file \"$PWD/target\" 0:0 0640 abc").says(97, &["target to arrive, found another checksum"]);
     assert_eq!(shell.run("cat target*").out, "old\n");
     shell.program("ssh", "exec bash -c \"${!#}\"");
     shell.run(&format!("{install}; cmp target steps/phase/step/file; stat -c %a target")).says(0, &["640"]);

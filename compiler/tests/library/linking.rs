@@ -23,8 +23,10 @@ fn arguments_and_settings_arrive_on_a_machine_as_text() {
 #[test]
 fn a_script_that_arrives_in_part_does_not_run() {
     let shell = Shell::new("");
-    shell.program("ssh", "head -c -3 | bash -c \"${!#}\"");
+    shell.program("ssh", "sed -z q | head -c -3 | bash -c \"${!#}\"");
     shell.run("on_machine b touch one two").says(97, &["expected touch to run as root on b"]);
+    shell.program("ssh", "sed '/^[.]$/Q' | bash -c \"${!#}\"");
+    shell.run("echo input | into_machine b tee one").says(97, &["expected the whole input of the command"]);
     assert!(!shell.path("one").exists());
 }
 

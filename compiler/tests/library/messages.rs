@@ -21,9 +21,11 @@ fn a_failure_without_a_message_names_the_command_and_the_function() {
 #[test]
 fn a_wait_ends_at_its_deadline_however_long_a_try_takes() {
     let shell = Shell::new(FAST_CLOCK);
-    let ran = shell.run("slow() { echo try; SECONDS=$((SECONDS + 400)); false; }; wait_until 1000 1 slow || echo late");
-    assert_eq!(ran.out, "try\ntry\ntry\nlate\n");
-    assert_eq!(shell.run("third() { echo try; [ $((++tries)) = 3 ]; }; tries=0; wait_until 1000 1 third").out, "try\ntry\ntry\n");
+    let ran = shell.run("slow() { echo try; command sleep 2; false; }; wait_until 2 0 slow || echo late");
+    assert_eq!(ran.out, "try\nlate\n");
+    // A query that fails is repeated, also where its result is negated.
+    let third = "third() { echo try | tee -a tries; [ $(wc -l < tries) = 3 ] || fail a b; false; }";
+    assert_eq!(shell.run(&format!("{third}; wait_until 1000 1 negate third")).says(0, &[]).out, "try\ntry\ntry\n");
 }
 
 #[test]

@@ -7,6 +7,7 @@ mod etcd;
 mod files;
 mod linking;
 mod messages;
+mod safety;
 mod source;
 
 use std::fs;
@@ -51,6 +52,8 @@ impl Shell {
         let mut command = Command::new("bash");
         let path = format!("{}:{}", self.path("bin").display(), std::env::var("PATH").unwrap());
         command.args(arguments).current_dir(self.path("")).env("HOME", self.path("")).env("PATH", path).env_remove("REPLANK_RECORD");
+        // Tests do not take the lock in /run.
+        command.env("REPLANK_ATTEMPT", "read-only");
         command.stdin(Stdio::null()).stdout(Stdio::piped()).stderr(Stdio::piped());
         command
     }

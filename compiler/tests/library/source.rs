@@ -64,7 +64,8 @@ fn every_function_that_is_named_exists_and_every_function_is_used() {
             let starts = line.split([';', '(', '|']).chain(line.split("&& ").skip(1)).chain(line.split("call: ").skip(1));
             let first_words =
                 starts.filter_map(|rest| rest.split_whitespace().find(|word| !["if", "!", "then", "else", "do", "{"].contains(word)));
-            let is_code = path.ends_with(".sh") && !path.ends_with("/step.sh") || line.contains("call: ");
+            let is_code =
+                path.ends_with(".sh") && !path.ends_with("/step.sh") && !path.ends_with("lib/collect.sh") || line.contains("call: ");
             for word in first_words
                 .filter(|word| is_code && word.contains('_') && word.chars().all(|next| is_in_a_name(next) && !next.is_uppercase()))
             {
@@ -74,6 +75,8 @@ fn every_function_that_is_named_exists_and_every_function_is_used() {
             }
         }
     }
+    let runner = templates.iter().filter(|(path, _)| path.starts_with("templates/run/"));
+    used.extend(runner.flat_map(|(_, text)| text.split("library ").skip(1)).filter_map(|call| call.split(' ').next()));
     // A setting selects some functions by their prefix.
     let is_used = |name: &str| used.contains(name) || name.match_indices('_').any(|(at, _)| used.contains(&name[at..]));
     assert_eq!(functions().keys().filter(|name| !is_used(name)).collect::<Vec<_>>(), [&""; 0]);

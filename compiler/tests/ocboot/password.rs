@@ -41,7 +41,7 @@ impl Site {
         std::fs::create_dir_all(folder.path().join(CLOUD).parent().unwrap()).unwrap();
         std::fs::write(folder.path().join(CLOUD), MANIFESTS[0]).unwrap();
         // Nobody is asked by ssh: what would be done there is noted.
-        let ssh = r#"echo "${*: -2:1} $(tr -d '\0' | tail -n 1)" >> "$(dirname "$0")/../asked""#;
+        let ssh = r#"echo "${*: -2:1} $(sed -z q | tr -d '\0' | tail -n 1 | cut -d "'" -f 4)" >> "$(dirname "$0")/../asked""#;
         for (program, script) in [("ocboot.sh", OCBOOT), ("bin/kubectl", KUBECTL), ("bin/ssh", ssh)] {
             let program = folder.path().join(program);
             std::fs::write(&program, format!("#!/bin/bash\nset -eu\n{script}\n")).unwrap();

@@ -75,6 +75,22 @@ impl<'a> Walk<'a> {
             "k3s_running_setting" if arguments[1].starts_with("data-dir") => {
                 self.printed_by(|walk| walk.printed = "/var/lib/rancher/k3s\n".into())
             }
+            // These are taken by their effect. The cases in `faults` run them with real mounts and links.
+            "delete_tree" => self.program(&[&["rm".into(), "-rf".into()], arguments].concat(), Vec::new()),
+            "unpack_archive" => self.program(&["tar", "-C", "/", "-xzpf", &arguments[0]].map(String::from), Vec::new()),
+            "control_plane_unpack_backup" => self.program(&["tar", "-C", "/", "-xzpf", "-"].map(String::from), Vec::new()),
+            "staged_path" => self.printed_by(|walk| walk.printed = format!("{}.replank-new\n", arguments[0])),
+            "add_file" => self.program(&["cp", "-n", &arguments[0], &arguments[1]].map(String::from), Vec::new()),
+            "control_plane_unpack_keys" => self.list(&parse("tar -C \"$PLAN_KUBEADM_PKI\" --no-same-owner -xpf -")),
+            // It appends a line.
+            "replace_file" if arguments[1..].starts_with(&["awk".into(), "1".into()]) => self.status = None,
+            "replace_file" => {
+                let new = format!("{}.replank-new", arguments[0]);
+                self.program(&["cp".into(), "-a".into(), arguments[0].clone(), new.clone()], Vec::new());
+                self.subshell(|walk| walk.run(&arguments[1..], Vec::new()));
+                self.program(&["mv".into(), "-f".into(), new, arguments[0].clone()], Vec::new());
+            }
+            "deletion_assert_safe" | "kubelet_unmount_volumes" | "cluster_assert_identity" | "machine_adopt" => self.status = None,
             "k3s_kill_containers" => self.program(&["crictl".into(), "rmp".into()], Vec::new()),
             "k3s_mounts" => self.printed_by(|walk| walk.printed = guessed("/run/k3s/pod") + "\n"),
             "for_each_machine" => {

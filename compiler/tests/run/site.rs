@@ -92,6 +92,8 @@ impl Site {
         fs::create_dir_all(site.path("bin")).unwrap();
         fs::write(site.path("bin/ssh"), "#!/bin/bash\necho \"$*\" >> \"$SITE/ssh\"\nexec bash -c \"${!#}\"\n").unwrap();
         fs::set_permissions(site.path("bin/ssh"), fs::Permissions::from_mode(0o755)).unwrap();
+        fs::write(site.path("bin/kubectl"), "#!/bin/sh\nprintf uid-of-the-cluster\n").unwrap();
+        fs::set_permissions(site.path("bin/kubectl"), fs::Permissions::from_mode(0o755)).unwrap();
         site
     }
 

@@ -36,11 +36,11 @@ def begin_anew():
 
 
 cluster["calls"].append(" ".join(words[:3]))
-if verb == "uncordon" and rest[0] == cluster.get("stuck"):
-    end("the API refuses", 1)
 if verb in ("cordon", "uncordon"):
-    assert verb == "uncordon" or any(rest[0] in note.read_text().split() for note in Path.home().rglob("*.cordoned")), "it is recorded first"
-    cluster["nodes"][rest[0]] = verb == "cordon"
+    for name in rest:
+        assert verb == "uncordon" or any(name in note.read_text().split() for note in Path.home().rglob("*.cordoned")), "it is recorded first"
+        # As kubectl does, it goes on after a node that fails, and exits with 0.
+        cluster["nodes"][name] = verb == "cordon" or name == cluster.get("stuck")
     end(f"node/{rest[0]} {verb}ed")
 if verb == "delete" and rest[0] == "pvc":
     assert "--wait=false" in rest, "the claim goes only when its pod does"

@@ -13,7 +13,7 @@ use crate::calls::FAST_CLOCK;
 use crate::confined::Confined;
 
 const KUBECTL: &str = include_str!("kubectl.py");
-const TOOLS: &[&str] = &["awk", "cat", "cut", "grep", "install", "mv", "rm", "sed", "sort"];
+const TOOLS: &[&str] = &["awk", "cat", "cut", "grep", "install", "mv", "rm", "sed", "sort", "sync"];
 const CLOSED: &str = "replank-backups/replace-dead-server/61-recover-volumes.minio.export-minio-1.cordoned";
 
 struct Cluster(tempfile::TempDir);
@@ -97,8 +97,8 @@ fn the_volume_comes_to_lie_on_the_one_open_node_and_the_others_open_again() {
         (&json!("lzx-test-add-node"), &json!({"pv-new": {"on": "lzx-test-add-node", "phase": "Bound"}}))
     );
     assert_eq!(cluster.closed(), ["worker-9"], "what others closed stays closed");
-    let changes = "cordon lzx-ha-env-2, cordon lzx-ha-env-3, delete pvc export-minio-1, delete pod minio-1, \
-                   uncordon lzx-ha-env-2, uncordon lzx-ha-env-3, delete pv pv-old";
+    let changes = "cordon lzx-ha-env-2 lzx-ha-env-3, delete pvc export-minio-1, delete pod minio-1, \
+                   uncordon lzx-ha-env-2 lzx-ha-env-3, delete pv pv-old";
     assert_eq!(cluster.changes().join(", "), changes);
     assert!(!cluster.has_note());
 }
@@ -111,8 +111,8 @@ fn a_deployment_is_deleted_after_its_claim_in_place_of_the_pod() {
         assert!(output.status.success(), "{}", said(&output));
     }
     assert_eq!(
-        cluster.changes()[2..5],
-        ["delete pvc export-minio-1", "delete deployment default-victoria-metrics", "uncordon lzx-ha-env-2"]
+        cluster.changes()[1..4],
+        ["delete pvc export-minio-1", "delete deployment default-victoria-metrics", "uncordon lzx-ha-env-2 lzx-ha-env-3"]
     );
 }
 

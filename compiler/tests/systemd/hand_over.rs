@@ -19,7 +19,7 @@ file=$(ls @/{etc,lib,run}/systemd/system/"$unit.service" 2>/dev/null)
 case $1 in
   cat) [ -n "$file" ] ;;
   show) echo "FragmentPath=$file" ;;
-  is-active) [ -e "@/active/$unit" ] ;;
+  is-active) [ -e "@/active/$unit" ] || exit 3 ;;
   is-enabled) if [ -e "@/enabled/$unit" ]; then echo enabled; else echo static; exit 1; fi ;;
   stop) rm -f "@/active/$unit"; echo "$unit" >> @/order ;;
   start) touch "@/active/$unit"; echo "$unit" >> @/order ;;

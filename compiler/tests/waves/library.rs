@@ -37,7 +37,7 @@ fn the_last_rollback_of_a_wave_uncordons_what_the_wave_has_cordoned() {
     shell.run("for name in a b c; do wave_cordon 2 $name a,b,c; done").says(0, &[]);
     assert_eq!(shell.run("wave_restore_cordons 2 a").out, "cordon a\na stays cordoned until the other workers of wave 2 are rolled back\n");
     shell.run("wave_restore_cordons 2 b").says(0, &["b stays cordoned"]);
-    assert_eq!(shell.run("wave_restore_cordons 2 c").out, "cordon c\nuncordon a\nuncordon b\n");
+    assert_eq!(shell.run("wave_restore_cordons 2 c").out, "cordon c\nuncordon a b\n");
     assert_eq!(shell.run("wave_restore_cordons 2 c").says(0, &[]).out, "");
 }
 
@@ -53,7 +53,7 @@ fn a_worker_waits_for_the_pods_from_before_the_first_drain_of_its_wave() {
 #[test]
 fn the_health_is_not_checked_again_right_after_another_worker_has_begun_to_drain() {
     let shell = Shell::new(&format!("{KUBE}\nworkloads_are_no_worse() {{ false; }}"));
-    let check = "if wave_is_no_worse 2 file; then echo passes; else echo waits; fi";
+    let check = "if wave_is_no_worse 2 a,b file; then echo passes; else echo waits; fi";
     let script = format!("{check}; file=$(wave_file 2 workloads); touch \"$file\"; {check}; touch -d '6 minutes ago' \"$file\"; {check}");
     assert_eq!(shell.run(&script).out, "waits\npasses\nwaits\n");
 }

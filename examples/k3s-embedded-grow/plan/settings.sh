@@ -2,19 +2,23 @@
 # The values that the functions in lib/ read. `yes` and the empty string are true and false.
 # shellcheck shell=bash disable=SC2034,SC2088,SC2209
 
-LIBRARY='backup.sh core.sh etcd.sh findings.sh host.sh k3s-embedded.sh k3s-recipe.sh k3s-removal.sh k3s-settings.sh k3s-sqlite.sh k3s-unit.sh k3s.sh '\
-'keepalived.sh kubeconfig.sh kubectl.sh network.sh node-deletion.sh node.sh recipe.sh service.sh ssh.sh step.sh virtual-ip.sh workstation.sh'
+LIBRARY='backup.sh core.sh deletion.sh etcd.sh files.sh findings.sh host.sh identity.sh k3s-embedded.sh k3s-recipe.sh k3s-removal.sh k3s-settings.sh '\
+'k3s-sqlite.sh k3s-unit.sh k3s.sh keepalived.sh kubeconfig.sh kubectl.sh link.sh network.sh node-deletion.sh node.sh process.sh query.sh recipe.sh '\
+'record.sh service.sh shared-record.sh ssh.sh step.sh virtual-ip.sh workstation.sh'
 
 PLAN_MIGRATION=one-becomes-three
 PLAN_CLUSTER=edge
 PLAN_API_REFUSES_ANONYMOUS=yes
 PLAN_CERTIFICATES=/var/lib/rancher/k3s/server/tls
 PLAN_ACCEPTED_FINDINGS=''
+PLAN_FAILED_MACHINES=''
+PLAN_RECORD_MACHINES='server-1 agent-1 agent-2'
 PLAN_SSH_OPTIONS=''
 PLAN_KUBECONFIG=''
 PLAN_KUBE_CONTEXT=''
 PLAN_KUBECTL_IS_OLD=''
 PLAN_ETCD_BIN=/usr/local/bin
+PLAN_ETCD_DATA_DIR=/var/lib/rancher/k3s/server/db/etcd
 PLAN_ETCD_SCHEME=https
 PLAN_ETCD_CLIENT_PORT=2379
 PLAN_ETCD_PEER_PORT=2380

@@ -6,10 +6,10 @@
 check_list() {
   local subject id rest has_moved=''
   for id in "${ids[@]}"; do
-    if [ "${id%%/*}" != "${ids[0]%%/*}" ] && [[ ${states[$id]:-} == begun || ${states[$id]:-} == 'done' ]]; then has_moved=yes; fi
+    if [ "${id%%/*}" != "${ids[0]%%/*}" ] && [[ ${states[$id]:-} =~ ^(begun|done|undoing)$ ]]; then has_moved=yes; fi
   done
   while read -r subject id rest; do
-    if [ "$subject" != '#' ] && [ "$has_moved${states[$id]:-}" != yesdone ]; then echo "$subject $id $rest"; fi
+    if [ "$subject" != '#' ] && [ "$has_moved${states[$id]:-}" != yesdone ]; then echo "$subject $id $rest" || return; fi
   done < steps/checks
 }
 
@@ -27,45 +27,45 @@ check_read() {
 check_command() {
   local line result=passed
   check_read "$2" "$3"
-  if [ ! -e "$work/standalone" ]; then bash "${files[$step]}" standalone > "$work/standalone"; fi
-  (begin_command once) 5< "$work/standalone" || result=failed
+  if [ ! -e "$work/standalone" ]; then bash "${files[$step]}" standalone > "$work/standalone" || stop "cannot write to $work"; fi
+  (begin_command once) 5< /dev/null || result=failed
   if [ "$result" = failed ]; then
     for line in ${troubles[@]+"${troubles[@]}"}; do printf 'help\t%s\t%s\n' "${numbers[$step]}" "$line"; done
-    if [ ! -s "$work/output" ]; then echo 'it printed nothing' > "$work/output"; fi
+    if [ ! -s "$work/output" ]; then echo 'it printed nothing' > "$work/output" || stop "cannot write to $work"; fi
     line=$(sed -n 's/^environment: line [0-9]*: \([^ ]*\): command not found$/\1/p' "$work/output" | head -n 1)
     if [ -n "$line" ]; then echo "expected the program $line, found none; install it, and check again" > "$work/output"; fi
   fi
   while IFS= read -r line || [ -n "$line" ]; do
     printf '%s\t%s\t%s\t%s\t%s\n' "$result" "${numbers[$step]}" "$1" "${note:-a command of a hook}" "${line//[$'\t\r']/ }"
-  done < "$work/output"
+  done < "$work/output" || stop "cannot write to $work"
   [ "$result" = passed ]
 }
 
 # check_subject SUBJECT: runs the checks of one machine in their order, unless they need an API or a connection that has failed.
 check_subject() {
-  local job step_id command needs work=$work/check/$1 step=''
+  local job step_id command needs work=$work/check/$1 step='' is_unreachable=''
   while read -r step_id command needs; do
-    if [ -n "$needs" ] && [ -e "$work/../no-api" ]; then continue; fi
-    if check_command "$1" "$step_id" "$command" < /dev/null; then continue; fi
-    if grep -qE "^(ssh: |.*Permission denied \(|Host key verification failed|sudo: )" "$work/output" && [ "$on" = "$1" ]; then break; fi
+    if [ -z "$is_unreachable" ] && { [ -z "$needs" ] || [ -n "$has_api" ]; } && ! check_command "$1" "$step_id" "$command" < /dev/null; then
+      if grep -qE "^(ssh: |.*Permission denied \(|Host key verification failed|sudo: )" "$work/output" && [ "$on" = "$1" ]; then is_unreachable=yes; fi
+    fi
+    echo counted
   done < "$work/list" > "$work/records"
   for job in "$REPLANK_SSH_SOCKETS/$(cksum <<< "$1" | cut -d ' ' -f 1)"-*; do
     if [ -S "$job" ] && [ "${#subjects[@]}" -gt 100 ]; then ssh -o "ControlPath=$job" -O stop replank 2> /dev/null; fi
   done
 }
 
-# Groups the records by machine. A line that begins with `on NAME:` belongs to that machine, and no line is printed twice for one.
+# check_report COUNT: groups the records by machine. A line that begins with `on NAME:` belongs to that machine, and no line is printed twice for one.
+# Every check leaves a record that it has ended or was skipped. No remedy is printed for a member of the cluster: it may be a reset.
 check_report() {
-  awk -F '\t' '
-    function is_described(line, symptom,   quoted, piece, i, j, count, rest) {
-      for (i = split(symptom, quoted, "`") - 1; i > 1; i -= 2) if (quoted[i] ~ / /) {
-        rest = line; count = split(quoted[i], piece, "…")
-        for (j = 1; j <= count && (piece[j] == "" || index(rest, piece[j])); j++) rest = substr(rest, index(rest, piece[j]) + length(piece[j]))
-        if (j > count) return 1
-      }
+  awk -F '\t' -v expected="$1" "$is_described"'
+    function section(name, heading) {
+      if (name in is_member) gsub(/          -> [^\n]*\n/, "", report[name])
+      if (name in report) print heading "\n" report[name] notes[name]
     }
-    function section(name, heading) { if (name in report) print heading "\n" report[name] notes[name] }
     function add(text) { if (!seen[subject, text]++) report[subject] = report[subject] text "\n" }
+    $1 == "counted" { counted++; next }
+    $5 ~ /^problem: (member|identity)\// { split($5, words, /[\/:]/); is_member[words[3]] = 1 }
     $1 == "help" { symptom[$2, ++helps[$2]] = $3; action[$2, helps[$2]] = $4; next }
     $1 == "failed" { failed[$2] = 1 }
     { subject = $3; line = $5 }
@@ -85,6 +85,7 @@ check_report() {
       for (i = 1; i <= subjects; i++) if (order[i] != "workstation") section(order[i], order[i])
       if (has_names) print "To accept a finding, write its name and a reason under acceptFindings in the spec."
       for (number in failed) count++
+      if (counted < expected) { print "expected the results of " expected " checks, found " counted + 0 "; free some space for temporary files"; exit 1 }
       if (count) print count " of the steps that were checked would stop; nothing was changed"
       else print "All checks of the first phase have passed; nothing was changed"
       exit (count > 0)
@@ -100,20 +101,23 @@ check_dry_run() {
 }
 
 check() {
-  local subject step_id command needs running=() subjects=()
-  check_list > "$work/list"
+  local subject step_id command needs count=0 has_api=yes running=() subjects=()
+  export REPLANK_ATTEMPT=read-only
+  if [ -n "$elsewhere" ]; then echo "This plan was $elsewhere; the steps that are done are not checked. To go on here: bash run.sh take-over"; fi
+  check_list > "$work/list" || stop "cannot write to $work: free some space for temporary files"
   check_files 'steps/*'
   if [ -n "$dry_run" ]; then check_dry_run; return; fi
   mkdir "$work/check"
   while read -r subject step_id command needs; do
     if [ ! -d "$work/check/$subject" ]; then mkdir "$work/check/$subject"; subjects+=("$subject"); fi
-    echo "$step_id $command $needs" >> "$work/check/$subject/list"
+    echo "$step_id $command $needs" >> "$work/check/$subject/list" || stop "cannot write to $work: free some space for temporary files"
+    count=$((count + 1))
   done < "$work/list"
-  if [ -t 2 ]; then echo "Running $(wc -l < "$work/list") checks" >&2; fi
+  if [ -t 2 ]; then echo "Running $count checks" >&2; fi
   # The first check that needs the API shows whether the others can run.
   : > "$work/check/api"
   if read -r subject step_id command _ < <(grep ' api$' "$work/list") && ! check_command "$subject" "$step_id" "$command" > "$work/check/api"; then
-    : > "$work/check/no-api"
+    has_api=''
     printf 'passed\t0\tworkstation\t-\tnote: the checks that need the API have not run\n' >> "$work/check/api"
   fi
   trap 'kill $(jobs -p) 2> /dev/null; printf "\ninterrupted: nothing was changed\n" >&2; exit 130' INT TERM HUP
@@ -123,5 +127,5 @@ check() {
     if [ "${#running[@]}" -ge 8 ]; then wait "${running[0]}"; running=("${running[@]:1}"); fi
   done
   for subject in ${running[@]+"${running[@]}"}; do wait "$subject"; done
-  { cat "$work/check/api"; for subject in ${subjects[@]+"${subjects[@]}"}; do cat "$work/check/$subject/records"; done; } | check_report || exit 1
+  { cat "$work/check/api"; for subject in ${subjects[@]+"${subjects[@]}"}; do cat "$work/check/$subject/records"; done; } | check_report "$count" || exit 1
 }

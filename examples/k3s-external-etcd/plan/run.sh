@@ -4,6 +4,7 @@ migration=uecm-tier-1
 title='Move the tier-1 platform from three VMs to six physical machines'
 ssh_options=''
 jump_host='' ssh_options_of_jump_host=''
+api_server=https://10.20.0.11:10443
 # Carries this plan out, and keeps a record of it. Needs bash 4.2 or later, ssh and coreutils.
 if [ -z "${BASH_VERSION:-}" ]; then echo 'stop: this is not bash: start it with bash run.sh' >&2; exit 64; fi
 set -uo pipefail
@@ -20,6 +21,7 @@ bash run.sh back STEP    roll back the last step that was started; then the one 
 bash run.sh done STEP    verify a step that was run by hand, and record it as done
 bash run.sh show STEP    print the commands of a step, and run none
 bash run.sh check        check machines, cluster and workloads for the whole plan, and change nothing
+bash run.sh take-over    go on with a run that another workstation has begun
 bash run.sh log          print the record: steps, times, users and all output
 
 STEP is the id of a step, or its number in the runbook.
@@ -38,7 +40,7 @@ read_clock() { printf -v epoch '%(%s)T' -1; TZ=UTC0 printf -v now '%(%Y-%m-%dT%H
 
 # ---- The plan and its record ----
 
-# Reads the steps in order, and what the record says of each: begun, done or undone.
+# read_plan [PROGRESS_FILE]: reads the steps in order, and the state of each: begun, done, undoing or undone.
 read_plan() {
   local id file wave worker pause what rest
   ids=()
@@ -52,8 +54,11 @@ read_plan() {
     # shellcheck disable=SC2034 # waves.sh reads them
     if [ -n "$wave" ]; then waves[$id]=$wave workers[$id]=$worker pauses[$id]=$pause; fi
   done < steps/index
-  if is_begun && [ -e "$progress" ]; then
-    while read -r what id rest; do states[$id]=$what notes[$id]=$rest; done < "$progress"
+  if [ -n "${1:-}" ] || { is_begun && [ -e "$progress" ]; }; then
+    # A line without its end is the rest of a write that failed.
+    while read -r what id rest; do
+      case $what in begun | done | undoing | undone) states[${id:--}]=$what notes[${id:--}]=$rest ;; esac
+    done < "${1:-$progress}" || stop "cannot read ${1:-$progress}"
   fi
   find_next
 }
@@ -98,10 +103,14 @@ is_begun() {
   [ -n "$found" ]
 }
 
+# remember STATE STEP: the state is on the disk before anything follows from it.
 remember() {
-  mkdir -p "$record"
+  local end='' line=''
   read_clock
-  printf '%s %s %s by %s\n' "$1" "$2" "$now" "$who" >> "$progress"
+  if [ -s "$progress" ]; then while IFS= read -r line; do :; done < "$progress"; fi
+  if [ -n "$line" ]; then end=$'\n'; fi
+  { mkdir -p "$record" && printf '%s%s %s %s by %s\n' "$end" "$1" "$2" "$now" "$who" >> "$progress" && sync "$progress"; } ||
+    stop "cannot write '$1 $2' to $progress: free some space or correct the permissions, and run the step again"
   write_log "$2: $1"
 }
 
@@ -113,8 +122,8 @@ write_log() {
   {
     printf '%s %s, by %s\n' "$now" "$1" "$who"
     while IFS= read -r line || [ -n "$line" ]; do printf '    %s\n' "${line%$'\r'}"; done < "${2:-/dev/null}"
-  } > "$work/entry"
-  cat "$work/entry" >> "$record/log"
+  } > "$work/entry" || stop "cannot write to $work: free some space there, and run the step again"
+  cat "$work/entry" >> "$record/log" || stop "cannot write to $record/log: free some space there, and run the step again"
 }
 
 # The files of the plan that match are those that were reviewed: a list that was cut off would look like a plan that is carried out.
@@ -148,44 +157,191 @@ find_step() {
   exit 64
 }
 
-# ---- The lock: one step at a time ----
+# ---- The locks: one step at a time, on this workstation and in the cluster ----
 
+# library FUNCTION ARGUMENT...: its output is in $work/result, and its errors in $work/errors.
+library() { bash call.sh "$@" > "$work/result" 2> "$work/errors" < /dev/null 6<&- 7>&- 9>&-; }
+
+stop_with_errors() {
+  local line text=''
+  while IFS= read -r line; do text+=${text:+$'\n'}$line; done < "$work/errors"
+  stop "${text:-call.sh has failed without a message: check the space in $work}"
+}
+
+# take_lock WHAT: then reads the record again, which may have changed during a prompt.
 take_lock() {
   local host pid until rest
-  mkdir -p "$REPLANK_RECORD"
-  while ! (set -C; lock_line "$1" > "$lock") 2> /dev/null; do
-    read -r host pid until rest < "$lock" || { [ -e "$lock" ] || continue; }
+  mkdir -p "$REPLANK_RECORD" || stop "cannot create $REPLANK_RECORD"
+  # A link appears with its content, and only if its name is free.
+  lock_line "$1" > "$lock.$$" || { rm -f "$lock.$$"; stop "cannot write to $REPLANK_RECORD: free some space or correct the permissions"; }
+  until ln "$lock.$$" "$lock" 2> "$work/errors" || { [ ! -e "$lock" ] && (set -C; lock_line "$1" > "$lock") 2> "$work/errors"; }; do
+    if [ ! -e "$lock" ]; then rm -f "$lock.$$"; stop_with_errors; fi
+    read -r host pid until rest < "$lock"
     if [ "${host:-}" = "$here" ] && [ "${pid:-0}" != 0 ]; then
-      if kill -0 "$pid" 2> /dev/null || [ -d "/proc/$pid" ]; then stop "another run.sh holds the lock: $rest"; fi
+      if kill -0 "$pid" 2> /dev/null || [ -d "/proc/$pid" ]; then rm -f "$lock.$$"; stop "another run.sh holds the lock: $rest"; fi
     elif read_clock && [ "$epoch" -lt "${until:-0}" ]; then
+      rm -f "$lock.$$"
       stop "the plan is locked: $rest. If that was interrupted, remove $lock"
     fi
-    # The process that held the lock has ended. Only one rename can succeed.
-    mv "$lock" "$lock.$$" 2> /dev/null && rm -f "$lock.$$"
+    # The process that held the lock has ended.
+    rm -f "$lock" || { rm -f "$lock.$$"; stop "cannot remove the old lock $lock"; }
   done
-  locked=yes
+  rm -f "$lock.$$"
+  locked=yes holder="$1 by $who since $now"
+  read_plan
 }
 
 lock_line() { read_clock; printf '%s %s %s %s by %s since %s\n' "$here" "$lock_pid" "$((epoch + lock_seconds))" "$1" "$who" "$now"; }
-renew_lock() { lock_seconds=$(($2 + 300)); lock_line "$1" > "$lock"; }
-drop_lock() { if [ -n "$locked" ]; then rm -f "$lock"; locked=''; fi; }
+
+renew_lock() {
+  lock_seconds=$(($2 + 300))
+  { lock_line "$1" > "$lock.$$" && mv -f "$lock.$$" "$lock"; } || { rm -f "$lock.$$"; stop "cannot write to $REPLANK_RECORD: free some space there"; }
+}
+
+# lock_cluster SECONDS: also compares the cluster and the progress on the machines with the record. A refusal by one machine releases the others.
+lock_cluster() {
+  shared=yes
+  library shared_begin "$1" "$holder" "$step_api" || stop_with_errors
+}
+
+# share_record: writes the intent to the machines, and renews their lock every 20 seconds. If it has expired and another run has it, this one ends.
+share_record() {
+  library shared_write 90 "$holder" || stop_with_errors
+  if [ -n "$renewal" ]; then return; fi
+  {
+    trap 'exit' TERM
+    trap - EXIT
+    local elapsed=0
+    while sleep 0.2 && kill -0 "$$"; do
+      if [ "$((elapsed += 1))" -lt 100 ]; then continue; fi
+      elapsed=0
+      bash call.sh shared_write 90 "$holder" 2> "$work/renewal"
+      if [ "$?" = 75 ]; then mv "$work/renewal" "$work/lost"; kill "$$"; exit; fi
+    done
+  } < /dev/null > /dev/null 2>&1 6<&- &
+  renewal=$!
+}
+
+# A run is finished while no step is left, or none is begun. Another plan may then begin without a prompt.
+mark_finished() {
+  local id is_open=''
+  read_plan
+  [ -e "$record/run" ] && is_begun || return 0
+  for id in "${ids[@]}"; do case ${states[$id]:-} in begun | done | undoing) is_open=$next ;; esac; done
+  if [ -n "$is_open" ]; then rm -f "$record/finished"; else : > "$record/finished"; fi
+}
+
+unlock_cluster() {
+  mark_finished
+  library shared_write 0 -
+}
+
+drop_lock() {
+  if [ -n "$renewal" ]; then kill "$renewal" 2> /dev/null; wait "$renewal"; renewal=''; fi
+  if [ -n "$shared" ]; then shared=''; unlock_cluster; fi
+  if [ -n "$locked" ]; then rm -f "$lock"; locked=''; fi
+}
+
+# ---- A run from another workstation ----
+
+# Without a record of this plan, reads the one on the machines. Succeeds if they have one.
+read_shared_record() {
+  local name
+  rm -rf "$work"/shared*
+  library shared_read "$work/shared" || stop_with_errors
+  silent=''
+  while read -r name; do silent+=${silent:+, }$name; done < "$work/result"
+  [ -d "$work/shared" ] || return 1
+  while IFS= read -r name; do case $name in 'begun by '*) elsewhere=${name%, run *} ;; esac; done < "$work/shared/run"
+}
+
+# Sets `elsewhere`, and the states of the steps, if another workstation has begun this plan.
+find_run_elsewhere() {
+  if ! is_begun && read_shared_record; then read_plan "$work/shared/progress"; fi
+}
+
+assert_no_run_elsewhere() {
+  if [ -z "$dry_run" ]; then find_run_elsewhere; fi
+  [ -z "$elsewhere" ] || stop "this plan was $elsewhere, and $record has no record of that run. Continue there, or here after: bash run.sh take-over"
+}
+
+take_over() {
+  step=take-over
+  if ! read_shared_record; then take_over_other_plans; return; fi
+  if is_begun && cmp -s "$record/run" "$work/shared/run" && [ "$(wc -l < "$progress")" -ge "$(wc -l < "$work/shared/progress")" ]; then
+    echo "The record in $record is up to date."
+    return
+  fi
+  echo "This run was $elsewhere. Its backups with secrets stay there: a step that needs one names the file to copy."
+  if [ -n "$dry_run" ]; then return; fi
+  take_lock "$step"
+  library shared_install "$work/shared" || stop_with_errors
+  write_log "the run that was $elsewhere is taken over"
+  lock_cluster 90
+  drop_lock
+  elsewhere=''
+  overview
+}
+
+# The machines have no progress of this plan. The run of another plan may keep it from starting.
+take_over_other_plans() {
+  local line
+  library shared_other_runs || stop_with_errors
+  [ -s "$work/result" ] || stop 'the machines have no run to take over'
+  mv "$work/result" "$work/others"
+  question='The first step of this plan will end these runs, which cannot be continued or rolled back afterwards:'
+  while IFS= read -r line; do question+=$'\n'"  $line"; done < "$work/others"
+  if [ -n "$dry_run" ]; then echo "$question"; return; fi
+  confirm
+  library shared_disown_runs "$work/others" || stop_with_errors
+  echo 'This plan can begin: bash run.sh next'
+}
+
+# assert_backups_here STEP: without its files, a rollback would find nothing to restore, and succeed.
+assert_backups_here() {
+  local name missing=''
+  [ -e "$record/files-elsewhere" ] || return 0
+  while IFS= read -r name; do
+    if [[ $name != "${1//\//.}".* ]]; then echo "$name"; elif [[ ! -e $record/$name && $name != *.brought-back && $name != *.part ]]; then missing+=" $name"; fi
+  done < "$record/files-elsewhere" > "$work/elsewhere"
+  [ -z "$missing" ] || stop "the rollback of $1 needs files from the workstation that ran it. Copy them into $record:$missing"
+  cp "$work/elsewhere" "$record/files-elsewhere" || stop "cannot write to $record"
+}
 
 # ---- A step ----
 
 # Reads what a step.sh says of itself: its title, what is asked before it, its commands, and what helps when one fails.
 read_step() {
   local kind first second rest
-  step=$1 step_title='' question='' commands=() troubles=()
+  step=$1 step_title='' step_api='' question='' commands=() troubles=()
   bash "${files[$1]}" list "${1##*/}" > "$work/step" || stop "${files[$1]} cannot be read"
   while IFS=$'\t' read -r kind first second rest; do
     case $kind in
       title) step_title=$first ;;
+      api) step_api=$first ;;
       asks) question=$first ;;
       command) commands+=("$first"$'\t'"$second"$'\t'"$rest") ;;
       trouble) troubles+=("$first"$'\t'"$second") ;;
     esac
   done < "$work/step"
+  [ "${#commands[@]}" -gt 0 ] || stop "found no command of $1: check the space in $work"
   if [ "$1" = "${ids[0]}" ] && [ -n "$former" ]; then question=$former; fi
+}
+
+# Before the first step, adds the unfinished migrations of this cluster to `former`.
+find_unfinished() {
+  local name
+  if [ "$1" != "${ids[0]}" ] || is_begun; then return; fi
+  library record_print_unfinished "$api_server" || stop_with_errors
+  while read -r name; do
+    former+="${former:+ }The migration $name of this cluster is not finished. This plan ends it, so it cannot be continued or rolled back any more."
+  done < "$work/result"
+}
+
+# A hook before the first step needs a record in which it counts as done.
+prepare_record() {
+  if [ "$1" != "${ids[0]}" ] || [ "$1" = 10-prepare/workstation ] || is_begun; then return; fi
+  library record_prepare "$api_server" || stop_with_errors
 }
 
 # Lists the commands of these parts.
@@ -217,6 +373,8 @@ confirm() {
   if [ "$answer" != yes ]; then stop "$step was not begun"; fi
 }
 
+# ---- A command ----
+
 # Runs the commands of these parts, and stops at the first that fails.
 perform() {
   local line id on reach within note part number=0 count=0
@@ -234,11 +392,11 @@ perform() {
 
 # Runs one command on its machine. What it prints is shown when it takes longer than a few seconds, and when it fails.
 one_command() {
-  local label status began=$SECONDS child shown='' text='' ended
+  local label status began=$SECONDS shown='' text='' ended
   printf -v label '  %5s  %-13s %s' "$1" "$on" "$note"
   if [ -n "$locked" ]; then renew_lock "$step" "$within"; fi
   if [ -n "$in_wave" ]; then report command "$note"; fi
-  : > "$work/output"
+  : > "$work/output" || stop "cannot write to $work"
   # A pipe of its own: a process of the command before may still read from the old one.
   rm -f "$work/input"
   mkfifo "$work/input" || stop "cannot write to $work"
@@ -251,7 +409,6 @@ one_command() {
   { exec 7>&-; (begin_command attached); status=$?; echo "$BASHPID" >&6; exit "$status"; } > /dev/null 2>&1 &
   child=$!
   exec 5<&-
-  if [ "$on" != workstation ]; then cat "$work/standalone" >&7 2> /dev/null; fi
   exec 8< "$work/output"
   if [ -t 1 ]; then printf '%s' "$label"; fi
   while read -r -u 6 ended && [ "$ended" != "$child" ] && kill -0 "$child" 2> /dev/null; do
@@ -259,31 +416,67 @@ one_command() {
     if [ -t 1 ] && [ "$SECONDS" -gt "$began" ]; then printf '\r%s  %s s' "$label" "$((SECONDS - began))"; fi
   done
   wait "$child"
-  status=$?
+  status=$? child=''
   exec 7>&-
+  if [ "$status" -ne 0 ]; then explain_status "$status" >> "$work/output"; fi
   if [ "$status" -ne 0 ] || [ -n "$shown" ]; then show_output; fi
   exec 8<&-
   if [ "$status" -eq 0 ]; then text="done in $((SECONDS - began)) s"; else text="FAILED after $((SECONDS - began)) s"; fi
   if [ -z "$shown" ] && [ -t 1 ]; then printf '\r'; fi
   if [ -n "$shown" ]; then printf '  %5s  %s\n' '' "$text"; elif [ -z "$in_wave" ]; then printf '%s  %s\n' "$label" "$text"; fi
+  if [ -z "$shown" ]; then sed -n 's/^note: /         | &/p' "$work/output"; fi
   if [ -n "$logged" ]; then write_log "$step $id on $on${note:+ ($note)}: $text" "$work/output"; fi
   return "$status"
 }
 
 # begin_command attached|once: see lib/step.sh.
 begin_command() {
-  local login=${reach% *} port=${reach##* } there options ssh_options=$ssh_options
+  local login=${reach% *} port=${reach##* } identity there options ssh_options=$ssh_options
   if [ "${login#*@}" = "$jump_host" ]; then ssh_options=$ssh_options_of_jump_host; fi
   read -r -a options <<< "-o BatchMode=yes -o ConnectTimeout=10 -o ServerAliveInterval=15 $ssh_options"
   exec <&5 > "$work/output" 2>&1 5<&- 6<&-
   if [ "$on" = workstation ]; then exec bash "${files[$step]}" "$1" "$id" "${step##*/}"; fi
+  identity=$(bash call.sh machine_identity "$on" "$step" < /dev/null) || exit
   # The machine takes the whole file first; what follows it is the input that is held open.
-  there="file=\$(mktemp) && trap \"rm -f \$file\" EXIT && head -c $(wc -c < "$work/standalone") > \"\$file\" && bash \"\$file\" \"\$@\""
+  there="export REPLANK_ATTEMPT=$REPLANK_ATTEMPT REPLANK_IDENTITY=$identity; "
+  there+="file=\$(mktemp) && trap \"rm -f \$file\" EXIT && head -c $(wc -c < "$work/standalone") > \"\$file\" && bash \"\$file\" \"\$@\""
   there="bash -c '$there' bash $1 $id ${step##*/}"
   case $login in root@*) ;; *) there="sudo -n -H $there" ;; esac
   options+=(-o ControlMaster=auto -o ControlPersist=600)
   options+=(-o "ControlPath=$REPLANK_SSH_SOCKETS/$(cksum <<< "$on" | cut -d ' ' -f 1)-$(cksum <<< "$login" | cut -d ' ' -f 1)")
-  exec ssh "${options[@]}" -p "$port" "$login" "$there"
+  exec 5<&0
+  exec < <(send_step <&5) 5<&-
+  ssh "${options[@]}" -p "$port" "$login" "$there"
+  exit
+}
+
+# Prints the step, and then a dot every eight seconds until its input ends. Without them, the machine ends the command after a minute.
+send_step() {
+  cat "$work/standalone" || exit
+  while sleep 8 > /dev/null && printf .; do :; done 2> /dev/null &
+  cat > /dev/null
+  kill "$!"
+}
+
+# explain_status STATUS: ssh exits with 255, and may print nothing.
+explain_status() {
+  if [ "$on" != workstation ] && { [ "$1" = 255 ] || [ "$1" = 143 ]; }; then
+    echo "expected an ssh connection to $on, found none, or one that was lost; when the machine responds, run this step again"
+  elif [ ! -s "$work/output" ]; then
+    echo "expected exit status 0, found $1 without a message; check the space for temporary files on $on"
+  fi
+}
+
+# After a signal: waits until the command has ended, which takes at most ten seconds unless its connection hangs.
+interrupted() {
+  local deadline=$((SECONDS + 12))
+  trap 'exit 130' INT TERM HUP
+  exec 7>&- 9>&-
+  while [ -n "$child" ] && kill -0 "$child" 2> /dev/null && [ "$SECONDS" -lt "$deadline" ]; do sleep 0.1; done
+  if [ -s "$work/lost" ]; then { printf '\nstop: '; cat "$work/lost"; } >&2; fi
+  if [ -n "$child" ] && [ -s "$work/output" ]; then { echo; tail -n 3 "$work/output" | sed 's/^/         | /'; } >&2; fi
+  printf '\ninterrupted: the command was ended with it. The step can be run again\n' >&2
+  exit 130
 }
 
 # Ends the ssh connections that all commands of this run have shared.
@@ -305,11 +498,29 @@ show_output() {
   while IFS= read -r line <&8 || [ -n "$line" ]; do printf '         | %s\n' "$line"; done
 }
 
+# An awk function: whether a line contains a message that the symptom quotes. `…` stands for any text.
+# shellcheck disable=SC2016
+is_described='
+  function is_described(line, symptom,   quoted, piece, i, j, count, rest) {
+    for (i = split(symptom, quoted, "`") - 1; i > 1; i -= 2) if (quoted[i] ~ / /) {
+      rest = line; count = split(quoted[i], piece, "…")
+      for (j = 1; j <= count && (piece[j] == "" || index(rest, piece[j])); j++) rest = substr(rest, index(rest, piece[j]) + length(piece[j]))
+      if (j > count) return 1
+    }
+  }'
+
+# Prints the remedies for the messages of the command that has failed. If there are none, it lists the symptoms that the runbook has.
 explain_troubles() {
-  local trouble
   [ "${#troubles[@]}" -gt 0 ] || return 0
-  echo 'What can help:'
-  for trouble in "${troubles[@]}"; do printf '  - %s -> %s\n' "${trouble%%$'\t'*}" "${trouble#*$'\t'}"; done
+  printf '%s\n' "${troubles[@]}" | awk -F '\t' -v number="${numbers[$step]}" "$is_described"'
+    part == "troubles" { symptom[++count] = $1; action[count] = $2; next }
+    /^expected an ssh connection to / { is_lost = 1 }
+    { for (i = 1; i <= count; i++) if (!(i in printed) && is_described($0, symptom[i])) { printed[i] = ++matches; print "What can help: " action[i] } }
+    END {
+      if (matches || is_lost) exit
+      for (i = 1; i <= count; i++) if (symptom[i] !~ /^`[^`]* [^`]*`$/ && ++listed <= 3) others = others "\n  - " symptom[i]
+      if (listed) print "Step " number " of the runbook has remedies" (listed > 3 ? ", among them" : "") " for:" others
+    }' part=troubles - part=output "$work/output"
 }
 
 explain_failure() {
@@ -329,29 +540,57 @@ overview() {
   printf '%s\n%s of %s steps are done' "$title" "$count" "${#ids[@]}"
   if [ -n "$last" ]; then printf ', the last one %s (%s)' "$last" "${notes[$last]}"; fi
   echo
+  if [ -n "$elsewhere" ]; then echo "This is the state on the machines, of a run that was $elsewhere. To go on here: bash run.sh take-over"; fi
+  if [ -z "$elsewhere" ] && [ -n "$silent" ]; then echo "A run from another workstation cannot be ruled out: no response from $silent"; fi
   if [ -z "$next" ]; then echo 'The plan is carried out.'; return; fi
   for id in "${ids[@]}"; do
     if [ "${states[$id]:-}" = begun ]; then printf '%s was begun and is not done (%s): it begins again from its first check\n' "$id" "${notes[$id]}"; fi
+    if [ "${states[$id]:-}" = undoing ]; then printf 'The rollback of %s is not complete (%s): it is completed first\n' "$id" "${notes[$id]}"; fi
   done
   printf '\nNext is '
   if [ -n "${waves[$next]:-}" ]; then load_waves; describe_wave; else read_step "$next"; describe preconditions run verify; fi
   printf '\nbash run.sh next carries it out; bash run.sh --help shows the other commands\n'
 }
 
-carry_out() {
+assert_due() {
   case ${states[$1]:-} in done) stop "$1 is done (${notes[$1]})" ;; esac
   is_due "$1" || stop "$needed comes before $1, and is not done"
+}
+
+carry_out() {
+  assert_due "$1"
   check_files "${files[$1]}" "steps/$1/*"
+  if [ -z "$dry_run" ]; then find_unfinished "$1"; fi
   read_step "$1"
   if only_described preconditions run verify; then states[$1]="done"; find_next; return; fi
   printf '\n%s: %s (step %s of %s)\n' "$step" "$step_title" "${numbers[$step]}" "${#ids[@]}"
   confirm
   take_lock "$step"
+  assert_due "$step"
+  prepare_record "$step"
+  lock_cluster 90
+  if [ "${states[$step]:-}" = undoing ]; then echo 'Its rollback was interrupted, and is completed first:'; undo || exit 1; fi
   remember begun "$step"
+  share_record
   if ! perform preconditions run verify; then explain_failure; exit 1; fi
   remember "done" "$step"
   drop_lock
   read_plan
+  [ "${states[$1]:-}" = "done" ] || stop "$1 has run, but $progress does not have it as done: check that file"
+}
+
+# Runs the rollback of the step. From its first command on, the step no longer counts as done.
+undo() {
+  assert_backups_here "$step"
+  remember undoing "$step"
+  if [ -z "$in_wave" ]; then share_record; fi
+  if ! perform rollback; then
+    echo
+    explain_troubles
+    echo "$step is not rolled back. When the cause is fixed: bash run.sh back $step"
+    return 1
+  fi
+  remember undone "$step"
 }
 
 carry_out_until() {
@@ -371,33 +610,44 @@ load_waves() {
   source ./waves.sh
 }
 
-roll_back() {
+assert_last_begun() {
   local id is_later=''
-  find_step "$1"
-  case ${states[$1]:-} in begun | done) ;; *) stop "$1 was not begun" ;; esac
+  case ${states[$1]:-} in begun | done | undoing) ;; *) stop "$1 was not begun" ;; esac
   for id in "${ids[@]}"; do
-    case $is_later${states[$id]:-} in yesbegun | yesdone) are_parallel "$1" "$id" || stop "$id was begun since: roll that back first" ;; esac
+    case $is_later${states[$id]:-} in yesbegun | yesdone | yesundoing) are_parallel "$1" "$id" || stop "$id was begun since: roll that back first" ;; esac
     if [ "$id" = "$1" ]; then is_later=yes; fi
   done
+}
+
+roll_back() {
+  find_step "$1"
+  assert_last_begun "$1"
   check_files "${files[$1]}" "steps/$1/*"
   read_step "$1"
   case "${commands[*]}" in *rollback.1*) ;; *) stop "$1 cannot be rolled back: ${question:-it has no rollback}" ;; esac
   if only_described rollback; then return; fi
   printf 'Rolling back %s: %s\n' "$step" "$step_title"
   take_lock "$step"
-  if ! perform rollback; then echo; echo "$step is not rolled back. When the cause is fixed: bash run.sh back $step"; exit 1; fi
-  remember undone "$step"
+  assert_last_begun "$step"
+  lock_cluster 90
+  undo || exit 1
   printf 'It can be run again with: bash run.sh %s\n' "$step"
 }
 
 record_done() {
   find_step "$1"
   is_due "$1" || stop "the next step is ${needed:-none}, not $1"
-  if ! is_begun && [ "$1" = "${ids[0]}" ]; then stop "the first step creates the record: run it with bash run.sh next"; fi
+  if ! { is_begun && [ -e "$record/run" ]; } && [ "$1" = 10-prepare/workstation ]; then
+    stop "the first step creates the record: run it with bash run.sh next"
+  fi
   check_files "${files[$1]}" "steps/$1/*"
   read_step "$1"
   if only_described verify; then return; fi
   take_lock "$step"
+  is_due "$1" || stop "the next step is ${needed:-none}, not $1"
+  prepare_record "$step"
+  lock_cluster 90
+  share_record
   if ! perform verify; then echo; echo "$step is not done"; exit 1; fi
   remember "done" "$step"
 }
@@ -444,7 +694,7 @@ check_workstation() {
 
 # Descriptor 6 gets a line each second. The ticks outlast a signal: one that comes just before a `read` is acted on only after it.
 start_ticks() {
-  mkfifo "$work/ticks"
+  mkfifo "$work/ticks" || stop "cannot write to $work"
   exec 6<> "$work/ticks"
   { trap '' INT TERM HUP; while sleep 1 && [ -d "$work" ] && kill -0 "$$"; do echo >&6; done; } < /dev/null > /dev/null 2>&1 &
 }
@@ -452,15 +702,16 @@ start_ticks() {
 main() {
   read_arguments "$@"
   check_workstation
-  in_wave='' locked='' logged=yes lock_pid=$$ lock_seconds=300 here=$(uname -n)
+  in_wave='' locked='' shared='' renewal='' child='' step_api='' elsewhere='' silent='' logged=yes lock_pid=$$ lock_seconds=300 here=$(uname -n)
   who="$(id -un) on $here${REPLANK_REHEARSAL:+ in a rehearsal}"
+  export REPLANK_ATTEMPT=$$.$RANDOM$RANDOM
   cd "$(dirname "${BASH_SOURCE[0]}")" || exit 1
   umask 077
   export REPLANK_RECORD=${REPLANK_RECORD:-$HOME/replank-backups}
   case $REPLANK_RECORD in /*) ;; *) stop "REPLANK_RECORD must begin with /, and is $REPLANK_RECORD" ;; esac
   record=$REPLANK_RECORD/$migration
   lock=$record.lock
-  check_files run.sh settings.sh 'lib/*' steps/index steps/help steps/programs
+  check_files run.sh call.sh settings.sh 'lib/*' steps/index steps/help steps/programs
   plan=$(sha256sum < SHA256SUMS) || exit 1
   plan=${plan:0:12}
   progress=$record/steps-$plan
@@ -469,13 +720,20 @@ main() {
   export REPLANK_SSH_SOCKETS
   REPLANK_SSH_SOCKETS=$(mktemp -d /tmp/replank.XXXXXX 2> /dev/null || mktemp -d) || exit 1
   trap 'drop_lock; close_connections; rm -rf "$work"' EXIT
-  trap 'exec 7>&- 9>&-; printf "\ninterrupted: the command was ended with it. The step can be run again\n" >&2; exit 130' INT TERM HUP
+  trap interrupted INT TERM HUP
   start_ticks
   read_plan
   resolve_number action
   resolve_number operand
   case $action in
+    '' | status | check) if [ -z "$dry_run" ]; then find_run_elsewhere; fi ;;
+    show | log | take-over | for-a-playbook) ;;
+    next) assert_no_run_elsewhere ;;
+    *) find_step "${operand:-$action}"; assert_no_run_elsewhere ;;
+  esac
+  case $action in
     '' | status) overview ;;
+    take-over) take_over ;;
     next) if [ -n "$next" ]; then advance "${ids[${#ids[@]} - 1]}"; finished; else echo 'The plan is carried out.'; fi ;;
     until) carry_out_until "$operand"; finished ;;
     back) roll_back "$operand" ;;
@@ -484,20 +742,21 @@ main() {
     check) load_check; check ;;
     log) log; return ;;
     for-a-playbook) for_a_playbook "${@:2}"; return ;;
-    *) find_step "$action"; carry_out "$action"; finished ;;
+    *) carry_out "$action"; finished ;;
   esac
   if [ -n "$dry_run" ]; then printf '\nThis was a dry run: nothing was run or recorded. bash run.sh show STEP prints the commands of a step\n'; fi
 }
 
 # What a playbook asks: ansible/plan.yml carries the commands out itself, and keeps the same record.
 for_a_playbook() {
-  local id line seconds=0
+  local id line seconds=0 total=300 own=yes
   lock_pid=0
   # A worker of a wave does not touch the lock: the playbook holds it for the whole wave.
-  if [ "${1:-}" = in-wave ]; then lock=$work/lock; shift; fi
+  if [ "${1:-}" = in-wave ]; then lock=$work/lock own=''; shift; fi
   case ${1:-} in
     left)
       if [ -n "${2:-}" ]; then find_step "$2"; fi
+      assert_no_run_elsewhere
       for id in "${ids[@]}"; do
         if [ -n "${3:-}" ] && [ "${waves[$id]:-}" = "$3" ]; then break; fi
         if [ "${states[$id]:-}" != "done" ]; then echo "$id"; fi
@@ -510,6 +769,7 @@ for_a_playbook() {
       if [ "$3" != "$(sha256sum < SHA256SUMS | cut -d ' ' -f 1)" ]; then stop "the plan in $PWD is not the plan of the playbook"; fi
       check_files "${files[$2]}" "steps/$2/*"
       printf 'script\t%s\n' "${files[$2]}"
+      find_unfinished "$2"
       read_step "$2"
       cat "$work/step"
       if [ "$question" = "$former" ] && [ -n "$former" ]; then printf 'asks\t%s\n' "$former"; fi
@@ -519,17 +779,30 @@ for_a_playbook() {
       for line in "${commands[@]}"; do
         IFS=$'\t' read -r _ _ _ id _ <<< "$line"
         if [ "$id" -gt "$seconds" ]; then seconds=$id; fi
+        total=$((total + id))
       done
-      if [ "$1" = begin ]; then take_lock "$2"; remember begun "$2"; fi
+      if [ "$1" = begin ]; then begin_for_a_playbook "$2" "$total"; fi
       renew_lock "$2" "$seconds"
-      locked=''
+      locked='' shared=''
       if [ "$1" = note ]; then write_log "$2 $3 on $4: $5" /dev/stdin <<< "$6"; fi
       ;;
     wave-*) load_waves; wave_for_a_playbook "$@" ;;
+    identity) bash call.sh machine_identity "$2" "$3" ;;
     end) remember "done" "$2" ;;
-    drop) rm -f "$lock" ;;
+    drop) locked=yes shared=$own ;;
     *) wrong_usage "for-a-playbook has no request '${1:-}'" ;;
   esac
+}
+
+# begin_for_a_playbook STEP SECONDS: no process renews the lock of the cluster, so it lasts as long as the commands may take.
+begin_for_a_playbook() {
+  take_lock "$1"
+  assert_due "$1"
+  if [ "${states[$1]:-}" = undoing ]; then stop "the rollback of $1 is not complete: run bash run.sh back $1"; fi
+  prepare_record "$1"
+  if [ -n "$own" ]; then lock_cluster "$2"; fi
+  remember begun "$1"
+  if [ -n "$own" ]; then library shared_write "$2" "$holder" || stop_with_errors; fi
 }
 
 log() { if [ -e "$record/log" ]; then cat "$record/log"; else echo "nothing is recorded in $record"; fi; }

@@ -2,20 +2,22 @@
 # The values that the functions in lib/ read. `yes` and the empty string are true and false.
 # shellcheck shell=bash disable=SC2034,SC2088,SC2209
 
-LIBRARY='backup.sh core.sh etcd.sh fence.sh findings.sh host.sh k3s-embedded.sh k3s-recipe.sh k3s-removal.sh k3s-settings.sh k3s-unit.sh k3s.sh kubectl.sh '\
-'node-deletion.sh node.sh ocboot-server.sh ocboot.sh onecloud.sh recipe.sh references.sh ssh.sh step.sh virtual-ip.sh volume.sh workload-health.sh '\
-'workloads.sh workstation.sh'
+LIBRARY='backup.sh core.sh deletion.sh etcd.sh fence.sh files.sh findings.sh host.sh identity.sh k3s-embedded.sh k3s-recipe.sh k3s-removal.sh '\
+'k3s-settings.sh k3s-unit.sh k3s.sh kubectl.sh link.sh node-deletion.sh node.sh ocboot-server.sh ocboot.sh onecloud.sh process.sh query.sh recipe.sh '\
+'record.sh references.sh shared-record.sh ssh.sh step.sh virtual-ip.sh volume.sh workload-health.sh workloads.sh workstation.sh'
 
 PLAN_MIGRATION=replace-dead-server
 PLAN_CLUSTER=cloudpods
 PLAN_CERTIFICATES=/var/lib/rancher/k3s/server/tls
 PLAN_ACCEPTED_FINDINGS=''
 PLAN_FAILED_MACHINES=lzx-ha-env
+PLAN_RECORD_MACHINES='lzx-ha-env-2 lzx-ha-env-3 lzx-test-add-node'
 PLAN_SSH_OPTIONS=''
 PLAN_KUBECONFIG=''
 PLAN_KUBE_CONTEXT=''
 PLAN_KUBECTL_IS_OLD=''
 PLAN_ETCD_BIN=/usr/local/bin
+PLAN_ETCD_DATA_DIR=/var/lib/rancher/k3s/server/db/etcd
 PLAN_ETCD_SCHEME=https
 PLAN_ETCD_CLIENT_PORT=2379
 PLAN_ETCD_PEER_PORT=2380

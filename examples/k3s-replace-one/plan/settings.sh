@@ -2,9 +2,10 @@
 # The values that the functions in lib/ read. `yes` and the empty string are true and false.
 # shellcheck shell=bash disable=SC2034,SC2088,SC2209
 
-LIBRARY='backup.sh core.sh etcd-certificates.sh etcd-external.sh etcd-initial-cluster.sh etcd-member-list.sh etcd-process.sh etcd-service.sh etcd.sh '\
-'findings.sh home.sh host.sh k3s-recipe.sh k3s-removal.sh k3s-settings.sh k3s-sqlite.sh k3s-unit.sh k3s.sh keepalived-hand-over.sh keepalived-settings.sh '\
-'keepalived.sh kubectl.sh network.sh node.sh recipe.sh references.sh service.sh ssh.sh step.sh virtual-ip.sh workload-health.sh workloads.sh workstation.sh'
+LIBRARY='backup.sh core.sh deletion.sh etcd-certificates.sh etcd-external.sh etcd-initial-cluster.sh etcd-member-list.sh etcd-process.sh etcd-service.sh '\
+'etcd.sh files.sh findings.sh home.sh host.sh identity.sh k3s-recipe.sh k3s-removal.sh k3s-settings.sh k3s-sqlite.sh k3s-unit.sh k3s.sh '\
+'keepalived-hand-over.sh keepalived-settings.sh keepalived.sh kubectl.sh link.sh network.sh node.sh process.sh query.sh recipe.sh record.sh references.sh '\
+'service.sh shared-record.sh ssh.sh step.sh units.sh virtual-ip.sh workload-health.sh workloads.sh workstation.sh'
 
 PLAN_MIGRATION=replace-node-3
 PLAN_CLUSTER=edge
@@ -13,6 +14,7 @@ PLAN_API_UNIT=k3s
 PLAN_CERTIFICATES=/var/lib/rancher/k3s/server/tls
 PLAN_ACCEPTED_FINDINGS=''
 PLAN_FAILED_MACHINES=''
+PLAN_RECORD_MACHINES='node-1 node-2 worker-1'
 PLAN_SSH_OPTIONS=''
 PLAN_KUBECONFIG=''
 PLAN_KUBE_CONTEXT=''

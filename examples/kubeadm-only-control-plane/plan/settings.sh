@@ -2,9 +2,10 @@
 # The values that the functions in lib/ read. `yes` and the empty string are true and false.
 # shellcheck shell=bash disable=SC2034,SC2088,SC2209
 
-LIBRARY='backup.sh core.sh cri.sh etcd-process.sh etcd.sh findings.sh home.sh host.sh kubeadm-clients.sh kubeadm-cluster.sh kubeadm-control-plane.sh '\
-'kubeadm-endpoint.sh kubeadm-recipe.sh kubeadm-route.sh kubeadm-stacked.sh kubeadm.sh kubeconfig.sh kubectl.sh network.sh node.sh recipe.sh references.sh '\
-'ssh.sh step.sh workload-health.sh workloads.sh workstation.sh'
+LIBRARY='backup.sh core.sh cri.sh deletion.sh etcd-process.sh etcd.sh files.sh findings.sh home.sh host.sh identity.sh kubeadm-clients.sh '\
+'kubeadm-cluster.sh kubeadm-control-plane.sh kubeadm-endpoint.sh kubeadm-recipe.sh kubeadm-route.sh kubeadm-stacked.sh kubeadm.sh kubeconfig.sh kubectl.sh '\
+'link.sh network.sh node.sh process.sh query.sh recipe.sh record.sh references.sh shared-record.sh ssh.sh step.sh workload-health.sh workloads.sh '\
+'workstation.sh'
 
 PLAN_MIGRATION=new-control-plane
 PLAN_CLUSTER=shop
@@ -13,6 +14,7 @@ PLAN_API_REFUSES_ANONYMOUS=''
 PLAN_CERTIFICATES=/etc/kubernetes/pki
 PLAN_ACCEPTED_FINDINGS=''
 PLAN_FAILED_MACHINES=''
+PLAN_RECORD_MACHINES='worker-1 worker-2 control-2'
 PLAN_SSH_OPTIONS=''
 PLAN_KUBECONFIG=''
 PLAN_KUBE_CONTEXT=''

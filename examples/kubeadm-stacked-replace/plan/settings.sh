@@ -2,9 +2,10 @@
 # The values that the functions in lib/ read. `yes` and the empty string are true and false.
 # shellcheck shell=bash disable=SC2034,SC2088,SC2209
 
-LIBRARY='backup.sh core.sh cri.sh etcd-process.sh etcd.sh findings.sh haproxy.sh home.sh host.sh keepalived-hand-over.sh keepalived-settings.sh '\
-'keepalived.sh kubeadm-cluster.sh kubeadm-control-plane.sh kubeadm-recipe.sh kubeadm-route.sh kubeadm-stacked.sh kubeadm.sh kubectl.sh load-balancer.sh '\
-'network.sh node.sh recipe.sh references.sh service.sh ssh.sh step.sh virtual-ip.sh workload-health.sh workloads.sh workstation.sh'
+LIBRARY='backup.sh core.sh cri.sh deletion.sh etcd-process.sh etcd.sh files.sh findings.sh haproxy.sh home.sh host.sh identity.sh keepalived-hand-over.sh '\
+'keepalived-settings.sh keepalived.sh kubeadm-cluster.sh kubeadm-control-plane.sh kubeadm-recipe.sh kubeadm-route.sh kubeadm-stacked.sh kubeadm.sh '\
+'kubectl.sh link.sh load-balancer.sh network.sh node.sh process.sh query.sh recipe.sh record.sh references.sh service.sh shared-record.sh ssh.sh step.sh '\
+'virtual-ip.sh workload-health.sh workloads.sh workstation.sh'
 
 PLAN_MIGRATION=replace-control-1
 PLAN_CLUSTER=shop
@@ -14,6 +15,7 @@ PLAN_API_UNIT=''
 PLAN_CERTIFICATES=/etc/kubernetes/pki
 PLAN_ACCEPTED_FINDINGS=''
 PLAN_FAILED_MACHINES=''
+PLAN_RECORD_MACHINES='control-2 control-3 worker-1'
 PLAN_SSH_OPTIONS=''
 PLAN_KUBECONFIG=''
 PLAN_KUBE_CONTEXT=''

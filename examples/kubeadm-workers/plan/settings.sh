@@ -2,8 +2,8 @@
 # The values that the functions in lib/ read. `yes` and the empty string are true and false.
 # shellcheck shell=bash disable=SC2034,SC2088,SC2209
 
-LIBRARY='backup.sh core.sh cri.sh findings.sh home.sh host.sh kubeadm-cluster.sh kubeadm-recipe.sh kubeadm.sh kubectl.sh network.sh node.sh references.sh '\
-'ssh.sh step.sh workload-health.sh workloads.sh workstation.sh'
+LIBRARY='backup.sh core.sh cri.sh deletion.sh files.sh findings.sh home.sh host.sh identity.sh kubeadm-cluster.sh kubeadm-recipe.sh kubeadm.sh kubectl.sh '\
+'link.sh network.sh node.sh process.sh query.sh record.sh references.sh shared-record.sh ssh.sh step.sh workload-health.sh workloads.sh workstation.sh'
 
 PLAN_MIGRATION=new-worker
 PLAN_CLUSTER=shop
@@ -11,6 +11,7 @@ PLAN_API_REFUSES_ANONYMOUS=''
 PLAN_CERTIFICATES=/etc/kubernetes/pki
 PLAN_ACCEPTED_FINDINGS=''
 PLAN_FAILED_MACHINES=''
+PLAN_RECORD_MACHINES='control-1 control-2 control-3'
 PLAN_SSH_OPTIONS=''
 PLAN_KUBECONFIG=''
 PLAN_KUBE_CONTEXT=''

@@ -2,9 +2,9 @@
 # The values that the functions in lib/ read. `yes` and the empty string are true and false.
 # shellcheck shell=bash disable=SC2034,SC2088,SC2209
 
-LIBRARY='backup.sh bootstrap.sh core.sh etcd.sh findings.sh home.sh host.sh kubeconfig.sh kubectl.sh kubespray-checkout.sh kubespray-cluster.sh '\
-'kubespray-inventory.sh kubespray-machine.sh kubespray-operation.sh kubespray-rewritten.sh node.sh operation.sh os.sh references.sh service.sh ssh.sh '\
-'step.sh workload-health.sh workloads.sh workstation.sh'
+LIBRARY='backup.sh bootstrap.sh core.sh deletion.sh etcd.sh files.sh findings.sh home.sh host.sh identity.sh kubeconfig.sh kubectl.sh kubespray-checkout.sh '\
+'kubespray-cluster.sh kubespray-inventory.sh kubespray-machine.sh kubespray-operation.sh kubespray-rewritten.sh link.sh node.sh operation.sh os.sh '\
+'process.sh query.sh record.sh references.sh service.sh shared-record.sh ssh.sh step.sh workload-health.sh workloads.sh workstation.sh'
 
 PLAN_MIGRATION=replace-master-1
 PLAN_CLUSTER=production
@@ -12,6 +12,7 @@ PLAN_API_PORT=6443
 PLAN_CERTIFICATES=/etc/kubernetes/pki
 PLAN_ACCEPTED_FINDINGS=''
 PLAN_FAILED_MACHINES=''
+PLAN_RECORD_MACHINES='master-2 master-3 worker-1'
 PLAN_SSH_OPTIONS=''
 PLAN_KUBECONFIG=''
 PLAN_KUBE_CONTEXT=''

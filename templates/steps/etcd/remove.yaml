@@ -9,6 +9,7 @@ preconditions:
     on: workstation
     call: fence_assert_off {{ here.name }}
     timeoutSeconds: 120
+    retryEverySeconds: 10
   - note: {en: "All other members are voters and healthy", zh: "其余成员都是投票成员且状态健康"}
     on: "{{ etcd.witness.name }}"
     call: etcd_assert_healthy {{ etcd.others | names }} {{ (etcd.failed if has_failed else [here]) | names }}

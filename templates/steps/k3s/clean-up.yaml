@@ -6,7 +6,7 @@ why:
 preconditions:
   - note: {en: "The Node object is gone", zh: "集群中已无该节点"}
     on: workstation
-    call: node_assert_absent {{ here.name }}
+    call: node_assert_unknown {{ here.name }}
     timeoutSeconds: 60
     retryEverySeconds: 5
   - note: {en: "Uninstalling k3s affects no other service on the machine", zh: "卸载 k3s 不会影响该机器上的其他服务"}
@@ -14,6 +14,11 @@ preconditions:
     call: k3s_assert_killall_is_safe
     inAdvance: always
     timeoutSeconds: 60
+  - note: {en: "No PersistentVolume has its data on the machine", zh: "没有 PersistentVolume 的数据位于该机器上"}
+    on: workstation
+    call: node_assert_no_volumes {{ here.name }}
+    timeoutSeconds: 60
+    retryEverySeconds: 5
 run:
   - note: {en: "Uninstall k3s and delete its data", zh: "卸载 k3s 并删除其数据"}
     on: "{{ here.name }}"

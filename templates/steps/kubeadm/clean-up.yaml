@@ -6,7 +6,7 @@ why:
 preconditions:
   - note: {en: "The Node object is gone", zh: "集群中已没有该节点"}
     on: workstation
-    call: node_assert_absent {{ here.name }}
+    call: node_assert_unknown {{ here.name }}
     timeoutSeconds: 60
     retryEverySeconds: 5
 run:

@@ -15,6 +15,7 @@ preconditions:
     call: node_assert_no_volumes {{ here.name }}
     timeoutSeconds: 60
     retryEverySeconds: 5
+  - include: kubeadm/can-reset
   - when: is_server
     note: {en: "No remaining node reaches the API through {{ here.name }}", zh: "其余节点均不经由 {{ here.name }} 访问 API"}
     on: workstation

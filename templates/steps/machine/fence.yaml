@@ -19,6 +19,7 @@ verify:
     on: workstation
     call: fence_assert_silent {{ here.name }}
     timeoutSeconds: 120
+    retryEverySeconds: 10
 rollback:
   - note: {en: "Withdraw the confirmation", zh: "撤回确认"}
     on: workstation

@@ -8,6 +8,7 @@ preconditions:
     on: workstation
     call: fence_assert_off {{ here.name }}
     timeoutSeconds: 120
+    retryEverySeconds: 10
   - note: {en: "The API is available without {{ here.name }}", zh: "没有该节点时 API 仍可用"}
     on: workstation
     call: api_assert_ready {{ api.url }}

@@ -2,7 +2,7 @@
 run:
   - note: {en: "No workload and no replicated storage is worse than before the first removal", zh: "工作负载与多副本存储的状态均不差于第一次移除之前"}
     on: workstation
-    call: "{% if wave %}wave_wait_no_worse {{ wave.number }}{% else %}workloads_wait_no_worse{% endif %}"
+    call: "{% if wave %}wave_wait_no_worse {{ wave.number }} {{ wave.workers | names }}{% else %}workloads_wait_no_worse {{ here.name }}{% endif %}"
     timeoutSeconds: 1900
     retryEverySeconds: 5
   - note: {en: "Record how many Ready pods the workloads on the node have", zh: "记录该节点上各工作负载的就绪 Pod 数量"}

@@ -15,7 +15,7 @@ fn a_kubelet_is_sent_to_an_address_that_its_authority_vouches_for_and_reads_it()
         assert_eq!(plan.calls(&id, "run"), format!("{node}: kubelet_repoint {VIRTUAL_IP}\n"));
         in_order(&plan.function(&id, "run", "kubelet_set_server"), &["{kubelet,bootstrap-kubelet}.conf; do", "unit_restart kubelet"]);
         // The cluster is called default-cluster in one and kubernetes in the other: its name is read.
-        in_order(&plan.function(&id, "run", "kubeconfig_set_server"), &["{.clusters[0].name}", "set-cluster \"$cluster\""]);
+        in_order(&plan.function(&id, "run", "kubeconfig_set_server"), &["$(kubeconfig_cluster", "kubeconfig_set_entry \"$cluster\""]);
         assert!(!plan.part(&id, "run").contains("sed -i"));
     }
 }

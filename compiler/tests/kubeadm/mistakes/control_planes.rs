@@ -78,7 +78,7 @@ fn nobody_takes_calicos_controllers_for_a_part_of_the_control_plane() {
     let plan = example();
     assert!(!plan.everything().contains("kube-apiserver|kube-controller|"));
     let run = plan.part("72-demote-control-planes/oldmaster-1", "run");
-    assert!(run.contains("pgrep -f '^([^ ]*/)?kube-(apiserver|controller-manager|scheduler)( |$)'"));
+    assert!(run.contains("process_exists -f '^([^ ]*/)?kube-(apiserver|controller-manager|scheduler)( |$)'"));
 }
 
 /// A node counts as ready for a while after its kubelet has lost the API.
@@ -126,7 +126,7 @@ fn the_keys_of_the_cluster_leave_with_the_api_server() {
             machine.write(file, "something");
         }
         // The keys stay while a component runs. The kubelet reads the certificate of the authority.
-        for (pgrep, left) in [("exit 0", [false, true, true, true, true]), ("exit 1", [false, false, false, false, true])] {
+        for (pgrep, left) in [("echo 77", [false, true, true, true, true]), ("exit 1", [false, false, false, false, true])] {
             machine.program("pgrep", pgrep);
             machine.run(&format!("sleep() {{ SECONDS=$((SECONDS + 100)); }}\n{remove}"));
             assert_eq!(files.each_ref().map(|file| machine.has(file)), left);

@@ -1,10 +1,20 @@
 # Made by replank 0.2.0. Change the spec, not this file.
 # One command of a step: step.yml includes this file for each.
+- name: "{{ replank_step }} {{ replank_command[1] }}: read the identity of its machine"
+  ansible.builtin.raw: "{{ replank_runner }} identity {{ replank_command[2] }} {{ replank_step | quote }}"
+  delegate_to: workstation
+  when: replank_command[2] != 'workstation'
+  register: replank_identity
+  changed_when: false
+  check_mode: false
+
 - name: "{{ replank_step }} {{ replank_command[1] }} on {{ replank_command[2] }}: {{ replank_command[5] | default('') }}"
   ansible.builtin.script:
     cmd: "{{ replank_standalone.stdout | trim | quote }} {{ replank_command[1] }} {{ replank_step | basename }}"
     executable: bash
     chdir: "{{ replank_plan if replank_command[2] == 'workstation' else omit }}"
+  environment:
+    REPLANK_IDENTITY: "{{ replank_identity.stdout | default('') | trim }}"
   # A machine that gets another address has a second host in the inventory.
   delegate_to: "{{ replank_command[2] ~ ('.moved' if hostvars[replank_command[2]].replank_moved | default('') == replank_command[3] else '') }}"
   register: replank_outcome

@@ -18,6 +18,9 @@ save_output() {
   [ -d "${1%/*}" ] || install -d -m 0700 "${1%/*}"
   (umask 077; : > "$1.part")
   "${@:2}" > "$1.part"
+  # shellcheck disable=SC2181 # in the condition itself, the command would run without strict mode
+  [ "$?" = 0 ] || return 1
+  sync "$1.part"
   mv -f "$1.part" "$1"
 }
 
@@ -36,8 +39,8 @@ has_backup() {
   tar -tzf "$(backup_file "$1")" > /dev/null || fail "a readable archive in $(backup_file "$1")" 'a damaged one'
 }
 
-# restore_paths SUFFIX [OPTION]: unpacks the backup.
-restore_paths() { tar -C / -xzpf "$(backup_file "$1")" "${@:2}"; }
+# restore_paths SUFFIX: unpacks the backup.
+restore_paths() { unpack_archive "$(backup_file "$1")"; }
 
 # mark_restored FILE: renames a backup, so that the step makes a new one when it is repeated: the files may have been edited in between.
 mark_restored() { if [ -e "$1" ]; then mv -f "$1" "$1.brought-back"; fi; }
@@ -51,7 +54,7 @@ made_in_this_run() { grep -qs "^# Made by replank .* for step ${2:-$PLAN_STEP}\.
 
 # is_workstation NAME: succeeds if the machine is the workstation, which needs its kubeconfig and its record until the plan has ended.
 is_workstation() {
-  holds_address "$(machine_address "$1")" 2> /dev/null || return 1
+  command -v ip > /dev/null && holds_address "$(machine_address "$1")" || return 1
   echo "$1 is the workstation: after the migration, delete ~/.kube/config, /var/backups/replank and $(record_directory), which contain keys"
 }
 
@@ -59,8 +62,9 @@ is_workstation() {
 backup_move_to_workstation() {
   if is_workstation "$1"; then return; fi
   on_machine "$1" mkdir -p /var/backups/replank
-  save_once "$(record_file backups.tar.gz)" on_machine "$1" tar -C /var/backups/ -czf - --exclude='*.db' --exclude='*.db.part' replank
+  save_once "$(record_file backups.tar.gz)" on_machine "$1" tar -C /var/backups/ -czf - --exclude='*.db' --exclude='*.db.part' \
+    --exclude='replank/*/shared' replank
   tar -tzf "$(record_file backups.tar.gz)" > /dev/null
-  on_machine "$1" rm -rf -- /var/backups/replank
+  on_machine "$1" delete_tree /var/backups/replank
   echo "the backups of $1 are in $(record_file backups.tar.gz)"
 }

@@ -85,8 +85,7 @@ etcd_restore_programs() {
   for program in etcd etcdctl; do
     backup=$(backup_directory)/$program.before
     [ -e "$backup" ] || continue
-    install -m 0755 "$backup" "$PLAN_ETCD_BIN/$program.replank-new"
-    mv -f "$PLAN_ETCD_BIN/$program.replank-new" "$PLAN_ETCD_BIN/$program"
+    place_file "$backup" "$PLAN_ETCD_BIN/$program" 0755
     mark_restored "$backup"
   done
 }

@@ -10,7 +10,8 @@ etcd_listener_pid() {
 # etcd_assert_no_data: with old data, etcd starts as a separate cluster and looks healthy.
 etcd_assert_no_data() {
   local found
-  found=$(find "$PLAN_ETCD_DATA_DIR/" -mindepth 1 -maxdepth 1 ! -name lost+found ! -name '*.before-replank' 2> /dev/null || true)
+  [ -e "$PLAN_ETCD_DATA_DIR" ] || return 0
+  found=$(find "$PLAN_ETCD_DATA_DIR/" -mindepth 1 -maxdepth 1 ! -name lost+found ! -name '*.before-replank')
   [ -z "$found" ] || fail "an empty etcd data directory $PLAN_ETCD_DATA_DIR" "$found"
 }
 
@@ -40,5 +41,5 @@ etcd_assert_data_unused() {
 # etcd_delete_data
 etcd_delete_data() {
   etcd_assert_data_unused
-  rm -rf -- "${PLAN_ETCD_DATA_DIR:?}/member"
+  delete_tree "${PLAN_ETCD_DATA_DIR:?}/member"
 }

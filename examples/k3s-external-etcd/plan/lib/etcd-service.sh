@@ -6,7 +6,7 @@ etcd_service_pid() { unit_pid etcd; }
 
 # etcd_service_leftovers: prints what exists of an older etcd. Drop-ins would apply to the new unit too.
 etcd_service_leftovers() {
-  if systemctl is-active --quiet etcd; then echo 'an active etcd.service'; fi
+  if service_runs etcd; then echo 'an active etcd.service'; fi
   existing_paths /etc/systemd/system/etcd.service {/etc,/run,/usr/local/lib,/usr/lib,/lib}/systemd/system/etcd.service.d/*.conf
 }
 
@@ -24,7 +24,7 @@ etcd_service_assert_program() {
 etcd_service_program_users() {
   local program=$PLAN_ETCD_BIN/etcd own link
   if [ ! -e "$program" ] || [ "$(checksum "$program")" = "$1" ]; then return; fi
-  own=$(unit_property etcd MainPID || true)
+  own=$(unit_property etcd MainPID)
   for link in /proc/[0-9]*/exe; do
     if [ "$link" -ef "$program" ] && [ "$link" != "/proc/$own/exe" ]; then tr '\0' ' ' < "${link%exe}cmdline" | cut -c 1-200; fi
   done
@@ -41,7 +41,12 @@ etcd_service_assert_program_unused() {
 }
 
 # etcd_service_was_started: right after an interruption the unit may still be starting.
-etcd_service_was_started() { made_in_this_run /etc/systemd/system/etcd.service && [[ $(systemctl is-active etcd) == activ* ]]; }
+etcd_service_was_started() {
+  local state
+  made_in_this_run /etc/systemd/system/etcd.service || return 1
+  state=$(unit_state etcd) || exit
+  [[ $state == activ* ]]
+}
 
 # etcd_service_start
 etcd_service_start() {
@@ -86,22 +91,28 @@ etcd_service_assert_replaceable() {
 }
 
 # etcd_service_backup_unit
-etcd_service_backup_unit() { save_once "$(backup_directory)/etcd.service" cat "$(unit_property etcd FragmentPath)"; }
+etcd_service_backup_unit() {
+  local file
+  file=$(unit_property etcd FragmentPath)
+  save_once "$(backup_directory)/etcd.service" cat "$file"
+}
 
 # etcd_service_enable_unit: nothing restarts.
 etcd_service_enable_unit() { systemctl daemon-reload; systemctl reenable etcd; }
 
 # etcd_service_assert_unit: the unit is enabled, runs, and has the cluster state `existing`.
 etcd_service_assert_unit() {
-  grep -qE -e '-initial-cluster-state existing' "$(unit_property etcd FragmentPath)" || fail 'the cluster state existing in etcd.service' 'none'
-  systemctl is-enabled --quiet etcd || fail 'etcd.service to be enabled' 'it disabled'
+  local file
+  file=$(unit_property etcd FragmentPath)
+  grep -qE -e '-initial-cluster-state existing' "$file" || fail 'the cluster state existing in etcd.service' 'none'
+  service_is_enabled etcd || fail 'etcd.service to be enabled' 'it disabled'
   unit_wait_active etcd 0
 }
 
 # etcd_service_restore_unit
 etcd_service_restore_unit() {
   [ -e "$(backup_directory)/etcd.service" ] || return 0
-  install -m 0644 "$(backup_directory)/etcd.service" /etc/systemd/system/etcd.service
+  place_file "$(backup_directory)/etcd.service" /etc/systemd/system/etcd.service 0644
   systemctl daemon-reload
   mark_restored "$(backup_directory)/etcd.service"
 }

@@ -28,11 +28,12 @@ check_programs() {
 
 # check_certificates: those of Kubernetes and etcd on this machine.
 check_certificates() {
-  local file severity
+  local file found severity
   command -v openssl > /dev/null || return 0
   for file in "$PLAN_CERTIFICATES"/{,etcd/}*.crt /etc/kubernetes/ssl/*.crt /var/lib/kubelet/pki/kubelet-client-current.pem; do
-    if [ ! -s "$file" ] || openssl x509 -noout -checkend 2592000 -in "$file" > /dev/null 2>&1; then continue; fi
-    if openssl x509 -noout -checkend 172800 -in "$file" > /dev/null 2>&1; then severity=note; else severity=problem; fi
+    if [ ! -s "$file" ] || found=$(openssl x509 -noout -checkend 2592000 -in "$file" 2>&1); then continue; fi
+    severity=problem
+    if [[ $found == *'will expire'* ]] && openssl x509 -noout -checkend 172800 -in "$file" > /dev/null 2>&1; then severity=note; fi
     finding "$severity" "certificate/$THIS_HOST$file" \
       "expected 30 more days of validity, found $(openssl x509 -noout -enddate -in "$file" 2>&1 || true); renew it before the migration"
   done

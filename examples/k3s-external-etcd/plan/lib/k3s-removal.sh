@@ -19,13 +19,14 @@ k3s_assert_killall_is_safe() {
   for unit in /etc/systemd/system/k3s*.service $own; do
     case ${unit##*/} in k3s.service | k3s-agent.service | 'k3s*.service') continue ;; esac
     if [ "$unit" -ef "$own" ]; then continue; fi
-    if systemctl is-active --quiet "${unit##*/}"; then
+    if service_runs "${unit##*/}"; then
       fail 'no other unit that k3s-killall.sh would stop' "${unit##*/}" 'stop or rename it; if it is the unit of this node, delete the other units of k3s'
     fi
   done
   others=$(ps -eo args= | awk '/^[^ ]*containerd-shim/ && !/\/run\/k3s\// && !/-namespace moby/')
   [ -z "$others" ] || fail 'no other containers whose network k3s-killall.sh would remove' "$others" 'stop or move them first'
   k3s_assert_disks_remount
+  deletion_assert_safe /var/lib/cni
   if [[ $PLAN_ETCD_DATA_DIR != */var/lib/rancher/k3s/* && $(readlink -f "$PLAN_ETCD_DATA_DIR" || true) == /var/lib/rancher/k3s/* ]]; then
     fail 'the data of etcd outside of /var/lib/rancher/k3s, which is deleted' "$PLAN_ETCD_DATA_DIR linked into it" 'move it first'
   fi
@@ -63,21 +64,21 @@ k3s_unmount() {
 
 # k3s_remove_network: where there is no k3s-killall.sh. Removes the interfaces and packet filter rules of pods.
 k3s_remove_network() {
-  local name
-  for name in $(pod_network_interfaces); do ip link delete "$name"; done
-  rm -rf -- /var/lib/cni
+  pod_network_delete_interfaces
+  delete_tree /var/lib/cni
   if command -v iptables-save > /dev/null; then iptables-save | sed -E '/(KUBE|CNI|FLANNEL)-/d' | iptables-restore; fi
 }
 
 # k3s_stop UNIT: also stops its containers, which outlive it. The exit status of k3s-killall.sh is that of its last command, which fails without IPv6.
+# It traces its commands, so its output is shown only after a failure.
 k3s_stop() {
-  local unit
+  local unit output
   unit=$(k3s_unit "$1")
   if unit_exists "$unit"; then systemctl disable --now "$unit"; fi
-  if systemctl is-active --quiet "$unit"; then fail "$unit to be stopped" 'it active'; fi
+  if service_runs "$unit"; then fail "$unit to be stopped" 'it active'; fi
   k3s_kill_containers
   if [ -x /usr/local/bin/k3s-killall.sh ]; then
-    /usr/local/bin/k3s-killall.sh > /dev/null || echo 'k3s-killall.sh ended with an error' >&2
+    output=$(/usr/local/bin/k3s-killall.sh 2>&1) || echo "k3s-killall.sh ended with an error, after: ${output##*$'\n'}" >&2
   elif unit_exists "$unit"; then
     k3s_remove_network
   fi
@@ -89,49 +90,67 @@ k3s_stop() {
 # k3s_undo_stop UNIT
 k3s_undo_stop() { k3s_remount; systemctl enable "$(k3s_unit "$1")"; systemctl start --no-block "$(k3s_unit "$1")"; }
 
-# k3s_empty DIRECTORY: a disk that is mounted there stays.
-k3s_empty() { if [ -d "$1" ]; then find "$1/" -xdev -depth -mindepth 1 \( ! -type d -o -empty \) -delete; fi; }
+# k3s_delete_server_data DIRECTORY: the datastore may have a disk of its own, or be linked to one.
+k3s_delete_server_data() { delete_tree "$1"/server/{db/etcd,db/state.db*,db,tls,cred,token} "$1/server"; }
 
-# k3s_delete_data DIRECTORY: a `data-dir` may hold the files of other programs too. Nothing is deleted unless k3s has run there. It creates data/.lock
-# where it unpacks itself (cmd/k3s/main.go).
+# k3s_delete_data DIRECTORY: a `data-dir` may hold the files of other programs too. Nothing is deleted unless k3s has run there, which a file shows
+# until the end. k3s creates data/.lock where it unpacks itself (cmd/k3s/main.go). The volumes of local-path in `storage` stay.
 k3s_delete_data() {
-  local name
-  if [[ $1 != /?* ]] || [ -z "$(existing_paths "$1"/{server/token,agent/client-ca.crt,agent/etc/k3s-agent-load-balancer.json})" ]; then return; fi
-  for name in data server agent; do
-    if [ "$name" = data ] && [ ! -e "$1/data/.lock" ]; then continue; fi
-    k3s_empty "$1/$name"
-    rmdir "$1/$name" 2> /dev/null || true
-  done
+  local signs=("$1"/{server/token,agent/client-ca.crt,agent/etc/k3s-agent-load-balancer.json,.replank-deleting})
+  if [[ $1 != /?* ]] || [ ! -d "$1" ]; then return; fi
+  if [ "$1" != /var/lib/rancher/k3s ] && [ -z "$(existing_paths "${signs[@]}")" ]; then return; fi
+  : > "$1/.replank-deleting"
+  k3s_delete_server_data "$1"
+  delete_tree "$1/agent/containerd" "$1/agent"
+  if [ "$1" = /var/lib/rancher/k3s ] || [ -e "$1/data/.lock" ]; then delete_tree "$1/data"; fi
+  rm -f "$1/.replank-deleting"
 }
 
-# k3s_remove_files NAME FILE: what an uninstall script would remove. The file of the unit is the last, so that an interrupted run can continue.
+# k3s_remove_files NAME FILE: what the uninstall script of k3s removes, except the package k3s-selinux. That script is not run: it empties mounts
+# below the data directory (k3s, install.sh: clean_mounted_directory). The file of the unit is the last, so that an interrupted run can continue.
 k3s_remove_files() {
   local name
   for name in /usr/local/bin/{kubectl,crictl,ctr}; do if [ -L "$name" ] && [ "$name" -ef /usr/local/bin/k3s ]; then rm -f "$name"; fi; done
-  k3s_empty /var/lib/kubelet
-  rm -rf -- /etc/rancher/k3s /run/k3s /run/flannel /usr/local/bin/k3s "/etc/systemd/system/$1.service.d" "$2.env" "$2"
+  if [ -L /var/lib/kubelet ]; then delete_tree /var/lib/kubelet/{pods,plugins}; else delete_tree /var/lib/kubelet; fi
+  delete_tree /etc/rancher/k3s /run/k3s /run/flannel "/etc/systemd/system/$1.service.d"
+  rm -f -- /usr/local/bin/{k3s,k3s-killall.sh,"$1-uninstall.sh"} "$2.env" "$2"
   systemctl daemon-reload
+  systemctl reset-failed "$1" 2> /dev/null || true
 }
 
-# k3s_uninstall: removes k3s with its data. A disk of its own stays mounted and is emptied, whatever the script of that release does.
+# k3s_uninstall: removes k3s with its data.
 k3s_uninstall() {
-  local script unit
+  local unit directory script
   for unit in k3s k3s-agent; do
     [ -e "$(k3s_unit_file "$unit")" ] || continue
     k3s_stop "$unit"
-    k3s_delete_data "$(k3s_running_setting "$unit" 'data-dir\|d')"
+    directory=$(k3s_running_setting "$unit" 'data-dir\|d')
+    k3s_delete_data "${directory%/}"
   done
-  for script in /usr/local/bin/k3s*-uninstall.sh; do if [ -x "$script" ]; then "$script"; fi; done
-  for unit in k3s k3s-agent; do while [ -e "$(k3s_unit_file "$unit")" ]; do k3s_remove_files "$(k3s_unit "$unit")" "$(k3s_unit_file "$unit")"; done; done
   k3s_remount
-  k3s_empty /var/lib/rancher/k3s
+  k3s_delete_data /var/lib/rancher/k3s
+  rmdir /var/lib/rancher/k3s/storage /var/lib/rancher/k3s 2> /dev/null || true
+  if [ -d /var/lib/rancher/k3s/storage ]; then echo 'note: /var/lib/rancher/k3s/storage has data of volumes, and is not deleted'; fi
+  for unit in k3s k3s-agent; do while [ -e "$(k3s_unit_file "$unit")" ]; do k3s_remove_files "$(k3s_unit "$unit")" "$(k3s_unit_file "$unit")"; done; done
+  for script in $(existing_paths /usr/local/bin/k3s*-uninstall.sh); do
+    unit=$(basename "$script" -uninstall.sh)
+    k3s_remove_files "$unit" "/etc/systemd/system/$unit.service"
+  done
+}
+
+# k3s_assert_stopped: a k3s that runs after its removal has joined a cluster again.
+k3s_assert_stopped() {
+  local units
+  read -r -a units <<< "$(k3s_units | cut -d ' ' -f 1 | tr '\n' ' ')"
+  units_assert_stopped ${units[@]+"${units[@]}"}
 }
 
 # k3s_clean_up [FILE]...: keeps these files, which the machine needs when it joins again.
 k3s_clean_up() {
   local kept archive=/var/lib/replank-kept.tar
+  k3s_assert_stopped
   mapfile -t kept < <(existing_paths "$@")
-  if [ "${#kept[@]}" -gt 0 ] && [ ! -e "$archive" ]; then (umask 077; tar -cPf "$archive.new" "${kept[@]}"; mv "$archive.new" "$archive"); fi
+  if [ "${#kept[@]}" -gt 0 ] && [ ! -e "$archive" ]; then save_output "$archive" tar -cPf - "${kept[@]}"; fi
   k3s_uninstall
   if [ -e "$archive" ]; then tar -xPf "$archive"; rm "$archive"; fi
   rm -f -- "$PLAN_K3S_TOKEN_FILE"
@@ -143,5 +162,5 @@ k3s_remove_leftovers() {
   if [ -d /etc/rancher ]; then backup_paths etc-rancher.tar.gz /etc/rancher; fi
   k3s_uninstall
   if docker info > /dev/null 2>&1; then k3s_remove_docker_containers; fi
-  rm -rf -- /etc/rancher/k3s
+  delete_tree /etc/rancher/k3s
 }

@@ -38,7 +38,7 @@ k3s_assert_unit() {
   unit=$(k3s_unit "$1")
   unit_exists "$unit" || fail "a unit that runs k3s as $([ "$1" = k3s ] && echo a server || echo an agent)" 'none' 'check the role of the machine in the spec'
   for other in $(k3s_units | cut -d ' ' -f 1); do
-    if [ "$other" != "$unit" ] && { systemctl is-active --quiet "$other" || systemctl is-enabled --quiet "$other" 2> /dev/null; }; then
+    if [ "$other" != "$unit" ] && { service_runs "$other" || service_is_enabled "$other"; }; then
       fail 'one unit that runs k3s' "$unit and $other" 'delete the file of the one that is not used'
     fi
   done
@@ -61,9 +61,8 @@ k3s_write_unit() {
     env -i PATH="$PATH" HOME=/root sh -c "set -a; . /etc/rancher/k3s/install.env; set +a; exec sh $PLAN_K3S_INSTALL_SCRIPT"
   else
     file=$(k3s_unit_file "$1")
-    cp -a "$file" "$file.replank-new"
-    k3s_without_flags "$1" < "$file" > "$file.replank-new"
-    mv -f "$file.replank-new" "$file"
+    # shellcheck disable=SC2094 # the output goes to another file first
+    replace_file "$file" k3s_without_flags "$1" < "$file"
   fi
   systemctl daemon-reload
 }

@@ -20,9 +20,12 @@ k3s_assert_reconfigurable() { assert_files "$PLAN_K3S_INSTALL_SCRIPT"; k3s_asser
 
 # k3s_assert_media BINARY [IMAGE]...
 k3s_assert_media() {
+  local route
   assert_files "$PLAN_K3S_INSTALL_SCRIPT" "$@"
   bash -n "$PLAN_K3S_INSTALL_SCRIPT" || fail "a shell script in $PLAN_K3S_INSTALL_SCRIPT" 'the errors above'
-  [ -n "$(ip -6 route show default || true; ip -4 route show default)" ] || fail 'a default route, which k3s needs' 'none'
+  route=$(ip -4 route show default)
+  [ -n "$route" ] || route=$(ip -6 route show default)
+  [ -n "$route" ] || fail 'a default route, which k3s needs' 'none'
   if [ -n "$PLAN_K3S_DOCKER" ]; then docker info > /dev/null || fail 'a response of docker' 'the error above'; fi
 }
 
@@ -54,18 +57,20 @@ k3s_restore_wave_cordons() {
 
 # k3s_install_binary PATH
 k3s_install_binary() {
-  [ "$1" -ef /usr/local/bin/k3s ] || install -D -m 0755 "$1" /usr/local/bin/k3s
+  [ "$1" -ef /usr/local/bin/k3s ] || place_file "$1" /usr/local/bin/k3s 0755
   install -d -m 0755 /etc/rancher/k3s
   k3s_assert_version
 }
 
 # k3s_selinux_state: prints `installed`, `off` or `missing`.
 k3s_selinux_state() {
+  local mode
   if [ -e /usr/share/selinux/packages/k3s.pp ]; then echo installed; return; fi
-  if [ "$(getenforce 2> /dev/null || echo Disabled)" = Disabled ]; then echo off; else echo missing; fi
+  mode=$(selinux_mode)
+  if [ "$mode" = Disabled ]; then echo off; else echo missing; fi
 }
 
-# k3s_assert_selinux_like MODEL NAME: on the workstation. Uninstalling an older k3s removes the package too.
+# k3s_assert_selinux_like MODEL NAME: on the workstation.
 k3s_assert_selinux_like() {
   local theirs ours
   theirs=$(on_machine "$1" k3s_selinux_state)
@@ -78,7 +83,7 @@ k3s_load_images() {
   local archive target
   for archive in "${@:2}"; do
     target=$1/agent/images/${archive##*/}
-    if [ -n "$PLAN_K3S_DOCKER" ]; then docker load -i "$archive"; elif [ ! "$archive" -ef "$target" ]; then install -D -m 0644 "$archive" "$target"; fi
+    if [ -n "$PLAN_K3S_DOCKER" ]; then docker load -i "$archive"; elif [ ! "$archive" -ef "$target" ]; then place_file "$archive" "$target" 0644; fi
   done
 }
 
@@ -216,7 +221,7 @@ k3s_undo_start() {
   rm -f "/etc/systemd/system/$1.service" "/etc/systemd/system/$1.service.env"
   systemctl daemon-reload
   rm -f "/usr/local/bin/$1-uninstall.sh" /usr/local/bin/k3s-killall.sh /etc/rancher/k3s/k3s.yaml
-  if [ "$1" = k3s ]; then rm -rf -- "$PLAN_K3S_DATA_DIR/server"; fi
+  if [ "$1" = k3s ]; then k3s_delete_server_data "$PLAN_K3S_DATA_DIR"; fi
   rm -f /etc/rancher/k3s/config.yaml /etc/rancher/k3s/install.env
 }
 
@@ -226,7 +231,7 @@ k3s_backup_configuration() { backup_paths tar.gz "$(k3s_unit_file "$1")"{,.env} 
 # k3s_reconfigure UNIT: files in config.yaml.d would override config.yaml. Their settings were compared with the spec, and are backed up.
 k3s_reconfigure() {
   if [ -d /etc/rancher/k3s/config.yaml.d ]; then
-    find /etc/rancher/k3s/config.yaml.d -maxdepth 1 ! -type d -iregex '.*\.ya?ml' ! -name replank-secrets.yaml -delete
+    find /etc/rancher/k3s/config.yaml.d -maxdepth 1 ! -type d -iregex '.*\.ya?ml' ! -name replank-secrets.yaml -exec rm -f {} +
   fi
   k3s_write_unit "$1"
 }

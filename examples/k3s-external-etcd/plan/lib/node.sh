@@ -1,8 +1,16 @@
 # shellcheck shell=bash
 # Node objects and their pods. The workstation calls these.
 
+# node_list OPTION...: `kubectl get nodes`. Every cluster has a node, so an empty list is an error.
+node_list() {
+  local found
+  found=$(kube get nodes "$@") || fail 'the list of nodes' 'the error above'
+  [ -n "$found" ] || fail 'the list of nodes' 'an empty response'
+  echo "$found"
+}
+
 # node_names
-node_names() { kube get nodes --no-headers -o custom-columns=NAME:.metadata.name; }
+node_names() { node_list --no-headers -o custom-columns=NAME:.metadata.name; }
 
 # node_assert_absent NAME
 node_assert_absent() {
@@ -15,9 +23,9 @@ node_assert_absent() {
 node_assert_unknown() {
   local found
   node_assert_absent "$1"
-  found=$(kube get nodes --no-headers -o 'custom-columns=NAME:.metadata.name,IP:.status.addresses[*].address' |
+  found=$(node_list --no-headers -o 'custom-columns=NAME:.metadata.name,IP:.status.addresses[*].address' |
     awk -v own=",$(machine_address "$1")," 'index("," $2 ",", own) { print $1 }')
-  [ -z "$found" ] || fail "no node with the address of $1" "$found"
+  [ -z "$found" ] || fail "no node with the address of $1" "$found" "$1 is a member of this cluster: do not reset it"
 }
 
 # node_assert_stays_absent NAME: a kubelet that still runs registers its node again within ten seconds.
@@ -28,7 +36,7 @@ node_assert_stays_absent() { sleep 10; node_assert_absent "$1"; }
 node_capacities() {
   local nodes pods
   nodes='{range .items[*]}{.metadata.name} {.status.allocatable.pods} {.spec.unschedulable}{range .spec.taints[*]} {.key}:{.effect}{end}{"\n"}{end}'
-  nodes=$(kube get nodes -o jsonpath="$nodes")
+  nodes=$(node_list -o jsonpath="$nodes")
   pods=$(kube get pods -A --field-selector=status.phase=Running --no-headers -o custom-columns=NODE:.spec.nodeName)
   awk -v own="$(awk -v name="$1" '$1 == name' <<< "$nodes") " -v leaving=",$2," '
     list == "nodes" && !index(leaving, "," $1 ",") && $3 != "true" {
@@ -51,32 +59,34 @@ node_assert_capacity() {
 
 # node_assert_no_volumes NAME [CLAIMS]: no PersistentVolume is bound to the node, except those of the claims (`namespace/name`).
 node_assert_no_volumes() {
-  local bound columns='{.metadata.name} {.spec.claimRef.namespace}/{.spec.claimRef.name}'
-  bound=$(kube get pv -o jsonpath="{range .items[*]}$columns"' {.spec.nodeAffinity.required.nodeSelectorTerms[*].matchExpressions[*].values[*]}{"\n"}{end}' |
-    awk -v name="$1" -v claims=",${2:-}," '!index(claims, "," $2 ",") { for (i = 3; i <= NF; i++) if ($i == name) print $1 }')
+  local RECORDS bound
+  # shellcheck disable=SC2034 # workloads_query reads it
+  RECORDS=$(echo "drained|$1"; tr , '\n' <<< "${2:-}" | sed 's/^/recreated|/'; workloads_objects nodes,persistentvolumes)
+  bound=$(workloads_bound_volumes | cut -d ' ' -f 1)
   [ -z "$bound" ] || fail "no local PersistentVolume on $1" "$bound"
 }
 
 # node_cordon NAMES: records which of them were schedulable, so that the rollback uncordons no others.
 node_cordon() {
-  local name open file
+  local open names file
   file=$(record_file cordoned)
-  open=$(kube get nodes --no-headers -o custom-columns=NAME:.metadata.name,CORDONED:.spec.unschedulable |
+  open=$(node_list --no-headers -o custom-columns=NAME:.metadata.name,CORDONED:.spec.unschedulable |
     awk -v names=",$1," '$2 != "true" && index(names, "," $1 ",") { print $1 }')
   save_output "$file" sort -u <<< "$(cat "$file" 2> /dev/null || true)"$'\n'"$open"
-  for name in $open; do kube cordon "$name"; done
+  mapfile -t names <<< "$open"
+  if [ -n "$open" ]; then kube cordon "${names[@]}"; fi
 }
 
-# node_uncordon: the rollback of node_cordon. A node that fails does not keep the others cordoned.
+# node_uncordon: the rollback of node_cordon. It is one call, because an interrupted command has ten seconds. kubectl goes on after a node that fails
+# (k8s.io/kubectl, pkg/cmd/drain: RunCordonOrUncordon).
 node_uncordon() {
-  local name names file failed=''
+  local found names file
   file=$(record_file cordoned)
   [ -e "$file" ] || return 0
-  names=$(node_names)
-  while read -r name; do
-    if [ -n "$name" ] && grep -qxF "$name" <<< "$names"; then kube uncordon "$name" < /dev/null || failed+=" $name"; fi
-  done < "$file"
-  [ -z "$failed" ] || fail 'to uncordon all nodes that this step cordoned' "failures for$failed" 'run the rollback'
+  found=$(node_names | awk 'list == "cordoned" { cordoned[$1] = 1; next } $1 in cordoned' list=cordoned "$file" list=nodes -)
+  mapfile -t names <<< "$found"
+  [ -z "$found" ] || kube uncordon "${names[@]}" ||
+    fail 'to uncordon all nodes that this step cordoned' 'the error above' "they are listed in $file: run the rollback"
   rm -f "$file"
 }
 
@@ -102,6 +112,7 @@ node_drain() {
   local found
   found=$(kube get node "$1" --ignore-not-found -o name)
   [ -n "$found" ] || return 0
+  node_assert_identity "$1"
   kube --request-timeout=0 drain "$1" --ignore-daemonsets --delete-emptydir-data --timeout="${2:-900}s" || fail "a drained node $1" 'the error above'
 }
 
@@ -172,23 +183,26 @@ node_wait_reported() {
 
 # node_leases: prints the name of each node and when its kubelet last renewed its Lease, except for machines that have failed.
 node_leases() {
+  local names
+  names=$(node_names) || exit
   kube -n kube-node-lease get leases --no-headers -o custom-columns=NAME:.metadata.name,TIME:.spec.renewTime |
-    awk -v failed=" $PLAN_FAILED_MACHINES " -v file=<(node_names) 'BEGIN { while ((getline name < file) > 0) nodes[name] = 1 }
-      $1 in nodes && !index(failed, " " $1 " ") { print $1, $2 }' | sort
+    awk -v failed=" $PLAN_FAILED_MACHINES " 'list == "nodes" { nodes[$1] = 1; next } $1 in nodes && !index(failed, " " $1 " ") { print $1, $2 }' \
+      list=nodes <(echo "$names") list=leases - | sort | grep . || fail 'the Leases of the nodes' 'an error, or none'
 }
 
+# node_stale_leases LEASES: prints the nodes whose Lease is still the same.
+node_stale_leases() { node_leases | comm -12 <(echo "$1") - | cut -d ' ' -f 1; }
+
 # node_leases_changed LEASES
-node_leases_changed() {
-  local now
-  now=$(node_leases) && STALE=$(comm -12 <(echo "$1") <(echo "$now") | cut -d ' ' -f 1) && [ -z "$STALE" ]
-}
+node_leases_changed() { local stale; stale=$(node_stale_leases "$1") && [ -z "$stale" ]; }
 
 # node_assert_all_report: every kubelet still reaches the API, after a control plane has stopped.
 node_assert_all_report() {
   local before
   before=$(node_leases)
   wait_until 120 2 node_leases_changed "$before" ||
-    fail 'every kubelet to renew its Lease within 2 minutes' "none of ${STALE:-the nodes}" 'on these nodes, see which server the kubelet connects to'
+    fail 'every kubelet to renew its Lease within 2 minutes' "none of $(node_stale_leases "$before" || echo 'the nodes')" \
+      'on these nodes, see which server the kubelet connects to'
 }
 
 # node_assert_kubelet_reached NAME: Ready shows only the other direction. This one is needed by logs and exec, if it works on any node.

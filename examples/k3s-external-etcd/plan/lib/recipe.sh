@@ -81,10 +81,9 @@ recipe_assert_compatible() { recipe_compare "$@" > /dev/null; }
 # recipe_incoming: prints where a file arrives on a machine.
 recipe_incoming() { echo "$(backup_directory)/incoming"; }
 
-# recipe_place PATH: puts the file that has arrived there, unless one exists. A copy gets the SELinux label of its directory.
+# recipe_place PATH: puts the file that has arrived there, unless one exists.
 recipe_place() {
-  (umask 022; mkdir -p "${1%/*}/")
-  [ -e "$1" ] || cp -n --preserve=mode "$(recipe_incoming)" "$1"
+  [ -e "$1" ] || [ -L "$1" ] || place_file "$(recipe_incoming)" "$1"
   rm -f "$(recipe_incoming)"
 }
 

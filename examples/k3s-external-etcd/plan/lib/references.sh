@@ -28,7 +28,7 @@ references_check() {
       }
       for (i = split(ENVIRON["labels"], list, "\n"); i > 0; i--) add(list[i], "the label " list[i], "note")
     }
-    $0 == "unreadable" { print "note reference-scan some kinds of objects could not be read; an APIService may be down"; next }
+    $0 == "unreadable" { print "problem reference-scan some kinds of objects could not be read; repair the APIService or webhook that is down"; next }
     { split($1, name, "/"); found = "" }
     (name[2] "/" name[3]) in updated || name[3] in meaning || name[1] == "Endpoints" && /targetRef/ { next }
     {

@@ -1,54 +1,5 @@
 # shellcheck shell=bash
-# Runs functions on other machines, and copies files between them. The workstation calls these.
-
-# link_definitions TEXT: prints the settings and functions that the text names, and those that they name. A setting directly before a word with a
-# leading underscore selects a function, as in "${PLAN_BALANCER}_check".
-link_definitions() {
-  local name
-  {
-    for name in "${!PLAN_@}"; do if [ "$name" != PLAN_MACHINES ]; then printf '%s=%q\n' "$name" "${!name}"; fi; done
-    declare -f
-    printf '%s\n' '-- text --' "$1"
-  } | awk '
-    is_text { pending[++count] = $0; next }
-    $0 == "-- text --" { is_text = 1; next }
-    /^[A-Za-z0-9_.:-]+ \(\) $/ { name = $1 }
-    name == "" { setting[substr($0, 1, index($0, "=") - 1)] = substr($0, index($0, "=") + 1); next }
-    { body[name] = body[name] $0 "\n" }
-    END {
-      for (at = 1; at <= count; at++) for (i = split(pending[at], words, /[^A-Za-z0-9_.-]+/); i > 0; i--) {
-        word = words[i]
-        if (word ~ /^_/ && words[i - 1] in setting) word = setting[words[i - 1]] word
-        if (word ~ /^PLAN_/) sub(/[.-].*/, "", word)
-        if (seen[word]++) continue
-        if (word in setting) print word "=" setting[word]; else if (word in body) printf "%s", pending[++count] = body[word]
-      }
-    }'
-}
-
-# print_words WORD...: as a line of shell. `printf %q` would write escapes that depend on the locale.
-print_words() {
-  local word line='' quote=\'\"\'\"\'
-  for word in "$@"; do
-    if [[ -z $word || $word == *[![:alnum:]_@%+=:,./-]* ]]; then word=\'${word//\'/$quote}\'; fi
-    line+=" $word"
-  done
-  printf '%s\n' "${line# }"
-}
-
-# link_call MACHINE COMMAND...: prints a script that runs the command on the machine, or on the `workstation`, without any other file.
-link_call() {
-  local on=$1 name start=strict_mode
-  shift
-  if [ "$on" != workstation ]; then start+=$'\n'"assert_host $on"; elif kubeconfig_is_chosen; then start+=$'\n'kubeconfig_select; fi
-  echo 'declare -A PLAN_MACHINES=()'
-  for name in $(tr -cs 'A-Za-z0-9.-' '\n' <<< "$on $*"); do
-    if [ -n "${PLAN_MACHINES[$name]:-}" ]; then printf "PLAN_MACHINES[%s]='%s'\n" "$name" "${PLAN_MACHINES[$name]}"; fi
-  done
-  link_definitions "$start $*"
-  echo "$start"
-  print_words "$@"
-}
+# The transport: runs functions on other machines, and copies files between them. The workstation calls these, except where a comment differs.
 
 # ssh_options_for HOST: a machine that is the last jump host is reached without that hop, which ssh refuses (OpenSSH, ssh.c: "jumphost loop").
 ssh_options_for() {
@@ -71,19 +22,65 @@ ssh_to() {
   ssh "${options[@]}" -p "$port" "$login" "$2"
 }
 
-# into_machine NAME COMMAND...: runs a function or a program as root on the machine, and passes standard input to it. The script is sent before
-# that input and ends with a NUL, so no argument appears in a process list, and a script that arrives in part does not run.
-into_machine() {
-  local script status=0 sudo='sudo -n -H '
+# machine_lock ATTEMPT: on a machine. The commands of one run.sh share the lock, and wait for those of another. `read-only` takes none. A command whose
+# connection was lost ends within 70 seconds.
+machine_lock() {
+  local file=/run/replank.${PLAN_MIGRATION:-}.lock deadline=$((SECONDS + 90))
+  if [ "$1" = read-only ] || [ ! -w /run ] || ! type -P flock > /dev/null; then return 0; fi
+  exec 9>> "$file" || return 1
+  while [ "$SECONDS" -lt "$deadline" ]; do
+    if flock -s -n 9 && [ "$(cat "$file")" = "$1" ]; then return 0; fi
+    flock -u 9
+    # If /run is full, the lock stays exclusive.
+    if flock -x -n 9; then echo "$1" > "$file" || return 0; else sleep 0.3; fi
+  done
+  echo 'stop: a command of a plan still runs on this machine, from an attempt whose connection was lost: wait for it' >&2
+  return 1
+}
+
+# machine_evaluate LINE: with the input that machine_serve has received.
+machine_evaluate() { eval "$1" < <(printf '%s\n' "${MACHINE_INPUT%.}" | base64 -d 2> /dev/null || true); }
+
+# machine_serve ATTEMPT IDENTITY LINE: on a machine. The other end of into_machine.
+machine_serve() {
+  MACHINE_INPUT=$(sed '/^[.]$/q')
+  [[ $MACHINE_INPUT == *. ]] || fail 'the whole input of the command' 'a part'
+  machine_assert_identity "$THIS_HOST" "$2"
+  machine_lock "$1" || exit 97
+  export REPLANK_ATTEMPT=$1
+  exec 5<&0
+  process_run 60 machine_evaluate "$3"
+  exit "$PROCESS_STATUS"
+}
+
+# machine_send SCRIPT: prints the script, a NUL, standard input in base64 and a line with a dot. Then it prints a dot every eight seconds.
+machine_send() {
+  set +eE
+  trap - ERR
+  trap 'kill $(jobs -p) 2> /dev/null; exit' TERM
+  printf '%s\0' "$1" && base64 && echo . || exit
+  while printf .; do command sleep 8 > /dev/null & wait "$!"; done 2> /dev/null
+}
+
+# into_machine NAME COMMAND...: runs a function or a program as root on the machine, and passes standard input to it. No argument appears in a process
+# list, and nothing runs before script and input have arrived. The machine compares its identity with the record, takes its lock, and ends the command
+# when the connection ends or is silent for a minute.
+into_machine() (
+  local identity script sender status=0 sudo='sudo -n -H '
   case ${PLAN_MACHINES[$1]} in *' root@'*) sudo='' ;; esac
-  script=$(link_call "$@")
-  { printf '%s\0' "$script"; cat; } | ssh_to "$1" "${sudo}bash -c 'IFS= read -r -d \"\" script && eval \"\$script\"'" || status=${PIPESTATUS[1]}
+  identity=$(machine_identity "$1") || exit
+  script=$(link_call "$1" machine_serve "${REPLANK_ATTEMPT:-$HOSTNAME.$$}" "$identity" "$(print_words "${@:2}")") || exit
+  exec 7<&0
+  exec < <(machine_send "$script" <&7) 7<&-
+  sender=$!
+  ssh_to "$1" "${sudo}bash -c 'IFS= read -r -d \"\" script && eval \"\$script\"'" || status=$?
+  kill "$sender" 2> /dev/null || true
   case $status in
-    0 | 97) return "$status" ;;
-    255) fail "an ssh connection to $1" 'none' 'see the message of ssh above' ;;
+    0 | 97) exit "$status" ;;
+    143 | 255) fail "an ssh connection to $1" 'none, or one that was lost' 'when the machine responds, run this step again' ;;
     *) fail "$2 to run as root on $1" "exit status $status" "${sudo:+sudo must need neither a password nor a terminal (requiretty)}" ;;
   esac
-}
+)
 
 # on_machine NAME COMMAND...: the same without input.
 on_machine() { into_machine "$@" < /dev/null; }
@@ -112,20 +109,6 @@ for_each_machine() {
   done < "$1"
   for entry in ${running[@]+"${running[@]}"}; do wait "${entry% *}" || failed+=" ${entry#* }"; done
   [ -z "$failed" ] || fail "$2 to succeed for all machines" "failures for$failed" 'see the messages above'
-}
-
-# checksum [PATH]: prints the SHA-256 of a file, or of standard input.
-checksum() { sha256sum "${1:--}" | cut -d ' ' -f 1; }
-
-# write_file PATH OWNER MODE CHECKSUM: writes standard input to the file with one rename, if all of it has arrived.
-write_file() {
-  (umask 022; mkdir -p "${1%/*}/")
-  rm -f "$1.replank-new"
-  (umask 077; cat > "$1.replank-new")
-  if [ "$(checksum "$1.replank-new")" != "$4" ]; then rm -f "$1.replank-new"; fail "all of $1 to arrive" 'another checksum'; fi
-  chown "$2" "$1.replank-new"
-  chmod "$3" "$1.replank-new"
-  mv -f "$1.replank-new" "$1"
 }
 
 # install_file FILE MACHINE PATH OWNER MODE: copies a file of this step to a machine.

@@ -2,33 +2,49 @@
 # Between two removals, nothing may be worse than before the first. The workstation calls these.
 
 # workloads_health: prints a name and a level for each workload, Longhorn volume and Ceph cluster: 0 is whole, and higher is worse.
+# The level of a workload is the number of its pods that are not Ready.
 # shellcheck disable=SC2016 # a template of kubectl
 workloads_health() {
   local kinds=deployments,statefulsets,daemonsets groups
-  groups=$(kube api-versions)
+  groups=$(kube api-versions | grep .) || fail 'the API groups of the cluster' 'an error, or none'
   if grep -q '^longhorn\.io/' <<< "$groups"; then kinds+=,volumes.longhorn.io; fi
   if grep -q '^ceph\.rook\.io/' <<< "$groups"; then kinds+=,cephclusters.ceph.rook.io; fi
   kube_list "$kinds" -A -o go-template='{{range .items}}{{.kind}}/{{.metadata.namespace}}/{{.metadata.name}}
     {{- " "}}{{or .spec.replicas .status.desiredNumberScheduled 0}} {{or .status.readyReplicas .status.numberReady 0}}
     {{- " "}}{{or .status.robustness .status.ceph.health "-"}}{{"\n"}}{{end}}' |
-    awk '{ level = $4 ~ /^(faulted|HEALTH_ERR)$/ ? 2 : $4 ~ /^(degraded|HEALTH_WARN)$/ || $2 > $3 }
+    awk '{ level = $4 ~ /^(faulted|HEALTH_ERR)$/ ? 2 : $4 ~ /^(degraded|HEALTH_WARN)$/ ? 1 : $2 > $3 ? $2 - $3 : 0 }
       { print tolower($1), level, ($4 == "-" ? $3 " of " $2 " pods ready" : $4) }'
 }
 
-# workloads_worse FILE: prints a finding for each that is worse than in the file.
-workloads_worse() {
-  workloads_health | awk -v file="$1" '
-    BEGIN { while ((getline line < file) > 0) { split(line, words, " "); before[words[1]] = words[2] } }
-    $1 in before && $2 > before[$1] { name = $1; $1 = $2 = ""; print "problem degraded/" name, "expected it as before the first removal, found" substr($0, 2) }'
+# workloads_unready_daemons NAMES: prints the DaemonSet of each pod on these nodes that is not Ready. A removal that was interrupted has stopped them.
+workloads_unready_daemons() {
+  local name columns='{.metadata.ownerReferences[0].kind}/{.metadata.namespace}/{.metadata.ownerReferences[0].name}'
+  columns+=' {.status.conditions[?(@.type=="Ready")].status}{"\n"}'
+  for name in ${1//,/ }; do
+    kube get pods -A --field-selector="spec.nodeName=$name" -o jsonpath="{range .items[*]}$columns{end}" |
+      awk '/^DaemonSet\// && $2 != "True" { print tolower($1) }' || fail "the pods on $name" 'the error above'
+  done
 }
 
-# workloads_are_no_worse FILE: prints the findings when they change.
-workloads_are_no_worse() {
-  local found
-  found=$(workloads_worse "$1" | report_findings 2>&1) && return
-  if [ "$found" != "${WORSE:-}" ]; then echo "$found"; fi
-  WORSE=$found
-  return 1
+# workloads_worse FILE LEAVING: prints a finding for each that is worse than in the file. The pods of DaemonSets on the leaving nodes do not count.
+workloads_worse() {
+  local health excused=''
+  health=$(workloads_health) || exit
+  if grep -q '^daemonset/[^ ]* [1-9]' <<< "$health"; then excused=$(workloads_unready_daemons "$2") || exit; fi
+  awk 'list == "before" { before[$1] = $2 } list == "excused" { excused[$1]++ }
+    list == "now" && $1 in before && $2 - excused[$1] > before[$1] {
+      name = $1; $1 = $2 = ""; print "problem degraded/" name, "expected it as before the first removal, found" substr($0, 2)
+    }' list=before "$1" list=excused <(echo "$excused") list=now - <<< "$health"
+}
+
+# workloads_are_no_worse LEAVING FILE
+workloads_are_no_worse() { workloads_worse "$2" "$1" | report_findings; }
+
+# print_new_lines: a filter that prints each line once, without delay.
+print_new_lines() {
+  local line
+  local -A seen=()
+  while IFS= read -r line; do if [ -z "${seen[.$line]:-}" ]; then seen[.$line]=yes; echo "$line"; fi; done
 }
 
 # workloads_wait_until COMMAND...: the command gets the file with the health before the first removal. The first call of a run only writes that file.
@@ -37,9 +53,9 @@ workloads_wait_until() {
   local file
   file=$(record_directory)/health-before-the-first-removal
   if [ ! -e "$file" ]; then save_output "$file" workloads_health; return; fi
-  wait_until 1800 5 "$@" "$file" ||
+  wait_until 1800 5 "$@" "$file" 2>&1 | print_new_lines ||
     fail 'workloads and storage as healthy as before the first removal' 'the findings above' "repair them, or delete their lines from $file"
 }
 
-# workloads_wait_no_worse
-workloads_wait_no_worse() { workloads_wait_until workloads_are_no_worse; }
+# workloads_wait_no_worse [LEAVING]
+workloads_wait_no_worse() { workloads_wait_until workloads_are_no_worse "${1:-}"; }

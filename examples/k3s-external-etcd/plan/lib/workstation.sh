@@ -1,5 +1,5 @@
 # shellcheck shell=bash
-# The first step of a plan: the plan files, the access to the machines, and the record of the run.
+# The first step of a plan: the plan files, and the access to the machines and the API.
 
 # workstation_assert_plan_unchanged: no command reads the runbook, whose boxes may be ticked.
 workstation_assert_plan_unchanged() {
@@ -50,53 +50,4 @@ workstation_assert_nodes() {
   local nodes
   nodes=$(kube get nodes --no-headers | awk -v failed=",${1:-}," '!index(failed, "," $1 ",") { print $1, $2 }')
   assert_same_lines 'the nodes' "$(sed '/^#/d' "steps/$PLAN_STEP/nodes")" "$nodes"
-}
-
-# record_start: starts the record of this run. Backups of another plan, or of a run that has ended, are moved aside: no rollback may restore them.
-record_start() {
-  local record plan aside other now
-  umask 077
-  record=$(record_directory) plan="plan $(checksum SHA256SUMS | cut -c 1-12)" now="$(id -un) on $(hostname) at $(date -u +%Y-%m-%dT%H:%M:%SZ)"
-  other=$(find "$record" -mindepth 1 -maxdepth 1 ! -name log ! -name 'steps-*' 2> /dev/null || true)
-  if [ -n "$other" ] && { ! grep -qsx "$plan" "$record/run" || grep -qx ended "$record/run"; }; then
-    aside="$record.before-$(date -u +%Y%m%dT%H%M%SZ)-$RANDOM"
-    mv "$record" "$aside"
-    mkdir "$record"
-    if [ -e "$aside/log" ]; then cp -p "$aside/log" "$record/log"; fi
-    echo "the record of the earlier run is in $aside"
-  fi
-  save_once "$record/run" printf '%s\n' "cluster $PLAN_CLUSTER" "$plan" "begun by $now, run $RANDOM$RANDOM"
-  for other in "${record%/*}"/*/run; do
-    if [ "$other" != "$record/run" ] && grep -qx "cluster $PLAN_CLUSTER" "$other" && ! grep -qx ended "$other"; then echo ended >> "$other"; fi
-  done
-  echo "$PLAN_MIGRATION: $(tail -n 1 "$record/run"), $plan; now $now" | tee -a "$record/log"
-}
-
-# record_start_on_machines: creates the backup directory of this run on every machine.
-record_start_on_machines() {
-  local record run earlier
-  record=$(record_directory)
-  run=$(cat "$record/run")
-  earlier=$(cat "$record".before-*/run 2> /dev/null || true)
-  for_each_machine "steps/$PLAN_STEP/machines" on_machine backup_start "$run" "$earlier" "$record"
-}
-
-# backup_start RUN EARLIER RECORD: on a machine. RUN is the file `run` of the RECORD, and EARLIER those of earlier runs from the same workstation.
-backup_start() {
-  local directory found other
-  directory=$(backup_directory)
-  found=$(cat "$directory/run" 2> /dev/null || true)
-  if [ "$found" != "$1" ]; then
-    case $found in
-      "$1"*) fail "no other migration on $THIS_HOST since this run began" 'one' "move $3 aside on the workstation, and run this step again" ;;
-      *ended) ;;
-      *"$(sed -n 2p <<< "$1")"*)
-        grep -qxF -- "${found##*$'\n'}" <<< "$2" || fail 'no other run of this plan' "one ${found##*$'\n'}" "continue there, or copy $3 from there" ;;
-    esac
-    if [ -e "$directory" ]; then mv "$directory" "$directory.before-$(date -u +%Y%m%dT%H%M%SZ)-$RANDOM"; fi
-    save_output "$directory/run" echo "$1"
-  fi
-  for other in /var/backups/replank/*/run; do
-    if [ "$other" != "$directory/run" ] && ! grep -qx ended "$other"; then echo ended >> "$other"; fi
-  done
 }

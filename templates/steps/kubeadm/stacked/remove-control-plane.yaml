@@ -24,6 +24,7 @@ preconditions:
     call: node_assert_no_volumes {{ here.name }}
     timeoutSeconds: 60
     retryEverySeconds: 5
+  - include: kubeadm/can-reset
   - note: {en: "No remaining node reaches the API through {{ here.name }}", zh: "其余节点均不经由 {{ here.name }} 访问 API"}
     on: workstation
     call: kubeadm_assert_unused {{ here.name }} {{ "''" if serves_again else here.name }} {{ leaving | names }}

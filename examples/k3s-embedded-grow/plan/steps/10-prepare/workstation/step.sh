@@ -17,10 +17,16 @@ precondition on=workstation within=60 note='This release of kubectl supports the
   -- workstation_assert_kubectl
 precondition on=workstation within=1800 note='ssh and sudo work on every machine, and each has its address and the programs that the plan runs' \
   -- workstation_assert_programs
+precondition on=workstation within=1800 note='No machine has an unfinished run from another workstation' \
+  -- record_assert_no_other_run
 precondition on=workstation within=60 every=5 note='The workstation has a kubeconfig, and the API responds' \
   -- workstation_assert_api
 precondition on=workstation within=60 every=5 note='The nodes of the cluster are those in the spec, and all are Ready' \
   -- workstation_assert_nodes
+precondition on=workstation within=1800 note='At the address of each node is the machine of that node, and no other machine is a node' \
+  -- workstation_assert_identities
+precondition on=workstation within=300 note='The etcd members that take snapshots have space for them' \
+  -- etcd_check_snapshot_space server-1 server-1
 precondition on=workstation within=300 note='/opt/k3s/vendor/install-k3s.sh is on every server, or can be copied from another machine' \
   -- k3s_provide_file check /opt/k3s/vendor/install-k3s.sh script server-1 server-2,server-3,agent-2
 precondition on=workstation within=300 note='/usr/local/bin/etcdctl is on every server, or can be copied from another machine' \
@@ -30,7 +36,7 @@ precondition on=workstation within=300 note='/usr/local/bin/etcdutl is on every 
 
 run on=workstation within=120 note='Start the record of this run: backups, notes and confirmations from here on belong to this run only' \
   -- record_start
-run on=workstation within=1800 note='Create the backup directory of this run on every machine' \
+run on=workstation within=1800 note='Note the ID of every machine, and create the backup directory of this run there' \
   -- record_start_on_machines
 run on=workstation within=600 note='Copy /opt/k3s/vendor/install-k3s.sh to the servers that lack it' \
   -- k3s_provide_file copy /opt/k3s/vendor/install-k3s.sh script server-1 server-2,server-3,agent-2

@@ -19,7 +19,7 @@ precondition on=vm-3 within=60 note='Stopping the containers of k3s affects no o
 run on=workstation within=300 every=5 note='Cordon the nodes that will be removed' \
   -- node_cordon vm-3
 run on=workstation within=1900 every=5 note='No workload and no replicated storage is worse than before the first removal' \
-  -- workloads_wait_no_worse
+  -- workloads_wait_no_worse vm-3
 run on=workstation within=120 every=5 note='Record how many Ready pods the workloads on the node have' \
   -- node_save_workloads vm-3
 run on=workstation within=960 note='Drain the node' \

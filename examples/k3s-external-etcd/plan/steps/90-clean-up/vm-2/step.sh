@@ -8,9 +8,11 @@ asks 'This step cannot be rolled back. The configuration, keys and data of the c
 setting PLAN_API_SERVER https://10.20.0.21:10443
 
 precondition on=workstation within=60 every=5 note='The Node object is gone' \
-  -- node_assert_absent vm-2
+  -- node_assert_unknown vm-2
 precondition on=vm-2 within=60 note='Uninstalling k3s affects no other service on the machine' \
   -- k3s_assert_killall_is_safe
+precondition on=workstation within=60 every=5 note='No PersistentVolume has its data on the machine' \
+  -- node_assert_no_volumes vm-2
 
 run on=vm-2 within=900 note='Uninstall k3s and delete its data' \
   -- k3s_clean_up

@@ -5,6 +5,7 @@ commands() {
 step 25-recover-failed/lzx-ha-env.fence
 title 'Make sure that lzx-ha-env is off and stays off'
 asks 'This step removes a member, a node or data. It can be rolled back until the next step begins.'
+setting PLAN_API_SERVER https://192.168.0.244:6443
 
 precondition on=workstation within=60 every=5 note='The API is available without lzx-ha-env' \
   -- api_assert_ready https://192.168.0.244:6443
@@ -12,7 +13,7 @@ precondition on=workstation within=60 every=5 note='The API is available without
 run on=workstation within=14460 note='Switch the machine off now and confirm that; this command waits for your confirmation, for up to four hours' \
   -- fence_wait_for_confirmation lzx-ha-env
 
-verify on=workstation within=120 note='Nothing responds at its address' \
+verify on=workstation within=120 every=10 note='Nothing responds at its address' \
   -- fence_assert_silent lzx-ha-env
 
 rollback on=workstation within=120 note='Withdraw the confirmation' \

@@ -8,7 +8,7 @@ asks 'This step cannot be rolled back. The identity and the data of a removed me
 'machine, with an empty disk.'
 setting PLAN_API_SERVER https://192.168.0.244:6443
 
-precondition on=workstation within=120 note='You have confirmed that the machine is off, and nothing responds at its address' \
+precondition on=workstation within=120 every=10 note='You have confirmed that the machine is off, and nothing responds at its address' \
   -- fence_assert_off lzx-ha-env
 precondition on=workstation within=60 every=5 note='The API is available without lzx-ha-env' \
   -- api_assert_ready https://192.168.0.244:6443

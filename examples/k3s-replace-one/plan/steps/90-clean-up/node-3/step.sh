@@ -8,9 +8,11 @@ asks 'This step cannot be rolled back. The configuration, keys and data of the c
 setting PLAN_API_SERVER https://192.168.40.11:6443
 
 precondition on=workstation within=60 every=5 note='The Node object is gone' \
-  -- node_assert_absent node-3
+  -- node_assert_unknown node-3
 precondition on=node-3 within=60 note='Uninstalling k3s affects no other service on the machine' \
   -- k3s_assert_killall_is_safe
+precondition on=workstation within=60 every=5 note='No PersistentVolume has its data on the machine' \
+  -- node_assert_no_volumes node-3
 
 run on=node-3 within=900 note='Uninstall k3s and delete its data' \
   -- k3s_clean_up

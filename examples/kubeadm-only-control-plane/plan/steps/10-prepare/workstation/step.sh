@@ -19,10 +19,16 @@ precondition on=workstation within=60 note='This release of kubectl supports the
   -- workstation_assert_kubectl
 precondition on=workstation within=1800 note='ssh and sudo work on every machine, and each has its address and the programs that the plan runs' \
   -- workstation_assert_programs
+precondition on=workstation within=1800 note='No machine has an unfinished run from another workstation' \
+  -- record_assert_no_other_run
 precondition on=workstation within=60 every=5 note='The workstation has a kubeconfig, and the API responds' \
   -- workstation_assert_api
 precondition on=workstation within=60 every=5 note='The nodes of the cluster are those in the spec, and all are Ready' \
   -- workstation_assert_nodes
+precondition on=workstation within=1800 note='At the address of each node is the machine of that node, and no other machine is a node' \
+  -- workstation_assert_identities
+precondition on=workstation within=300 note='The etcd members that take snapshots have space for them' \
+  -- etcd_check_snapshot_space control-1 control-1,control-2
 precondition on=workstation within=60 every=5 note='The cluster'\''s configuration is the one in the spec' \
   -- kubeadm_assert_configuration
 precondition on=workstation within=60 every=5 note='All nodes run v1.34.4' \
@@ -38,7 +44,7 @@ precondition on=control-1 within=60 note='etcd on control-1 runs with the data d
 
 run on=workstation within=120 note='Start the record of this run: backups, notes and confirmations from here on belong to this run only' \
   -- record_start
-run on=workstation within=1800 note='Create the backup directory of this run on every machine' \
+run on=workstation within=1800 note='Note the ID of every machine, and create the backup directory of this run there' \
   -- record_start_on_machines
 run on=control-1 within=120 note='control-1: copy etcdctl out of the pod, unless it is in /opt/replank/bin' \
   -- stacked_copy_etcdctl

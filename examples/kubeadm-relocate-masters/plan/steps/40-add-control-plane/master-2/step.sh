@@ -22,7 +22,7 @@ run on=workstation within=120 every=5 note='Save the labels and taints of the no
 run on=workstation within=300 every=5 note='Cordon the nodes that become control planes or will be removed' \
   -- node_cordon master-2,master-3
 run on=workstation within=1900 every=5 note='No workload and no replicated storage is worse than before the first removal' \
-  -- workloads_wait_no_worse
+  -- workloads_wait_no_worse master-2
 run on=workstation within=120 every=5 note='Record how many Ready pods the workloads on the node have' \
   -- node_save_workloads master-2
 run on=workstation within=960 note='Drain the node' \

@@ -16,13 +16,15 @@ precondition on=workstation within=60 every=5 note='The other nodes have room fo
   -- node_assert_capacity control-1 control-1
 precondition on=workstation within=60 every=5 note='No local PersistentVolume is bound to the node' \
   -- node_assert_no_volumes control-1
+precondition on=control-1 within=60 note='No directory that kubeadm deletes contains a mount' \
+  -- kubeadm_assert_can_reset
 precondition on=workstation within=1800 note='No remaining node reaches the API through control-1' \
   -- kubeadm_assert_unused control-1 control-1 control-1
 
 run on=workstation within=300 every=5 note='Cordon the nodes that will be removed' \
   -- node_cordon control-1
 run on=workstation within=1900 every=5 note='No workload and no replicated storage is worse than before the first removal' \
-  -- workloads_wait_no_worse
+  -- workloads_wait_no_worse control-1
 run on=workstation within=120 every=5 note='Record how many Ready pods the workloads on the node have' \
   -- node_save_workloads control-1
 run on=workstation within=960 note='Drain the node' \

@@ -14,13 +14,15 @@ precondition on=workstation within=60 every=5 note='The other nodes have room fo
   -- node_assert_capacity worker-1 worker-1
 precondition on=workstation within=60 every=5 note='No local PersistentVolume is bound to the node' \
   -- node_assert_no_volumes worker-1
+precondition on=worker-1 within=60 note='No directory that kubeadm deletes contains a mount' \
+  -- kubeadm_assert_can_reset
 precondition on=worker-1 within=60 note='The machine runs no part of the control plane, and does not have the address of the API' \
   -- kubeadm_assert_only_worker api.shop.example
 
 run on=workstation within=300 every=5 note='Cordon the nodes that will be removed' \
   -- node_cordon worker-1
 run on=workstation within=1900 every=5 note='No workload and no replicated storage is worse than before the first removal' \
-  -- workloads_wait_no_worse
+  -- workloads_wait_no_worse worker-1
 run on=workstation within=120 every=5 note='Record how many Ready pods the workloads on the node have' \
   -- node_save_workloads worker-1
 run on=workstation within=960 note='Drain the node' \

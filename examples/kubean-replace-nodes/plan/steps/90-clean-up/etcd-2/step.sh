@@ -8,7 +8,7 @@ asks 'This step cannot be rolled back. etcd-2 can join again only as a new machi
 setting PLAN_API_SERVER https://10.8.0.13:6443
 
 precondition on=workstation within=60 every=5 note='The Node object is gone' \
-  -- node_assert_absent etcd-2
+  -- node_assert_unknown etcd-2
 
 run on=etcd-2 within=120 note='Stop the services and processes that were left running' \
   -- kubespray_stop_leftovers

@@ -38,7 +38,7 @@ run on=master-4 within=120 every=5 note='Point the kubeconfigs on master-4 at it
 run on=workstation within=60 note='Record which pods are Pending before the first removal' \
   -- kubespray_save_pending_pods
 run on=workstation within=1900 every=5 note='No workload and no replicated storage is worse than before the first removal' \
-  -- workloads_wait_no_worse
+  -- workloads_wait_no_worse master-1
 run on=workstation within=120 every=5 note='Record how many Ready pods the workloads on the node have' \
   -- node_save_workloads master-1
 run on=workstation within=960 note='Drain the node' \

@@ -8,7 +8,7 @@ asks 'This step cannot be rolled back. master-1 can join again only as a new mac
 setting PLAN_API_SERVER https://10.40.0.12:6443
 
 precondition on=workstation within=60 every=5 note='The Node object is gone' \
-  -- node_assert_absent master-1
+  -- node_assert_unknown master-1
 
 run on=master-1 within=120 note='Stop the services and processes that were left running' \
   -- kubespray_stop_leftovers

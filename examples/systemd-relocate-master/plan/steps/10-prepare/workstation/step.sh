@@ -10,6 +10,8 @@ precondition on=workstation within=120 note='The files of the plan are unchanged
   -- workstation_assert_plan_unchanged
 precondition on=workstation within=1800 note='ssh and sudo work on every machine, and each has its address and the programs that the plan runs' \
   -- workstation_assert_programs
+precondition on=workstation within=1800 note='No machine has an unfinished run from another workstation' \
+  -- record_assert_no_other_run
 precondition on=workstation within=60 every=5 note='The nodes of the cluster are those in the spec, and all are Ready' \
   -- workstation_assert_nodes
 precondition on=workstation within=120 note='kubectl has a context, which the plan will point to the new control plane' \
@@ -21,7 +23,7 @@ precondition on=workstation within=120 note='kubectl supports `rolling-update`' 
 
 run on=workstation within=120 note='Start the record of this run: backups, notes and confirmations from here on belong to this run only' \
   -- record_start
-run on=workstation within=1800 note='Create the backup directory of this run on every machine' \
+run on=workstation within=1800 note='Note the ID of every machine, and create the backup directory of this run there' \
   -- record_start_on_machines
 
 verify on=workstation within=60 every=5 note='The API responds' \

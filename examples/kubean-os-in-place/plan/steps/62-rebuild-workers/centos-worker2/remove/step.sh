@@ -35,7 +35,7 @@ run on=workstation within=60 note='Record which pods are Pending before the firs
 run on=workstation within=60 note='Save its labels and taints (annotations are not saved: write down those that you need)' \
   -- kubespray_save_labels centos-worker2
 run on=workstation within=1900 every=5 note='No workload and no replicated storage is worse than before the first removal' \
-  -- workloads_wait_no_worse
+  -- workloads_wait_no_worse centos-worker2
 run on=workstation within=120 every=5 note='Record how many Ready pods the workloads on the node have' \
   -- node_save_workloads centos-worker2
 run on=workstation within=960 note='Drain the node' \
