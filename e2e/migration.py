@@ -97,7 +97,7 @@ class Migration:
         attempts = writes.read(lab.results)
         writes.check_none_was_denied(attempts, self.periods)
         acknowledged = sum(attempt.is_acknowledged for attempt in attempts)
-        steps = int(lab.workstation.run("cat replank-backups/*/steps-* | grep '^done ' | wc -l"))
+        steps = int(lab.workstation.run("grep -hs '^done ' {replank-backups,colleague}/*/steps-* | sort -u | wc -l || true"))
         minutes = sum(end - begin for begin, end in self.periods) / 60
         return Figures(steps, minutes, writes.longest_gap(attempts, self.periods), acknowledged, len(attempts) - acknowledged)
 
@@ -131,8 +131,8 @@ class Plan:
         finally:
             self.migration.periods.append((began, time.time()))
 
-    def run_sh(self, arguments: str) -> str:
-        return self._on_workstation(f"bash run.sh {arguments}")
+    def run_sh(self, arguments: str, variables: str = "") -> str:
+        return self._on_workstation(f"{variables}bash run.sh {arguments}")
 
     def failed_check(self) -> str:
         """The report of a `run.sh check` that must fail."""

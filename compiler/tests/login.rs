@@ -41,7 +41,7 @@ fn an_address_of_the_other_family_is_a_login_as_well() {
     let step = plan.steps.iter().find(|step| step.id == "30-grow-etcd/phy-1").unwrap();
     let workstation = crate::kubeadm::machine::Machine::new();
     workstation.write("/steps/30-grow-etcd/phy-1/etcd.service", "");
-    workstation.program("ssh", "cat > /dev/null; echo \"$*\"");
+    workstation.program("ssh", "echo \"$*\"");
     let login = workstation.done(crate::calls::script(&step.run, "workstation", "install_file"));
     assert!(login.contains("-p 2222 root@2001:db8::1 "), "{login}");
     assert!(compiled.tree.files["settings.sh"].contains("[phy-1]='10.20.0.21 root@2001:db8::1 2222'"));

@@ -12,6 +12,7 @@ Scenario = Callable[[Lab], Figures]
 
 SCENARIOS: dict[str, Scenario] = {
     "kubeadm-stacked-replace": kubeadm.stacked_replace,
+    "kubeadm-interrupted": kubeadm.interrupted,
     "kubeadm-workers": kubeadm.workers,
     "kubeadm-waves": waves.replace_workers,
     "kubeadm-dead-control-plane": kubeadm.dead_control_plane,
@@ -25,6 +26,7 @@ SCENARIOS: dict[str, Scenario] = {
     "kubeadm-old-release": kubeadm.old_release,
     "kubeadm-hardened": hardened.kubeadm_with_faults,
     "k3s-embedded-replace": k3s.embedded_replace,
+    "k3s-interrupted": k3s.interrupted,
     "k3s-dead-server": k3s.dead_server,
     "k3s-external-etcd": k3s.external_etcd,
     "k3s-sqlite-to-three": sqlite.to_three_servers,

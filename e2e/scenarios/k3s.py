@@ -3,9 +3,11 @@
 from __future__ import annotations
 
 import re
+from random import Random
 
 from .. import checks
 from ..clusters import endpoint, etcd, k3s
+from ..interruptions import Interrupter, seed
 from ..lab.machines import Lab, Machine, require_equal
 from ..migration import Figures, Migration, Spec, example_spec
 
@@ -46,6 +48,14 @@ def embedded_replace(lab: Lab) -> Figures:
     plan.run_sh("back 40-add-control-plane/server-4")
     checks.check_cluster(migration.cluster, checks.Topology.of(spec, "source"))
     plan.run_until(plan.steps[-1])
+    return migration.check_end(spec, removed=["server-3"])
+
+
+def interrupted(lab: Lab) -> Figures:
+    """A server is replaced, and every step is interrupted. REPLANK_E2E_SEED selects the moments."""
+    migration = _embedded(lab, client_of="server-1")
+    spec = with_risk_of_release(migration.imported("--replace server-3=server-4:10.0.0.14"))
+    Interrupter(migration.compile(spec), Random(seed())).carry_out()
     return migration.check_end(spec, removed=["server-3"])
 
 

@@ -2,9 +2,12 @@
 
 from __future__ import annotations
 
+from random import Random
+
 from .. import checks
 from ..clusters import endpoint, kubeadm
 from ..clusters.kubeadm_image import Release, release
+from ..interruptions import Interrupter, seed
 from ..lab.machines import Lab, eventually, require, require_equal
 from ..migration import Figures, Migration, Plan, example_spec
 
@@ -26,6 +29,17 @@ def stacked_replace(lab: Lab) -> Figures:
     require_equal("the target", checks.Topology.of(spec, "target"), checks.Topology.of(example_spec("kubeadm-stacked-replace"), "target"))
     migration.compile(spec).carry_out()
     return migration.check_end(spec, removed=["control-1"])
+
+
+def interrupted(lab: Lab) -> Figures:
+    """A control plane and a worker are replaced, and every step is interrupted. REPLANK_E2E_SEED selects the moments."""
+    version = release(NEWEST)
+    migration = Migration(kubeadm.stacked(lab, version))
+    add_control_plane_machines(lab, version, "haproxy", "control-4")
+    kubeadm.boot(lab, version, "worker-3")
+    spec = migration.imported(f"{REPLACE_CONTROL_1} --replace worker-1=worker-3:10.40.0.23")
+    Interrupter(migration.compile(spec), Random(seed())).carry_out()
+    return migration.check_end(spec, removed=["control-1", "worker-1"])
 
 
 def harden(lab: Lab) -> None:

@@ -80,7 +80,15 @@ impl Needs {
     }
 
     fn add_program(&mut self, name: &str) {
-        self.programs |= BITS.get(name).and_then(|at| 1_u128.checked_shl(*at)).unwrap_or(0);
+        self.programs |= Self::bit(name);
+    }
+
+    fn remove_program(&mut self, name: &str) {
+        self.programs &= !Self::bit(name);
+    }
+
+    fn bit(program: &str) -> u128 {
+        BITS.get(program).and_then(|at| 1_u128.checked_shl(*at)).unwrap_or(0)
     }
 
     pub fn document(&self, machines: Vec<String>, sudo: bool, plan: &PlanDocument) -> Requirements {
@@ -207,6 +215,7 @@ impl<'a> Reader<'a> {
                 found.depends_on_arguments |= is_argument;
             }
         }
+        programs::looked_for(function).for_each(|program| found.here.remove_program(program));
         // A variable for a machine holds one of those in the arguments.
         let is_machine = |word: &&str| *word == LISTED || self.plan.machines.contains_key(*word);
         for (names, _) in found.elsewhere.iter_mut().filter(|(names, _)| names.contains('$')) {

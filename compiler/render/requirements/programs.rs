@@ -1,7 +1,7 @@
 //! Every program that the library runs by its name.
 
 use crate::format::{InstallerKind, PlanDocument, Program};
-use crate::render::library::functions;
+use crate::render::library::Function;
 
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub enum Kind {
@@ -77,12 +77,16 @@ pub fn all() -> impl Iterator<Item = (&'static str, &'static str, Kind)> {
     PACKAGES.iter().flat_map(|(package, kind, names)| names.split_whitespace().map(move |name| (name, *package, *kind)))
 }
 
-/// Whether the function, where it contains the program, needs it in this plan. It does not if it first looks whether the program exists.
+/// The programs whose existence the function tests. Neither it nor the functions that it calls need them.
+pub(super) fn looked_for(function: &Function) -> impl Iterator<Item = &str> {
+    function.simple_commands().iter().filter_map(|words| match words.as_slice() {
+        [command, option, name] if command == "command" && option == "-v" => Some(name.as_str()),
+        _ => None,
+    })
+}
+
+/// Whether the function, where it contains the program, needs it in this plan.
 pub fn is_needed(function: &str, program: &str, plan: &PlanDocument) -> bool {
-    let looks = |words: &Vec<String>| matches!(words.as_slice(), [command, option, name] if command == "command" && option == "-v" && name == program);
-    if functions().get(function).is_some_and(|function| function.simple_commands().iter().any(looks)) {
-        return false;
-    }
     let condition = CONDITIONS.iter().find(|(own, name, _)| *own == function && *name == program);
     condition.is_none_or(|(_, _, setting)| setting.and_then(|name| plan.settings.get(name)).is_some_and(|value| !value.is_empty()))
 }

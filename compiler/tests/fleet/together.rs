@@ -49,6 +49,7 @@ fn the_plan_is_the_document_written_out() {
 }
 
 #[test]
+#[ignore = "a minute: ./test release"]
 fn a_fleet_of_any_backend_is_what_each_step_would_be_alone() {
     let examples = concat!(env!("CARGO_MANIFEST_DIR"), "/examples");
     let mut compared = 0;

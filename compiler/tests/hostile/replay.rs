@@ -65,6 +65,7 @@ fn changed_specs_are_answered() {
 
 /// In a process of its own, as the commands print and set the hook for panics; and in a directory that goes away with what they leave.
 #[test]
+#[ignore = "a minute: ./test release"]
 fn mangled_plan_directories_are_answered() {
     let room = tempfile::tempdir().unwrap();
     let mut alone = Command::new(std::env::current_exe().unwrap());

@@ -19,8 +19,9 @@ fn the_documents_that_a_newcomer_looks_for_are_there() {
 fn what_runs_in_ci_is_what_the_readme_says() {
     let read = |path: &str| fs::read_to_string(root().join(path)).unwrap_or_default();
     let ci = read(".ci/run");
-    let levels: Vec<&str> = ci.lines().filter(|line| line.starts_with(COMMAND)).collect();
-    assert_eq!(levels, [COMMAND, "./test rehearsals", "./test e2e kubeadm-stacked-replace"]);
+    let levels: Vec<&str> =
+        ci.lines().filter_map(|line| line.strip_prefix(COMMAND)).map(|rest| rest.split(' ').nth(1).unwrap_or("")).collect();
+    assert_eq!(levels, ["", "rehearsals", "e2e"]);
     assert!(read("README.md").contains(COMMAND), "README.md does not say that `{COMMAND}` runs the tests");
     for path in [".ci/run", "test"] {
         let mode = fs::metadata(root().join(path)).unwrap().permissions().mode();

@@ -25,8 +25,10 @@ fn given(sockets: &[&str], key: &str) -> serde_json::Value {
         })
         .collect();
     machine.program("ssh", "for last; do :; done\nexec bash -c \"$last\"");
-    machine.write("/etc/kubernetes/ssl/ca.crt", "certificate");
-    machine.program("kubeadm", "case $1 in token) echo abcdef.0123456789abcdef ;; join) cat \"$3\" > \"$root/given\" ;; *) exit 1 ;; esac");
+    // The folder is also the control plane, whose certificate the clean-up of the joining machine removes.
+    let token =
+        "mkdir -p \"$root/etc/kubernetes/ssl\"; echo certificate > \"$root/etc/kubernetes/ssl/ca.crt\"; echo abcdef.0123456789abcdef";
+    machine.program("kubeadm", &format!("case $1 in token) {token} ;; join) cat \"$3\" > \"$root/given\" ;; *) exit 1 ;; esac"));
     machine.write("/etc/crictl.yaml", &format!("runtime-endpoint: \"unix://{SOCKET}\"\ntimeout: 10\n"));
     machine.write(JOIN, fresh.file("steps/60-add-workers/node-2/join.yaml"));
     let join = fresh.script("60-add-workers/node-2", "run", "workstation", "kubeadm_join");

@@ -59,6 +59,7 @@ fn definitions(script: &str) -> BTreeSet<&str> {
 
 /// Each function is compared at its first call in the examples.
 #[test]
+#[ignore = "a minute: ./test release"]
 fn show_prints_the_same_call_and_definitions_as_plan_json_has() {
     let (shell, mut seen) = (Shell::new(""), BTreeSet::new());
     for (directory, plan) in example_plans() {

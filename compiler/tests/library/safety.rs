@@ -113,7 +113,7 @@ fn only_files_sh_writes_configuration() {
         let copies = line.split([';', '|', '&']).any(|command| {
             let mut words = command.split_whitespace().filter(|word| !["then", "else", "do"].contains(word));
             words.next().is_some_and(|name| name == "cp" || name == "install" && !command.contains(" -d "))
-                && words.last().is_some_and(is_configuration)
+                && words.next_back().is_some_and(is_configuration)
         });
         copies || line.split("> ").skip(1).any(is_configuration)
     };

@@ -45,6 +45,7 @@ fn counts_agree(browser: &mut Browser, plan: &PlanDocument) {
 }
 
 #[test]
+#[ignore = "a minute: ./test release"]
 fn counts_and_roles_equal_plan_json_for_examples_fleets_and_random_plans() {
     let mut browser = Browser::start();
     for (number, plan) in PLANS.iter().enumerate() {

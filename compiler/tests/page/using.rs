@@ -69,6 +69,7 @@ fn without_a_script_a_column_opens_its_step_and_the_switches_work() {
 }
 
 #[test]
+#[ignore = "a minute: ./test release"]
 fn every_example_and_fleet_prints_on_one_sheet_and_fits_a_narrow_window() {
     let mut browser = Browser::start();
     browser.call("Emulation.setDeviceMetricsOverride", json!({ "width": 800, "height": 900, "deviceScaleFactor": 1, "mobile": false }));

@@ -56,6 +56,6 @@ fn as_root_every_program_accepts_what_the_examples_hand_to_it() {
 
 #[test]
 fn shellcheck_accepts_every_command_of_the_examples() {
-    let committed: Vec<_> = specs().iter().map(|spec| spec.with_file_name("plan")).collect();
-    assert_eq!(read_shell(&committed), [""; 0]);
+    let plans: Vec<_> = crate::examples::names().map(|name| crate::examples::plan(name).to_owned()).collect();
+    assert_eq!(read_shell(&plans), [""; 0]);
 }

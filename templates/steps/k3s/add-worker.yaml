@@ -38,8 +38,6 @@ leaves:
 trouble:
   - symptom: {en: "`Node password rejected, duplicate hostname`", zh: "`Node password rejected, duplicate hostname`"}
     action: {en: "The cluster still has the password of an earlier node with this name. Run the rollback, then run the step again: it deletes that password as long as no node of this name exists.", zh: "集群中仍保留着同名旧节点的密码。请先执行回滚，再重做本步骤：只要集群中没有同名节点，本步骤就会删除旧密码。"}
-  - symptom: {en: "The step was interrupted", zh: "步骤中途中断"}
-    action: {en: "Run it again from its preconditions.", zh: "从前置检查开始重新执行。"}
 pause: {en: "Yes, after the verification.", zh: "可以，须在验证通过之后。"}
 unlike:
   en: "Joining agents through a server that is removed later: an agent that loses its state then has no server to connect to. Another mistake is to look for a kubeconfig on an agent, which never has one."

@@ -36,8 +36,6 @@ trouble:
     action: {en: "The plan does not change host names, because other services may depend on them. If none on {{ here.name }} does, run `hostnamectl set-hostname {{ here.name }}` there, and check again.", zh: "计划不会修改主机名，因为其他服务可能依赖它。若 {{ here.name }} 上没有这样的服务，请在该机器上执行 `hostnamectl set-hostname {{ here.name }}`，然后重新检查。"}
   - symptom: {en: "A precondition reports something that is missing or in conflict", zh: "前置检查报告有内容缺失或冲突"}
     action: {en: "Fix it on {{ here.name }} and check again.{% if is_anew %} The cluster keeps running without this machine{% if was_member %}, with {{ etcd.voters.count }} etcd members{% endif %}.{% elif is_new %} This machine is not in the cluster yet, so there is no hurry.{% endif %}", zh: "在 {{ here.name }} 上修复后重新检查。{% if is_anew %}没有这台机器，集群仍可继续运行{% if was_member %}（etcd 有 {{ etcd.voters.count }} 个成员）{% endif %}。{% elif is_new %}这台机器尚未加入集群，不必着急。{% endif %}"}
-  - symptom: {en: "The step was interrupted", zh: "步骤中途中断"}
-    action: {en: "Run it again from its preconditions.", zh: "从前置检查开始重新执行。"}
 pause: {en: "{% if is_anew and was_member %}Yes, for as long as you accept that etcd has only {{ etcd.voters.count }} members.{% elif is_anew %}Yes, for as long as the other nodes have enough room.{% else %}Yes, for as long as you like.{% endif %}", zh: "{% if is_anew and was_member %}可以短暂暂停：期间 etcd 只有 {{ etcd.voters.count }} 个成员，时间以你们能接受这一风险为限。{% elif is_anew %}可以，只要其余节点容量足够。{% else %}可以，时间不限。{% endif %}"}
 mayPause: "{% if is_anew and was_member %}degraded{% endif %}"
 unlike:

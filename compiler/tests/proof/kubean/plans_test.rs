@@ -91,6 +91,7 @@ fn every_object_is_one_that_a_strict_api_server_takes() {
 }
 
 #[test]
+#[ignore = "a minute: ./test release"]
 fn ansible_reads_every_inventory_in_its_order_and_every_playbook() {
     require_programs("reading inventories", ANSIBLE);
     let mut inventories: BTreeMap<String, String> = BTreeMap::new();

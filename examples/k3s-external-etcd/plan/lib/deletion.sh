@@ -13,12 +13,12 @@ mount_table() {
     END { if (wanted == "above") print above; exit !NR }' /proc/self/mountinfo || fail 'the mounts of this machine' 'an error'
 }
 
-# is_on_shared_storage PATH: other machines may use its file system too. The root file system belongs to this machine in any case.
+# is_on_shared_storage PATH: its file system is not one of the local ones. The root file system belongs to this machine in any case.
 is_on_shared_storage() {
   local found type source point
   found=$(mount_table "$1" above) || exit
   read -r type source point <<< "$found"
-  [ "${point:-/}" != / ] && [[ $type =~ ^(nfs|cifs|smb|ceph|lustre|gpfs|beegfs|afs|9p|virtiofs|vboxsf|ocfs2|gfs2|fuse[.]) || $source =~ ^(//|[^/]*:) ]]
+  [ "${point:-/}" != / ] && [[ ! $type =~ ^(ext[234]|xfs|btrfs|zfs|f2fs|bcachefs|jfs|reiserfs|overlay|tmpfs|ramfs)$ || $source =~ ^(//|[^/]*:) ]]
 }
 
 # is_mount_point PATH: unlike mountpoint(1), it also finds a bind mount from the same file system.

@@ -28,8 +28,10 @@ etcd_members() { etcd_ctl "$1" member list; }
 
 # etcd_member_state NAME MEMBERS: prints the ID, `started` or `unstarted`, and whether it is a learner; nothing if it is no member.
 etcd_member_state() {
-  "${PLAN_ETCD_CLIENT}_members" "$2" | awk -F ', ' -v url="$(etcd_url "$1" "$PLAN_ETCD_PEER_PORT")" '$4 == url { print $1, $2, $6 } END { exit !NR }' ||
-    fail 'the member list of etcd' 'an error, or no output'
+  local list
+  list=$("${PLAN_ETCD_CLIENT}_members" "$2") || fail 'the member list of etcd' 'the error above'
+  [ -n "$list" ] || fail 'the member list of etcd' 'no output'
+  awk -F ', ' -v url="$(etcd_url "$1" "$PLAN_ETCD_PEER_PORT")" '$4 == url { print $1, $2, $6 }' <<< "$list"
 }
 
 # etcd_status_field MEMBERS FIELD: prints the distinct values of a field of `endpoint status`.

@@ -38,6 +38,17 @@ place_file() {
   commit_file "$2"
 }
 
+# add_file SOURCE PATH: the same, unless the path exists.
+add_file() {
+  local new
+  if [ -e "$2" ] || [ -L "$2" ]; then return; fi
+  new=$(staged_path "$2")
+  (umask 022; mkdir -p "${2%/*}/")
+  cp -p "$1" "$new"
+  sync "$new"
+  mv -n "$new" "$2"
+}
+
 # replace_file PATH COMMAND...: with the output of the command. An existing file keeps its owner, mode and label, and a link to it stays a link.
 replace_file() {
   local path new

@@ -101,7 +101,7 @@ k3s_delete_data() {
   if [ "$1" != /var/lib/rancher/k3s ] && [ -z "$(existing_paths "${signs[@]}")" ]; then return; fi
   : > "$1/.replank-deleting"
   k3s_delete_server_data "$1"
-  delete_tree "$1/agent/containerd" "$1/agent"
+  delete_tree "$1/agent"
   if [ "$1" = /var/lib/rancher/k3s ] || [ -e "$1/data/.lock" ]; then delete_tree "$1/data"; fi
   rm -f "$1/.replank-deleting"
 }
@@ -120,7 +120,7 @@ k3s_remove_files() {
 
 # k3s_uninstall: removes k3s with its data.
 k3s_uninstall() {
-  local unit directory script
+  local unit directory
   for unit in k3s k3s-agent; do
     [ -e "$(k3s_unit_file "$unit")" ] || continue
     k3s_stop "$unit"
@@ -132,10 +132,10 @@ k3s_uninstall() {
   rmdir /var/lib/rancher/k3s/storage /var/lib/rancher/k3s 2> /dev/null || true
   if [ -d /var/lib/rancher/k3s/storage ]; then echo 'note: /var/lib/rancher/k3s/storage has data of volumes, and is not deleted'; fi
   for unit in k3s k3s-agent; do while [ -e "$(k3s_unit_file "$unit")" ]; do k3s_remove_files "$(k3s_unit "$unit")" "$(k3s_unit_file "$unit")"; done; done
-  for script in $(existing_paths /usr/local/bin/k3s*-uninstall.sh); do
-    unit=$(basename "$script" -uninstall.sh)
-    k3s_remove_files "$unit" "/etc/systemd/system/$unit.service"
+  for unit in k3s k3s-agent; do
+    if [ -n "$(existing_paths "/usr/local/bin/$unit-uninstall.sh")" ]; then k3s_remove_files "$unit" "/etc/systemd/system/$unit.service"; fi
   done
+  rm -f /usr/local/bin/k3s*-uninstall.sh
 }
 
 # k3s_assert_stopped: a k3s that runs after its removal has joined a cluster again.

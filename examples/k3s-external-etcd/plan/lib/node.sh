@@ -77,16 +77,23 @@ node_cordon() {
   if [ -n "$open" ]; then kube cordon "${names[@]}"; fi
 }
 
-# node_uncordon: the rollback of node_cordon. It is one call, because an interrupted command has ten seconds. kubectl goes on after a node that fails
-# (k8s.io/kubectl, pkg/cmd/drain: RunCordonOrUncordon).
+# node_cordoned_of FILE: prints the nodes in the file that are cordoned.
+node_cordoned_of() {
+  node_list --no-headers -o custom-columns=NAME:.metadata.name,CORDONED:.spec.unschedulable |
+    awk 'list == "file" { listed[$1] = 1; next } $1 in listed && $NF == "true" { print $1 }' list=file "$1" list=nodes -
+}
+
+# node_uncordon: the rollback of node_cordon. It is one call, because an interrupted command has ten seconds. kubectl goes on after a node that fails,
+# and still exits with 0 (k8s.io/kubectl, pkg/cmd/drain: RunCordonOrUncordon).
 node_uncordon() {
   local found names file
   file=$(record_file cordoned)
   [ -e "$file" ] || return 0
-  found=$(node_names | awk 'list == "cordoned" { cordoned[$1] = 1; next } $1 in cordoned' list=cordoned "$file" list=nodes -)
+  found=$(node_names | awk 'list == "file" { listed[$1] = 1; next } $1 in listed' list=file "$file" list=nodes -)
   mapfile -t names <<< "$found"
-  [ -z "$found" ] || kube uncordon "${names[@]}" ||
-    fail 'to uncordon all nodes that this step cordoned' 'the error above' "they are listed in $file: run the rollback"
+  if [ -n "$found" ]; then kube uncordon "${names[@]}"; fi
+  found=$(node_cordoned_of "$file")
+  [ -z "$found" ] || fail 'to uncordon all nodes that this step cordoned' "that these are left: $found" 'run the rollback'
   rm -f "$file"
 }
 

@@ -83,7 +83,7 @@ recipe_incoming() { echo "$(backup_directory)/incoming"; }
 
 # recipe_place PATH: puts the file that has arrived there, unless one exists.
 recipe_place() {
-  [ -e "$1" ] || [ -L "$1" ] || place_file "$(recipe_incoming)" "$1"
+  add_file "$(recipe_incoming)" "$1"
   rm -f "$(recipe_incoming)"
 }
 

@@ -43,6 +43,7 @@ machine_evaluate() { eval "$1" < <(printf '%s\n' "${MACHINE_INPUT%.}" | base64 -
 
 # machine_serve ATTEMPT IDENTITY LINE: on a machine. The other end of into_machine.
 machine_serve() {
+  assert_programs base64 head timeout
   MACHINE_INPUT=$(sed '/^[.]$/q')
   [[ $MACHINE_INPUT == *. ]] || fail 'the whole input of the command' 'a part'
   machine_assert_identity "$THIS_HOST" "$2"

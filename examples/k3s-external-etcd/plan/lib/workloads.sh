@@ -227,11 +227,12 @@ workloads_check_node_metadata() {
 
 # workloads_check_storage: Longhorn holds a drain while the node has the last replica of a volume (node-drain-policy).
 workloads_check_storage() {
-  local health
+  local health replicas
   health=$(workloads_health)
   awk '$1 ~ /^(volume|cephcluster)\// && $2 { print "problem degraded/" $1, "it is " $3 ", and each removal takes a copy away; repair it first" }' <<< "$health"
   grep -q '^volume/' <<< "$health" || return 0
-  RECORDS+=$'\n'$(kube_list replicas.longhorn.io -A -o jsonpath='{range .items[*]}Replica|{.spec.volumeName}|{.spec.nodeID}|{.spec.failedAt}{"\n"}{end}')
+  replicas=$(kube_list replicas.longhorn.io -A -o jsonpath='{range .items[*]}Replica|{.spec.volumeName}|{.spec.nodeID}|{.spec.failedAt}{"\n"}{end}')
+  RECORDS+=$'\n'$replicas
   workloads_query '
     $1 == "Replica" && $4 == "" { only[$2] = only[$2] == "" || only[$2] == $3 ? $3 : "several nodes" }
     END { for (name in only) if (only[name] in drained) print "problem last-replica/" name, "its only replica is on " only[name] "; add one on another node" }'
