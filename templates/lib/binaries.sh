@@ -229,7 +229,7 @@ binaries_assert_etcd_servers() {
 }
 
 # binaries_assert_api_reads_etcd: on the workstation.
-binaries_assert_api_reads_etcd() { kube get nodes > /dev/null || fail "the API at $PLAN_API_SERVER to list the nodes" 'the error above'; }
+binaries_assert_api_reads_etcd() { kube get nodes | grep . > /dev/null || fail "the API at $PLAN_API_SERVER to list the nodes" 'none, or the error above'; }
 
 # binaries_report_leftovers FLANNEL [FILE]...: FLANNEL may be empty.
 binaries_report_leftovers() {

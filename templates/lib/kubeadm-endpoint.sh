@@ -24,10 +24,10 @@ control_plane_issue_certificate() {
 
 # control_plane_assert_serves_certificate
 control_plane_assert_serves_certificate() {
-  local served
+  local served stored
+  stored=$(openssl x509 -in "$PLAN_KUBEADM_PKI/apiserver.crt" -noout -fingerprint) || fail "a certificate in $PLAN_KUBEADM_PKI/apiserver.crt" 'the error above'
   served=$(api_certificate "$PLAN_API_PORT" | openssl x509 -noout -fingerprint || true)
-  [ "$served" = "$(openssl x509 -in "$PLAN_KUBEADM_PKI/apiserver.crt" -noout -fingerprint)" ] ||
-    fail 'the API server to serve the certificate on its disk' "${served:-none}"
+  [ "$served" = "$stored" ] || fail 'the API server to serve the certificate on its disk' "${served:-none}"
 }
 
 # control_plane_restore_certificate

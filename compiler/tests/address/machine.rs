@@ -35,7 +35,7 @@ impl Machine {
         machine.program("systemctl", SYSTEMCTL);
         machine.program("nginx", NGINX);
         // Each reload starts another worker.
-        machine.program("pgrep", r#"[ "$1" = -P ] || exec /usr/bin/pgrep "$@"; grep -sc reload "$STATE/asked""#);
+        machine.program("pgrep", r#"[ "$1" = -P ] || exec /usr/bin/pgrep "$@"; grep -sc reload "$STATE/asked" || true"#);
         machine.program("ss", "cat \"$STATE/listens\" 2>/dev/null || echo State");
         // Packages know their files by the paths of this machine.
         machine.program("rpm", "exit 1");

@@ -31,8 +31,8 @@ pub struct Script {
 /// Functions that only add options to a program. A failure is judged where they are called.
 const WRAPPERS: [&str; 6] = ["kube", "kube_at", "kubean_kubectl", "onecloud_kube", "etcd_ctl", "etcd2_ctl"];
 
-/// Functions whose branches exclude each other: one would get the values of another.
-const WHOLE: [&str; 2] = ["kubean_find_attempt", "volume_delete_workload"];
+/// Functions whose branches exclude each other: one would get the values of another, or read a record that does not exist.
+const WHOLE: [&str; 4] = ["kubean_find_attempt", "volume_delete_workload", "cluster_assert_identity", "node_assert_identity"];
 
 /// Functions that `before.sh` defines in its own way.
 const REPLACED: [&str; 5] = ["strict_mode", "fail", "wait_until", "assert_host", "into_machine"];

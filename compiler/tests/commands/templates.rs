@@ -19,7 +19,7 @@ impl Call {
 pub fn calls() -> Vec<Call> {
     let mut calls = Vec::new();
     // No plan contains the functions of collect.sh. The scenarios of e2e/ run that script.
-    for (path, text) in crate::house::files("templates/lib").into_iter().filter(|(path, _)| path != "templates/lib/collect.sh") {
+    for (path, text) in crate::house::files("templates/lib").into_iter().filter(|(path, _)| !path.starts_with("templates/lib/collect")) {
         for (number, line) in text.lines().enumerate().filter(|(_, line)| !line.starts_with('#') && starts_kubectl(line)) {
             calls.push(Call { place: format!("{path}:{}: {}", number + 1, line.trim()), line: line.to_owned() });
         }

@@ -9,6 +9,6 @@ called '^worker-3: kubeadm reset' || broken 'the rollback'
 await test ! -e "/root/replank-backups/$PLAN_MIGRATION.lock"; unhook
 run status; grep -q '^2 of 5 steps' /lab/out || wrong 'the join still counts as done'
 watch '^worker-3: kubeadm join --config' 1 run next --yes
-[ "$(grep -c '^worker-3: kubeadm reset' /lab/calls)" = 2 ] || wrong 'the rollback is not completed first'
+sed '/Join the cluster/q' /lab/out | grep -q 'Delete the Node object  done' || wrong 'the rollback is not completed first'
 called '^worker-1: kubeadm reset' && wrong 'the join still counts as done: worker-3 and worker-1 are both reset'
 right 'the removal did not begin'

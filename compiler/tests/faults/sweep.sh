@@ -55,7 +55,7 @@ case $call in
   df*) printf 'head\n/ 1 1 99999999\n' ;; openssl*-check[ih]*) if [ -n "$(cat)" ]; then echo 'does match certificate'; fi ;; openssl*) echo certificate ;;
 esac
 HOOKS
-sed -i '1s/.*/key="$host: ${call##*--key=}" key=${key:0:150}/' /lab/hooks
+sed -i '1s/.*/key="$host: ${call##*--key=}" key=${key\/\/tmp.??????????\/FILE} key=${key:0:150}/' /lab/hooks
 try() {
   : > /lab/calls; : > /lab/keys; echo "$1" > /lab/fault; cp /tmp/workloads "$record/${STEP/\//.}.workloads"
   eval "timeout 60 bash /lab/call.sh $line" > /lab/out 2>&1 < /dev/null

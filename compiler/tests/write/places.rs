@@ -47,7 +47,7 @@ fn as_root_a_full_disk_leaves_the_old_plan_and_says_so() {
     succeeds(
         r#"
         mkdir "$scene/disk"
-        mount -t tmpfs -o size=8m none "$scene/disk"
+        mount -t tmpfs -o size=16m none "$scene/disk"
         compile "$scene/disk/plan" > /dev/null 2>&1
         before=$(state "$scene/disk/plan")
         # Another name gives another plan; each size leaves another call without room.
