@@ -15,7 +15,6 @@ from .migration import Plan
 LONG_COMMANDS = ("join", "drain", "reset", "leave", "stop", "remove", "start")
 # Longer than --node-monitor-grace-period.
 PAUSE_SECONDS = 65
-UNIT = "replank-interrupted"
 
 
 def seed() -> int:
@@ -32,6 +31,8 @@ class Interrupter:
     choices: random.Random
     record: str = "/root/replank-backups"
     interruptions: list[str] = field(default_factory=list)
+    # Each start has its own unit: the ssh connections of a killed run.sh keep the last one loaded.
+    unit: str = ""
 
     @property
     def workstation(self) -> Machine:
@@ -98,8 +99,8 @@ class Interrupter:
             self._strike(kind, target)
             self.interruptions.append(kind)
             time.sleep(PAUSE_SECONDS if pauses else 0)
-        self.workstation.run(f"while systemctl is-active -q {UNIT} && pgrep -f '^bash run.sh' > /dev/null; do sleep 0.2; done", seconds=1200)
-        self.workstation.run(f"systemctl stop {UNIT} 2> /dev/null || true; systemctl reset-failed")
+        self.workstation.run(f"while systemctl is-active -q {self.unit} && pgrep -f '^bash run.sh' > /dev/null; do sleep 0.2; done", seconds=1200)
+        self.workstation.run(f"systemctl stop {self.unit} 2> /dev/null || true; systemctl reset-failed")
         self.plan.migration.periods.append((began, time.time()))
 
     def _machine(self, step: dict[str, Any], command: dict[str, Any]) -> Machine | None:
@@ -110,16 +111,17 @@ class Interrupter:
 
     def _start(self, arguments: str, command: str, delay: float) -> bool:
         """Returns whether run.sh still runs, that long after the command has started. systemd ends none of its processes."""
+        self.unit = f"replank-{time.time_ns()}"
         script = f"cd /plans/{self.plan.directory.name}; export REPLANK_RECORD={self.record}; exec bash run.sh {arguments} >> /plans/output.log 2>&1"
         pattern = f"(step[.]sh|bash) attached {command.replace('.', '[.]')} "
-        wait = f"until pgrep -f '{pattern}' > /dev/null; do systemctl is-active -q {UNIT} || exit 0; sleep 0.02; done"
-        start = f"systemd-run -q --unit {UNIT} -p KillMode=process -p IgnoreSIGPIPE=no -E HOME=/root bash -l -c '{script}'"
-        return "runs" in self.workstation.run(f"{start}; {wait}; sleep {delay:.2f}; if systemctl is-active -q {UNIT}; then echo runs; fi", seconds=1200)
+        wait = f"until pgrep -f '{pattern}' > /dev/null; do systemctl is-active -q {self.unit} || exit 0; sleep 0.02; done"
+        start = f"systemd-run -q --unit {self.unit} -p KillMode=process -p IgnoreSIGPIPE=no -E HOME=/root bash -l -c '{script}'"
+        return "runs" in self.workstation.run(f"{start}; {wait}; sleep {delay:.2f}; if systemctl is-active -q {self.unit}; then echo runs; fi", seconds=1200)
 
     def _strike(self, kind: str, machine: Machine | None) -> None:
         if kind in ("kill", "hang-up"):
             signal = "KILL" if kind == "kill" else "HUP"
-            self.workstation.run(f'pid=$(systemctl show -p MainPID --value {UNIT}); [ "$pid" = 0 ] || kill -{signal} -- "-$pid" || true')
+            self.workstation.run(f'pid=$(systemctl show -p MainPID --value {self.unit}); [ "$pid" = 0 ] || kill -{signal} -- "-$pid" || true')
         elif machine and kind == "cut":
             machine.run("pkill -KILL -x sshd-session || true")
         elif machine:
