@@ -10,6 +10,12 @@ colleague status; grep -q '^3 of 5 steps' /lab/out || wrong 'status'
 colleague check; grep -q 'kubeadm reset' /lab/out && wrong 'the check advises a reset'
 colleague next --yes && wrong 'next runs without the record'
 grep -q 'run.sh take-over' /lab/out || wrong 'no advice'
+for shared in /m/*/var/backups/replank/*/shared; do echo '1 9999999999 a step that still runs' > "$shared/lock"; done
+for attempt in first second; do
+  colleague take-over && wrong "the $attempt take-over of a locked cluster succeeds"
+  grep -q 'the cluster is locked' /lab/out || wrong 'the lock is not named'
+done
+rm /m/*/var/backups/replank/*/shared/lock
 colleague take-over || wrong 'take-over'
 grep -rq SECRET /colleague && wrong 'a backup has travelled'
 colleague back 60-add-workers/worker-3 && wrong 'a rollback runs without its backup'

@@ -269,6 +269,8 @@ take_over() {
   step=take-over
   if ! read_shared_record; then take_over_other_plans; return; fi
   if is_begun && cmp -s "$record/run" "$work/shared/run" && [ "$(wc -l < "$progress")" -ge "$(wc -l < "$work/shared/progress")" ]; then
+    # An earlier take-over may have copied the record, and then found the cluster locked.
+    if [ -z "$dry_run" ]; then take_lock "$step"; lock_cluster 90; drop_lock; fi
     echo "The record in $record is up to date."
     return
   fi
