@@ -18,7 +18,7 @@ import yaml
 
 from . import checks, writes
 from .clusters.cluster import Cluster
-from .lab.machines import Failure, eventually, execute, in_parallel, require, require_equal
+from .lab.machines import Failure, Machine, eventually, execute, in_parallel, require, require_equal
 from .lab.programs import REPOSITORY
 
 REPLANK = Path(os.environ.get("REPLANK_E2E_BINARY", REPOSITORY / "target/debug/replank"))
@@ -53,7 +53,11 @@ class Migration:
     # When plans were being carried out. A power cut that a scenario causes is outside of these periods.
     periods: list[tuple[float, float]] = field(default_factory=list)
 
+    # The machine that runs the plans.
+    workstation: Machine = field(init=False)
+
     def __post_init__(self) -> None:
+        self.workstation = self.cluster.lab.workstation
         writes.start(self.cluster.lab, self.cluster.client_kubeconfig)
 
     def imported(self, edits: str, options: str = "") -> Spec:
@@ -88,7 +92,7 @@ class Migration:
         lab, target = self.cluster.lab, checks.Topology.of(spec, "target")
         writes.stop(lab)
         self._check(target, removed, 0)
-        running = [machine for machine in lab.machines.values() if machine.is_on and machine is not lab.workstation]
+        running = [machine for machine in lab.machines.values() if machine.is_on and machine not in (lab.workstation, self.workstation)]
         print("  power cut of all machines", flush=True)
         in_parallel(lambda machine: machine.power_off(), running)
         powered_on = checks.now()
@@ -97,7 +101,7 @@ class Migration:
         attempts = writes.read(lab.results)
         writes.check_none_was_denied(attempts, self.periods)
         acknowledged = sum(attempt.is_acknowledged for attempt in attempts)
-        steps = int(lab.workstation.run("grep -hs '^done ' {replank-backups,colleague}/*/steps-* | sort -u | wc -l || true"))
+        steps = int(self.workstation.run("grep -Hs '^done ' replank-backups/*/steps-* | cut -d ' ' -f 1,2 | sort -u | wc -l || true"))
         minutes = sum(end - begin for begin, end in self.periods) / 60
         return Figures(steps, minutes, writes.longest_gap(attempts, self.periods), acknowledged, len(attempts) - acknowledged)
 
@@ -127,12 +131,12 @@ class Plan:
         began = time.time()
         try:
             script = f"cd /plans/{self.directory.name}; {command} 2>&1 | tee -a /plans/output.log"
-            return self.migration.cluster.lab.workstation.run(f"bash -l -o pipefail -c '{script}'", seconds=3 * 3600)
+            return self.migration.workstation.run(f"bash -l -o pipefail -c '{script}'", seconds=3 * 3600)
         finally:
             self.migration.periods.append((began, time.time()))
 
-    def run_sh(self, arguments: str, variables: str = "") -> str:
-        return self._on_workstation(f"{variables}bash run.sh {arguments}")
+    def run_sh(self, arguments: str) -> str:
+        return self._on_workstation(f"bash run.sh {arguments}")
 
     def failed_check(self) -> str:
         """The report of a `run.sh check` that must fail."""
@@ -162,11 +166,11 @@ class Plan:
 
         def work() -> None:
             for step in [step for step in self.steps if step in chores]:
-                while not self._has(f"begun {step}"):
+                while "begun" not in self.states(step):
                     if ended.wait(2):
                         return
                 time.sleep(8)
-                require(not self._has(f"done {step}"), f"{step} has not waited for the operator")
+                require("done" not in self.states(step), f"{step} has not waited for the operator")
                 chores[step]()
 
         with ThreadPoolExecutor(1) as pool:
@@ -177,10 +181,10 @@ class Plan:
                 ended.set()
             worker.result()
 
-    def _has(self, words: str) -> bool:
-        """Whether the record of this plan has a line that begins with these words."""
-        record = self.migration.cluster.lab.workstation.run(f"cat replank-backups/{self.spec['metadata']['name']}/steps-* 2> /dev/null || true")
-        return any(line.split()[:2] == words.split() for line in record.splitlines())
+    def states(self, step: str) -> list[str]:
+        """Those that the record has for the step, the oldest first."""
+        record = self.migration.workstation.run(f"cat replank-backups/{self.spec['metadata']['name']}/steps-* 2> /dev/null || true")
+        return [words[0] for words in map(str.split, record.splitlines()) if words[1:2] == [step]]
 
     def run_until(self, step: str) -> None:
         self.run_sh(f"until {step} --yes")

@@ -9,6 +9,7 @@ import time
 from collections.abc import Iterable
 from concurrent.futures import ThreadPoolExecutor
 from dataclasses import dataclass
+from ipaddress import ip_address
 from pathlib import Path
 from typing import Callable, TypeVar
 
@@ -111,6 +112,7 @@ class Lab:
         self.machines: dict[str, Machine] = {}
         # In place of DNS: these lines are added to /etc/hosts of every machine.
         self.names: list[str] = []
+        self._workstation_image = Path()
 
     def __getitem__(self, name: str) -> Machine:
         return self.machines[name]
@@ -125,10 +127,23 @@ class Lab:
     def add_workstation(self, address: str, image: Path, registry: Path, *shares: str) -> None:
         """The machine that carries plans out. It also serves container images, in place of the internet."""
         self.names.append(f"{address} registry.test")
-        machine = self._boot("workstation", address, image, "eth0", [f"{registry}:/srv/registry", f"{self.results}:/plans", *shares])
+        self._workstation_image = image
+        machine = self._boot_workstation("workstation", address, [f"{registry}:/srv/registry", *shares])
+        machine.start_service("registry", "/usr/bin/python3 -B /opt/lab/registry.py /srv/registry 5000")
+
+    def add_second_workstation(self) -> Machine:
+        """At the next address. It has the plans, ssh and kubectl with the kubeconfig, and no record."""
+        machine = self._boot_workstation("colleague", str(ip_address(self.workstation.address) + 1), [])
+        machine.run("systemctl disable -q --now containerd; systemctl disable -q --now kubelet || true")
+        self.workstation.run("tar -cPf /plans/access.tar /root/.kube/config $(command -v kubectl)")
+        machine.run("tar -xPf /plans/access.tar; rm /plans/access.tar")
+        return machine
+
+    def _boot_workstation(self, name: str, address: str, shares: list[str]) -> Machine:
+        machine = self._boot(name, address, self._workstation_image, "eth0", [f"{self.results}:/plans", *shares])
         machine.write("/root/.ssh/id_ed25519", (self.directory / "key").read_bytes(), "0600")
         machine.write("/root/.ssh/config", "StrictHostKeyChecking accept-new\nLogLevel ERROR\n")
-        machine.start_service("registry", "/usr/bin/python3 -B /opt/lab/registry.py /srv/registry 5000")
+        return machine
 
     def add(self, image: Path, addresses: dict[str, str], interface: str = "eth0") -> list[Machine]:
         return in_parallel(lambda name: self._boot(name, addresses[name], image, interface, []), addresses)

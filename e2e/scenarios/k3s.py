@@ -52,11 +52,12 @@ def embedded_replace(lab: Lab) -> Figures:
 
 
 def interrupted(lab: Lab) -> Figures:
-    """A server is replaced, and every step is interrupted. REPLANK_E2E_SEED selects the moments."""
-    migration = _embedded(lab, client_of="server-1")
-    spec = with_risk_of_release(migration.imported("--replace server-3=server-4:10.0.0.14"))
+    """A server and the agent are replaced, and every step is interrupted. REPLANK_E2E_SEED selects the moments."""
+    migration, version = _embedded(lab, client_of="server-1"), k3s.release()
+    provide_media(lab.add(version.image, {"agent-2": "10.0.0.22"})[0], version)
+    spec = with_risk_of_release(migration.imported("--replace server-3=server-4:10.0.0.14 --replace agent-1=agent-2:10.0.0.22"))
     Interrupter(migration.compile(spec), Random(seed())).carry_out()
-    return migration.check_end(spec, removed=["server-3"])
+    return migration.check_end(spec, removed=["server-3", "agent-1"])
 
 
 def dead_server(lab: Lab) -> Figures:
