@@ -45,11 +45,24 @@ kubespray_assert_idle() {
   if [ "$ATTEMPT_NUMBER" -gt 0 ]; then operation_describe_attempt; fi
 }
 
+# kubespray_hold_cluster FILE: renews the lock of the cluster while the file exists and the attempt runs. Another workstation cannot see the attempt.
+kubespray_hold_cluster() {
+  local holder due=0
+  while holder=$(cat "$1") && kill -0 "$$"; do
+    if [ "$SECONDS" -ge "$due" ]; then REPLANK_SSH_SOCKETS='' bash call.sh shared_write 90 "$holder" || true; due=$((SECONDS + 20)); fi
+    sleep 0.5
+  done
+}
+
 # kubespray_attempt DIRECTORY INVENTORY: the detached process. The status appears in one rename.
 kubespray_attempt() {
-  local status=0
+  local file status=0
+  file=$(record_directory)/detached
+  kubespray_hold_cluster "$file" > /dev/null 2>&1 9>&- &
   umask "$PLAYBOOK_UMASK"
   kubespray_run_playbooks "$2" "$1" || status=$?
+  rm -f "$file"
+  wait "$!" || true
   echo "$status" > "$1/status.part"
   mv -f "$1/status.part" "$1/status"
 }
@@ -73,6 +86,7 @@ kubespray_start() (
   mkdir "$1"
   cp -- "steps/$PLAN_STEP"/* "$1"
   link_call workstation kubespray_attempt "$1" "$file" > "$1/attempt.sh"
+  echo "the playbooks of $PLAN_STEP on $HOSTNAME" > "$(record_directory)/detached"
   setsid bash "$1/attempt.sh" > "$1/log" 2>&1 < /dev/null &
 )
 

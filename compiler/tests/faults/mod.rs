@@ -31,6 +31,7 @@ cases! {
     as_root_context_changed_before_rollback
     as_root_control
     as_root_cordons_after_interrupt
+    as_root_detached_playbook_keeps_lock
     as_root_docker_does_not_respond
     as_root_every_query_fails
     as_root_failed_rollback_stays_done
@@ -66,14 +67,17 @@ cases! {
     as_root_worse_than_degraded
 }
 
-#[test]
-fn as_root_no_check_of_the_first_half_passes_when_a_query_fails() {
-    run_case("sweep", "0 2");
-}
+/// Each half takes minutes, so `.ci/run` leaves this module to `./test release`.
+mod sweep {
+    #[test]
+    fn as_root_no_check_of_the_first_half_passes_when_a_query_fails() {
+        super::run_case("sweep", "0 2");
+    }
 
-#[test]
-fn as_root_no_check_of_the_second_half_passes_when_a_query_fails() {
-    run_case("sweep", "1 2");
+    #[test]
+    fn as_root_no_check_of_the_second_half_passes_when_a_query_fails() {
+        super::run_case("sweep", "1 2");
+    }
 }
 
 #[test]
