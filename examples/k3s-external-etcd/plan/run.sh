@@ -272,6 +272,8 @@ take_over() {
     # An earlier take-over may have copied the record, and then found the cluster locked.
     if [ -z "$dry_run" ]; then take_lock "$step"; lock_cluster 90; drop_lock; fi
     echo "The record in $record is up to date."
+    elsewhere=''
+    overview
     return
   fi
   echo "This run was $elsewhere. Its backups with secrets stay there: a step that needs one names the file to copy."

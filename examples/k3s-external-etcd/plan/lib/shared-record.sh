@@ -23,7 +23,7 @@ shared_update() {
   flock 8
   if [ "$(cat "${directory%/*}/run")" != "$1" ]; then echo "refused another run has replaced this one on $THIS_HOST: compile a new plan"; return; fi
   found=$(shared_lock_holder "$directory" "$2")
-  if [ -n "$found" ]; then echo "refused the cluster is locked: $found. A run.sh that still runs renews its lock"; return; fi
+  if [ -n "$found" ]; then echo "refused the cluster is locked: $found. Try again then; a run.sh that still runs renews its lock"; return; fi
   save_output "$directory/incoming" cat
   new=$(shared_results "$directory/incoming")
   if [ -e "$directory/record.tar.gz" ]; then found=$(shared_results "$directory/record.tar.gz"); fi
@@ -57,9 +57,11 @@ shared_pack() {
 shared_owner() { echo "$HOSTNAME $(machine_id) $(ls -di "$(record_directory)")" | cksum | cut -d ' ' -f 1; }
 
 # shared_write SECONDS HOLDER: takes, renews or releases the lock on all machines that respond, and writes the record there. Exits with 75 if one refuses.
+# The lock is not released while the file `detached` of the record names an operation.
 shared_write() {
   local name run owner finished refusal REPLANK_ATTEMPT=read-only
   if [ -z "$PLAN_RECORD_MACHINES" ] || [ ! -e "$(record_directory)/machine-ids" ]; then return; fi
+  if [ "$1" = 0 ] && [ -s "$(record_directory)/detached" ]; then set -- 90 "$(cat "$(record_directory)/detached")"; fi
   SHARED_FILES=$(mktemp -d)
   trap 'delete_temporary "$SHARED_FILES"' EXIT
   shared_pack "$SHARED_FILES/record" > "$SHARED_FILES/archive"
