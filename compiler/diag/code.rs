@@ -96,6 +96,7 @@ codes! {
     M124 Error "address-of-one-end" "a machine with two addresses does not stay",
     M125 Warning "setting-has-old-address" "a setting contains an address that a machine gives up",
     M126 Error "only-control-plane-away" "the only control plane would be out of the cluster",
+    M127 Error "replaces-another-role" "a machine replaces one that does not give up its role",
     // Distribution, k3s and ports.
     M203 Error "k3s-too-old" "this k3s release is too old for the plan",
     M204 Warning "k3s-agent-deadlock" "agents of this k3s may hang when a server is removed",
@@ -198,6 +199,7 @@ codes! {
     M715 Warning "kubeadm-join-may-fail" "this kubeadm release can fail to promote a new etcd member",
     M716 Error "endpoint-changes-alone" "the endpoint or the certificates cannot be changed in this plan",
     M717 Error "no-static-pod" "keepalived or the load balancer is not supported as a static pod here",
+    M718 Error "cannot-be-edited" "the configuration of keepalived or the load balancer cannot be edited here",
 
     M801 Error "no-insecure-port" "this Kubernetes release has no insecure port",
     M802 Error "more-than-one-control-plane" "only one control plane is supported with this distribution",

@@ -18,9 +18,9 @@ use super::version::Version;
 use super::{Side, step};
 use crate::format::StepDocument;
 
-/// Bytes of plans that are compiled at most to find causes: a plan of fifty steps has four million and takes a fifth of a second, so that
+/// Bytes of plans that are compiled at most to find causes: a plan of fifty steps has six million and takes a fifth of a second, so that
 /// this is a second or two. What a compilation costs is what it writes, whether in many steps or in long ones.
-const MOST_BYTES: usize = 24_000_000;
+const MOST_BYTES: usize = 32_000_000;
 
 /// Edits up to which a step that no edit explains is laid to all of them: of more, it says nothing.
 const MOST_NAMED: usize = 50;

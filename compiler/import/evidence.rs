@@ -40,6 +40,10 @@ impl Evidence {
 }
 
 pub(super) struct Node {
+    /// Those that users have set.
+    pub labels: Vec<(String, String)>,
+    /// The same, as `kubectl taint` takes them.
+    pub taints: Vec<String>,
     pub name: Found<String>,
     /// The first `InternalIP`.
     pub address: Option<Found<String>>,
@@ -141,9 +145,7 @@ pub(super) struct VrrpInstance {
     pub interface: Option<Found<String>>,
     pub router_id: Option<Found<String>>,
     pub priority: Option<Found<String>>,
-    /// The line of `auth_type` or `auth_pass`.
-    pub password: Option<Origin>,
-    /// Statements that the files of a plan do not have.
+    /// Statements with which the file does not fit another machine.
     pub unsupported: Vec<Found<&'static str>>,
 }
 

@@ -84,7 +84,7 @@ impl Lowered<'_> {
             surroundings: Arc::clone(surroundings),
             moved: moment.moved.clone(),
             settings: [settings::of_the_step(moment), self.distribution.step_settings(moment)].concat(),
-            ..lowering::step(moment, self.distribution)?
+            ..shared::safeguards::add(moment, lowering::step(moment, self.distribution)?)
         })
     }
 }

@@ -36,7 +36,8 @@ pub fn of(moment: &Moment<'_>, own: Settings) -> IndexMap<String, String> {
         ("PLAN_KUBE_CONTEXT", optional(migration.access.context.as_ref())),
         ("PLAN_KUBECTL_IS_OLD", flag(!architecture.supports_current_kubectl())),
     ];
-    let all = [general, etcd(moment), keepalived(moment), balancer(moment), own];
+    let recipe = [shared::recipe::Recipe::default().settings(), vec![("PLAN_RECIPE_FACTS", String::new())]].concat();
+    let all = [general, etcd(moment), keepalived(moment), balancer(moment), shared::edited::settings(migration), recipe, own];
     all.into_iter().flatten().map(|(name, value)| (name.to_owned(), value)).collect()
 }
 

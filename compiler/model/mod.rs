@@ -14,6 +14,7 @@ mod etcd_process;
 mod expression;
 mod host_name;
 mod image;
+mod inheritance;
 mod machine;
 mod migration;
 mod name;

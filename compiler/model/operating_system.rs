@@ -161,7 +161,7 @@ impl OperatingSystem {
             Family::AlmaLinux | Family::Amazon | Family::Debian | Family::Fedora | Family::OpenSuse | Family::Raspbian | Family::Sles => {
                 false
             }
-            Family::Kylin => matches!(self.version(), "v10-sp2" | "v10-sp3"),
+            Family::Kylin => matches!(self.version(), "v10-sp2" | "v10-sp3" | "v11" | "v11-2503"),
             Family::OpenEuler | Family::Oracle | Family::Rhel | Family::Rocky => true,
             Family::Ubuntu => self.ubuntu_codename().is_some(),
         }

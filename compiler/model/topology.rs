@@ -5,6 +5,7 @@
 use std::collections::BTreeSet;
 
 use super::MachineName;
+use super::inheritance::Inheritance;
 use crate::source::{Located, Place};
 
 /// Roles at one end. The lists hold no machine twice, and name only declared machines.
@@ -20,6 +21,8 @@ pub struct Topology {
     pub place: Place,
     /// The names of all nodes, so that asking for one of ten thousand does not read ten thousand.
     node_names: BTreeSet<MachineName>,
+    /// Of the target.
+    pub(crate) inheritance: Inheritance,
 }
 
 /// An address that clients are given for the API.
@@ -43,7 +46,7 @@ impl Topology {
         place: Place,
     ) -> Self {
         let node_names = control_plane.iter().chain(&workers).map(|role| role.value.clone()).collect();
-        Self { control_plane, workers, etcd, virtual_ip, join_address, place, node_names }
+        Self { control_plane, workers, etcd, virtual_ip, join_address, place, node_names, inheritance: Inheritance::default() }
     }
 
     /// Control planes first, then workers: everything that is a Kubernetes node.

@@ -175,7 +175,9 @@ impl<'m> Change<'m> {
     /// The same candidates in another order: their priorities change.
     pub fn virtual_ip_is_reordered(&self) -> bool {
         let order = |roles: &'m [Role]| roles.iter().map(|role| &role.value).collect::<Vec<_>>();
-        self.virtual_ip.is_nothing() && order(&self.migration.source.virtual_ip) != order(&self.migration.target.virtual_ip)
+        self.virtual_ip.is_nothing()
+            && !self.migration.edits_keepalived()
+            && order(&self.migration.source.virtual_ip) != order(&self.migration.target.virtual_ip)
     }
 
     /// The same machines in another order, where an installer's list gives order a meaning.

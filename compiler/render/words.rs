@@ -16,6 +16,7 @@ use super::step_template::{Prepared, PreparedCommand, PreparedText};
 use crate::format::{Command, Disruption, MachineDocument, Pause, PlanDocument, StepWords, Text, Trouble};
 use crate::lower::artifact::{Artifact, Destination};
 use crate::lower::moment::row;
+use crate::lower::shared::safeguards::VERIFIES_SERVICES;
 use crate::lower::sheet::Sheet;
 
 /// The time limit of a command whose template sets none: long enough for a slow disk, short enough for a night.
@@ -47,7 +48,7 @@ pub fn evaluate(
         uses_api: Cell::new(false),
         replaced: RefCell::default(),
     };
-    let parts = sheet.words.iter().map(|name| engine.steps.get(name)).collect::<Result<Vec<_>, _>>()?;
+    let parts = evaluation.parts()?;
     let first = |name: &str| parts.iter().find_map(|part| part.prose.get(name));
     let all =
         |name: &str| parts.iter().filter_map(|part| part.prose.get(name)).map(|text| evaluation.text(text)).collect::<Result<Vec<_>, _>>();
@@ -106,6 +107,16 @@ struct Evaluation<'a> {
 }
 
 impl<'a> Evaluation<'a> {
+    /// The templates of the sheet. Only they show whether the step has a rollback.
+    fn parts(&self) -> Result<Vec<&'a Prepared>, RenderError> {
+        let mut parts = self.sheet.words.iter().map(|name| self.engine.steps.get(name)).collect::<Result<Vec<_>, _>>()?;
+        let no_way_back = parts.iter().find_map(|part| part.prose.get("noWayBack")).map(|text| self.text(text)).transpose()?;
+        if no_way_back.is_some_and(|text| !text.en.is_empty()) && self.sheet.context.get(VERIFIES_SERVICES) == Some(&Value::Bool(true)) {
+            parts.push(self.engine.steps.get("services/verify")?);
+        }
+        Ok(parts)
+    }
+
     /// The templates that these include in this step, each once.
     fn included(&self, parts: &[&Prepared]) -> Result<Vec<&'a Prepared>, RenderError> {
         let mut names = BTreeSet::new();

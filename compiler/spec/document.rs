@@ -4,6 +4,7 @@
 
 use serde::Deserialize;
 
+use super::added::AddedKeys;
 use super::tree::{Content, Node};
 use super::{questions, schema, v1alpha1, yaml};
 use crate::diag::{Code, Diagnostic, Findings, suggest};
@@ -14,6 +15,7 @@ use crate::source::{Neighbors, Place, SourceFile, Span};
 pub struct Document {
     pub migration: v1alpha1::Migration,
     pub neighbors: Neighbors,
+    pub(crate) added: AddedKeys,
     pub(super) root: Node,
     concealed: Findings,
 }
@@ -40,9 +42,10 @@ pub fn read(source: &SourceFile) -> Result<Document, Findings> {
         findings.sort_by_place();
         return Err(findings);
     }
-    let value = root.to_value();
+    let mut value = root.to_value();
+    let added = AddedKeys::take(&mut value);
     match v1alpha1::Migration::deserialize(&value) {
-        Ok(migration) => Ok(Document { migration, neighbors: source.neighbors().clone(), root, concealed: findings }),
+        Ok(migration) => Ok(Document { migration, neighbors: source.neighbors().clone(), added, root, concealed: findings }),
         Err(error) => {
             schema::check_whole_numbers(&root, &mut findings);
             if !findings.has_errors() {

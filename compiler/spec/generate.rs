@@ -14,6 +14,7 @@ const ID: &str = "urn:replank:schema:migration:v1alpha1";
 pub fn schema() -> Value {
     let settings = SchemaSettings::draft2020_12().for_deserialize();
     let mut schema = settings.into_generator().into_root_schema_for::<Migration>().to_value();
+    super::added::extend_schema(&mut schema);
     without_null(&mut schema);
     for_readers(&mut schema);
     let mut whole = serde_json::Map::new();

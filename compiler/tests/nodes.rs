@@ -59,8 +59,14 @@ fn every_drain_is_followed_by_a_wait_for_the_evicted_workloads() {
 fn checks_that_read_the_cluster_are_repeated() {
     // These compare settings with the spec, or only print such a command: another try gives the same result.
     let compares = ["gets lost", "contains no passwords", "There is a backup"];
-    // The last of these repeats its own queries; the others compare settings too.
+    // The last three of these repeat their own queries; the others compare settings too.
     let once = [
+        "recipe_assert_compatible",
+        "kubelet_assert_like",
+        "kubelet_check_rejoining",
+        "k3s_assert_selinux_like",
+        "k3s_assert_model_settings",
+        "references_assert_api_unused",
         "control_plane_assert_flags",
         "k3s_assert_settings",
         "k3s_assert_agent_settings",
@@ -68,6 +74,8 @@ fn checks_that_read_the_cluster_are_repeated() {
         "kubeadm_assert_no_clients",
         "kubeadm_assert_unused",
         "binaries_wait_for_reports",
+        "services_assert_respond",
+        "node_wait_for_daemons",
     ];
     let reads = |command: &&Command| ["--request-timeout", "--endpoints="].iter().any(|option| command.shell.contains(option));
     for (spec, step) in steps() {

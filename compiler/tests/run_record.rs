@@ -46,7 +46,8 @@ impl Site {
         fs::create_dir_all(self.path(home)).unwrap();
         fs::write(folder.join("steps").join(STEP).join("machines"), "# who\nnode-1 192.0.2.1 root@192.0.2.1 22\n").unwrap();
         fs::write(folder.join("SHA256SUMS"), plan).unwrap();
-        let commands: Vec<String> = step.run.iter().map(|command| format!("(\n{}\n)\n[ $? = 0 ] || exit 1", command.shell)).collect();
+        let of_the_record = step.run.iter().filter(|command| !crate::calls::is_call_of(command, "services_record"));
+        let commands: Vec<String> = of_the_record.map(|command| format!("(\n{}\n)\n[ $? = 0 ] || exit 1", command.shell)).collect();
         let machine = self.path("machine");
         fs::write(self.path("install-k3s.sh"), "exit 0\n").unwrap();
         let commands = commands.join("\n").replace("/var/backups/replank", machine.to_str().unwrap());

@@ -97,10 +97,11 @@ impl Whole<'_> {
         Role::ALL.iter().any(|role| role.changes(self.migration)) || self.virtual_ip_changes() || rebuilds
     }
 
-    /// Whether the candidates or their order differ.
+    /// Whether the candidates or their order differ. The order has no effect where keepalived is edited.
     pub fn virtual_ip_changes(&self) -> bool {
         let (source, target) = (&self.migration.source, &self.migration.target);
-        !Role::VirtualIp.names(source).eq(Role::VirtualIp.names(target))
+        let is_reordered = !self.migration.edits_keepalived() && !Role::VirtualIp.names(source).eq(Role::VirtualIp.names(target));
+        is_reordered || Role::VirtualIp.changes(self.migration)
     }
 }
 

@@ -44,7 +44,7 @@ binaries_wait_for_reports() {
     [ "$SECONDS" -lt "$deadline" ] || fail 'a new report from every node within 4 minutes' "none from $missing"
     sleep 5
     now=$(binaries_node_reports "$2") || continue
-    now=$(comm -13 <(echo "$before") <(echo "$now") | awk '$2 == "True" { print $1 }' | sort)
-    missing=$(comm -23 <(echo "$missing") <(echo "$now"))
+    now=$(lines_without "$now" "$before" | awk '$2 == "True" { print $1 }' | sort)
+    missing=$(lines_without "$missing" "$now")
   done
 }

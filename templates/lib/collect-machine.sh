@@ -43,11 +43,16 @@ collect_static_pods() {
   for program in keepalived haproxy kube-vip; do collect_manifest "$program" | sed "s/^/$program-pod=/"; done
   PLAN_KUBE_VIP_MANIFEST=$(collect_manifest kube-vip)
   if [ -n "$PLAN_KUBE_VIP_MANIFEST" ] && kube_vip_runs; then { kube_vip_setting address; kube_vip_setting vip_address; } | sed 's/^/kube-vip=/'; fi
+  kube_vip_describe | sed -n 's/^\(address\|port\) /kube-vip-\1=/p'
   if [ -n "$(kubeadm_patch_files /etc/kubernetes/patches)" ]; then echo patches=/etc/kubernetes/patches; fi
 }
 
 # collect_kubelet
-collect_kubelet() { if [ -e /var/lib/kubelet/kubeadm-flags.env ]; then echo '== kubelet'; kubelet_flags | collect_hide_named_secrets; fi; }
+collect_kubelet() {
+  [ -e /var/lib/kubelet/kubeadm-flags.env ] || return 0
+  echo '== kubelet'
+  { cri_kubelet_socket | sed 's/^/container-runtime-endpoint=/'; kubelet_flags; } | awk '!seen[$0]++' | collect_hide_named_secrets
+}
 
 # collect_k3s: the address of an SQL database may contain a password in any form, so only its scheme stays.
 collect_k3s() {
@@ -113,10 +118,10 @@ collect_statements() {
 
 # collect_keepalived
 collect_keepalived() {
-  local names='global_defs|vrrp_strict|vrrp_instance|interface|virtual_router_id|priority|advert_int|virtual_ipaddress|unicast_peer|use_vmac'
+  local names='vrrp_instance|interface|virtual_router_id|priority|virtual_ipaddress|virtual_server|real_server'
   if ! keepalived_runs_anywhere || [ ! -f /etc/keepalived/keepalived.conf ]; then return; fi
   echo '== keepalived'
-  keepalived_with_includes /etc/keepalived/keepalived.conf | collect_statements '' "$names|authentication|auth_type"
+  keepalived_with_includes /etc/keepalived/keepalived.conf | collect_statements '' "$names"
 }
 
 # collect_nginx
@@ -135,7 +140,8 @@ collect_haproxy() {
   local file files='' manifest
   manifest=$(collect_manifest haproxy)
   if [ -n "$manifest" ]; then
-    files=$(tr -d "\"'" < "$manifest" | sed -n 's|^ *path: *\(/.*[.]cfg\) *$|\1|p')
+    files=$(tr -d "\"'" < "$manifest" | sed -n 's|.*[ {]path: *\(/[^ ,}]*\).*|\1|p' |
+      { xargs -r -I PLACE find PLACE -maxdepth 1 -name '*.cfg' 2> /dev/null || true; })
   elif service_runs haproxy; then
     files=$(tr '\0' '\n' < "/proc/$(service_pid haproxy)/cmdline" | sed -n '/^-f$/{ n; p; }' | xargs -r -I PLACE find PLACE -maxdepth 1 -name '*.cfg')
   fi

@@ -41,11 +41,17 @@ wait_until() {
 # negate PREDICATE...: succeeds if the result is no. See query.sh for the third result.
 negate() { if "$@"; then return 1; fi; }
 
+# lines_without LINES OTHERS: prints the lines that are not among the others, sorted. The comm of uutils compares bytes while its sort follows the
+# locale, and before 0.6 it loses piped input (uutils/coreutils#12253, commit 75f45e87e5).
+lines_without() {
+  awk 'list == "others" { other[$0] = 1; next } NF && !($0 in other)' list=others <(printf '%s\n' "$2") list=own - <<< "$1" | LC_ALL=C sort -u
+}
+
 # assert_same_lines WHAT EXPECTED FOUND: compares two lists with one entry per line, in any order.
 assert_same_lines() {
   local missing surplus
-  missing=$(comm -23 <(sort -u <<< "$2") <(sort -u <<< "$3") | sed '/^$/d')
-  surplus=$(comm -13 <(sort -u <<< "$2") <(sort -u <<< "$3") | sed '/^$/d')
+  missing=$(lines_without "$2" "$3")
+  surplus=$(lines_without "$3" "$2")
   [ -z "$missing$surplus" ] || fail "$1 as in the plan" "a difference.${missing:+ Missing: $missing.}${surplus:+ Not in the plan: $surplus.}"
 }
 

@@ -14,14 +14,17 @@ cri_kubelet_socket() {
 # cri_detect: sets CRI_COUNT to the number of runtimes that kubeadm finds (cmd/kubeadm/app/util/runtime), and CRI_SOCKET to that of the node, which
 # crictl then uses. Up to v1.23 kubeadm prefers docker, under the name of a socket that exists only while the kubelet runs.
 cri_detect() {
-  local path
+  local path found=''
   CRI_COUNT=0
   for path in ${PLAN_KUBEADM_KNOWS_DOCKER:+/var/run/docker.sock} /var/run/containerd/containerd.sock /var/run/crio/crio.sock /var/run/cri-dockerd.sock; do
-    if [ -S "$path" ]; then CRI_COUNT=$((CRI_COUNT + 1)); fi
+    if [ -S "$path" ]; then CRI_COUNT=$((CRI_COUNT + 1)) found=unix://$path; fi
   done
   CRI_SOCKET=$(cri_kubelet_socket)
   [ -n "$CRI_SOCKET" ] || CRI_SOCKET=${PLAN_KUBEADM_CRI_SOCKET:-$(sed -n 's/^runtime-endpoint: *//p' /etc/crictl.yaml 2> /dev/null | tr -d "\"'" || true)}
-  if [ -n "$CRI_SOCKET" ]; then export CONTAINER_RUNTIME_ENDPOINT=$CRI_SOCKET IMAGE_SERVICE_ENDPOINT=$CRI_SOCKET; fi
+  if [ -n "$CRI_SOCKET" ] || [ "$CRI_COUNT" != 1 ] || [[ $found == */docker.sock ]]; then found=$CRI_SOCKET; fi
+  if [ -n "$found" ]; then export CONTAINER_RUNTIME_ENDPOINT=$found IMAGE_SERVICE_ENDPOINT=$found; fi
+  # Without an endpoint or a configuration file, crictl prints warnings at each call (cri-tools v1.36, cmd/crictl/main.go).
+  if [ ! -e /etc/crictl.yaml ]; then export CRI_CONFIG_FILE=/dev/null; fi
   if [ -n "$PLAN_KUBEADM_KNOWS_DOCKER" ] && [ -S /var/run/docker.sock ]; then
     case $CRI_SOCKET in '' | */dockershim.sock) CRI_SOCKET=/var/run/dockershim.sock ;; esac
   fi

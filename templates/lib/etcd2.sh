@@ -136,7 +136,7 @@ etcd2_assert_same_data() {
     settled=$(awk -F '"modifiedIndex":' -v known="$index" 'NF && $NF + 0 <= known + 0' <<< "${copies[first + ${#members[@]} - 1]}")
     [ -n "$settled" ] || fail 'keys that did not change during the comparison' 'none'
     for other in "${copies[@]:first:${#members[@]}}"; do
-      missing=$(comm -23 <(echo "$settled") <(echo "$other") | cut -c 1-200 | sed -n 1,5p)
+      missing=$(lines_without "$settled" "$other" | cut -c 1-200 | sed -n 1,5p)
       [ -z "$missing" ] || fail 'the same keys on all etcd members' "a member without $missing"
     done
   done

@@ -31,5 +31,16 @@ external_balancer_assert_routes() {
   done
 }
 
+# external_balancer_await SUFFIX HOST PORT NAMES ADDRESS...: kube-vip has no list of servers. It must run on all of them, and the step that removes a
+# machine moves its address.
+external_balancer_await() {
+  local candidates missing
+  candidates=$(kube_vip_candidates "$2" "$4")
+  if [ -z "$candidates" ]; then external_balancer_assert_routes "${@:1:3}" "${@:5}"; return; fi
+  missing=$(lines_without "${4//,/$'\n'}" "$candidates")
+  [ -z "$missing" ] || fail "kube-vip for $2 on $4" "none on $missing" 'see its pod on that node'
+  echo "kube-vip holds $2, and runs on $4: there is nothing to change"
+}
+
 # external_balancer_withdraw
 external_balancer_withdraw() { rm -f "$(record_file confirmed)" "$(record_file rollback.confirmed)"; }

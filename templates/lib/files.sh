@@ -55,7 +55,7 @@ replace_file() {
   path=$(readlink -m "$1")
   new=$(staged_path "$path")
   rm -f "$new"
-  if [ -e "$path" ]; then cp -a "$path" "$new"; else install -D -m 0644 /dev/null "$new"; fi
+  if [ -e "$path" ]; then cp -a "$path" "$new"; else (umask 022; mkdir -p "${path%/*}/"; : > "$new"); fi
   "${@:2}" > "$new"
   if is_mount_point "$path"; then overwrite_file "$new" "$path"; rm -f "$new"; else commit_file "$path"; fi
 }

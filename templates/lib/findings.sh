@@ -18,6 +18,29 @@ report_findings() {
 # finding problem|note NAME TEXT: the function that calls it goes on.
 finding() { soft report_findings <<< "$1 $2 ${3//$'\n'/, }"; }
 
+# findings_report_with_record: report_findings for a step that runs, when the spec cannot be changed. The file `accepted-findings` of the record has
+# further names.
+findings_report_with_record() {
+  local file more
+  file=$(record_directory)/accepted-findings
+  more=$({ cat "$file" 2> /dev/null || true; } | tr '\r\n' '  ')
+  PLAN_ACCEPTED_FINDINGS="$PLAN_ACCEPTED_FINDINGS $more" report_findings ||
+    fail 'no problem' 'those above' "repair each; or accept it under acceptFindings in the spec, and during a run with its name as a line of $file"
+}
+
+# findings_are_cleared COMMAND...: the command prints no problem.
+findings_are_cleared() {
+  local found
+  found=$("$@") || exit
+  findings_report_with_record <<< "$found"
+}
+
+# findings_wait SECONDS COMMAND...: waits until the command prints no problem. Those of the first half minute are not shown.
+findings_wait() {
+  if wait_until 30 1 findings_are_cleared "${@:2}" 2> /dev/null; then return; fi
+  wait_until "$(($1 - 30))" 5 findings_are_cleared "${@:2}" 2>&1 | print_new_lines >&2 || exit 97
+}
+
 # check_programs PROGRAM:PACKAGE...
 check_programs() {
   local entry

@@ -3,8 +3,14 @@
 
 # haproxy_check: succeeds if the configuration is valid.
 haproxy_check() {
-  local file
+  local file options
   if [ -z "$PLAN_BALANCER_IS_WHOLE" ]; then haproxy -c -f /etc/haproxy/haproxy.cfg -f "${PLAN_BALANCER_FILE%/*}"; return; fi
+  if [ -n "$PLAN_BALANCER_SERVERS" ] && [ "$PLAN_BALANCER_RUNNER" = service ] && service_runs haproxy; then
+    file=$(service_pid haproxy) || exit
+    mapfile -t options < <(tr '\0' '\n' < "/proc/$file/cmdline" | sed -n '/^-f$/{ p; n; p; }')
+    haproxy -c "${options[@]}"
+    return
+  fi
   file=$("${PLAN_BALANCER_RUNNER}_configuration" haproxy "$PLAN_BALANCER_FILE") && "${PLAN_BALANCER_RUNNER}_run" haproxy haproxy -c -f "$file"
 }
 
@@ -42,6 +48,7 @@ haproxy_files() {
     files=$(tr '\0' '\n' < "/proc/$pid/cmdline" | sed -n '/^-f$/{ n; p; }' | xargs -r -I PLACE find PLACE -maxdepth 1 -name '*.cfg')
     grep -qxF "$PLAN_BALANCER_FILE" <<< "$files" || fail "HAProxy to read $PLAN_BALANCER_FILE" "$files" 'name its file under loadBalancer in the spec'
   fi
+  if [ "$pid" = 0 ]; then assert_files "$files"; fi
   echo "$files"
 }
 

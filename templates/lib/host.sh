@@ -11,7 +11,8 @@ assert_ports_free() (
 )
 
 # tcp_connects HOST PORT
-tcp_connects() { timeout 5 bash -c ": < /dev/tcp/$1/$2"; }
+# shellcheck disable=SC2016 # the inner shell expands them
+tcp_connects() { timeout 5 bash -c ': < "/dev/tcp/$0/$1"' "$1" "$2"; }
 
 # assert_reaches HOST PORT
 assert_reaches() { tcp_connects "$1" "$2" || fail "a TCP connection from $THIS_HOST to $1 port $2" 'none' 'check routes and firewalls'; }
@@ -126,8 +127,8 @@ unit_wait_active() {
 # A setting that the spec lacks is printed with the line of the files that matches it best.
 assert_same_settings() {
   local setting unknown missing
-  unknown=$(comm -23 <(sort -u <<< "$3") <(sort -u <<< "$4") | sed '/^$/d')
-  missing=$(comm -13 <(sort -u <<< "$3") <(sort -u <<< "$4") | sed '/^$/d')
+  unknown=$(lines_without "$3" "$4")
+  missing=$(lines_without "$4" "$3")
   [ -n "$unknown$missing" ] || return 0
   while IFS= read -r setting; do
     [ -z "$setting" ] || echo "not in the spec: $setting$({ grep -Hns -d skip '' -- "${@:5}" || true; } | setting=$setting awk -F : '

@@ -5,7 +5,7 @@
 # handover_assert_ready
 handover_assert_ready() {
   if made_by_plan /etc/keepalived/check_apiserver.sh; then /etc/keepalived/check_apiserver.sh || fail 'check_apiserver.sh to succeed' 'a failure'; fi
-  api_assert_responds "$PLAN_VIP_LOCAL_URL"
+  if [ -n "$PLAN_BALANCER_SERVERS" ]; then balancer_assert_responds; else api_assert_responds "$PLAN_VIP_LOCAL_URL"; fi
   keepalived_assert_no_fault
 }
 

@@ -11,7 +11,7 @@ kube_vip_setting() {
 # kube_vip_runs: a DaemonSet of kube-vip for Services has the same command line, and lacks cp_enable.
 kube_vip_runs() {
   local pid pids
-  pids=$(process_ids -f '^([^ ]*/)?kube-vip .*manager') || exit
+  pids=$(kube_vip_pids) || exit
   for pid in $pids; do
     if grep -qsizx cp_enable=true "/proc/$pid/environ"; then return; fi
   done
@@ -39,24 +39,20 @@ kube_vip_assert_expected() {
 }
 
 # kube_vip_assert_possible SERVER NAME: on the workstation.
-kube_vip_assert_possible() {
-  local interface route
-  interface=$(on_machine "$1" kube_vip_setting vip_interface)
-  route=$(on_machine "$2" ip -o route get "$PLAN_VIP")
-  if [[ $route == *' via '* || $route != *" dev ${interface:+$interface }"* ]]; then
-    fail "a direct route from $2 to $PLAN_VIP on ${interface:-an interface}" "$route"
-  fi
-}
+kube_vip_assert_possible() { on_machine "$2" network_assert_direct_route "$PLAN_VIP"; }
 
 # kube_vip_assert_serves NAMES URL: on the workstation.
 kube_vip_assert_serves() { vip_assert_holder "$1"; api_assert_ready "$2" kubernetes; }
 
-# kube_vip_start SERVER NAME: on the workstation. Only the machine that ran `kubeadm init` has super-admin.conf (kube-vip#684).
+# kube_vip_start SERVER NAME: on the workstation. The interface may have another name. Only the machine that ran `kubeadm init` has super-admin.conf
+# (kube-vip#684).
 kube_vip_start() {
-  local manifest
+  local manifest networks
   manifest=$(on_machine "$2" existing_paths "$PLAN_KUBE_VIP_MANIFEST")
   if [ -n "$manifest" ]; then return; fi
+  networks=$(on_machine "$1" machine_networks)
   manifest=$(on_machine "$1" cat "$PLAN_KUBE_VIP_MANIFEST")
+  manifest=$(into_machine "$2" machine_adapt "$networks" <<< "$manifest")
   install_text "$2" "$PLAN_KUBE_VIP_MANIFEST" "${manifest//super-admin.conf/admin.conf}"
 }
 

@@ -12,12 +12,15 @@ kubeadm_assert_configuration() {
     fail 'the ClusterConfiguration of the spec (<)' 'another one in kubeadm-config (>)'
 }
 
-# kubeadm_assert_node_versions: on the workstation.
+# kubeadm_assert_node_versions: on the workstation. A kubelet may be older than the API servers, by two minor releases in every release of Kubernetes
+# (kubernetes.io, "Version Skew Policy").
 kubeadm_assert_node_versions() {
-  local others
-  others=$(node_list --no-headers -o custom-columns=NAME:.metadata.name,VERSION:.status.nodeInfo.kubeletVersion |
-    awk -v version="$PLAN_KUBEADM_VERSION" '$2 != version')
-  [ -z "$others" ] || fail "$PLAN_KUBEADM_VERSION on all nodes" "$others"
+  node_list --no-headers -o custom-columns=NAME:.metadata.name,VERSION:.status.nodeInfo.kubeletVersion | awk -v version="$PLAN_KUBEADM_VERSION" '
+    $2 != version {
+      split(version, wanted, "."); split($2, found, "."); behind = wanted[2] - found[2]
+      if (behind >= 0 && behind <= 2) print "note kubelet-version/" $1, "its kubelet is " $2 "; machines that join get " version
+      else print "problem kubelet-version/" $1, "expected a kubelet of " version " or of the two releases before, found " $2 "; upgrade it, or correct the spec"
+    }' | report_findings
 }
 
 # control_plane_flags KEY PATTERN: prints the flags of a component, except those of this machine and the log level.
@@ -25,7 +28,8 @@ control_plane_flags() {
   local pid
   pid=$(pgrep -o -f "^([^ ]*/)?$2( |\$)") || fail "a running ${2%% *}" 'none'
   process_flags "$pid" | sed -E "s/^/$1.extraArgs: /" |
-    sed -E '/^apiServer\.extraArgs: (advertise-address|etcd-(cafile|certfile|keyfile|servers)|secure-port)=/d; /^[A-Za-z]*\.extraArgs: [a-zA-Z]=/d'
+    sed -E '/^apiServer\.extraArgs: (advertise-address|etcd-(cafile|certfile|keyfile|servers))=/d; /^apiServer.*: secure-port='"$PLAN_API_PORT"'$/d' |
+    sed -E '/^[A-Za-z]*\.extraArgs: [a-zA-Z]=/d; s/^apiServer[.]extraArgs: secure-port=/apiServerPort: /'
 }
 
 # control_plane_compare_flags: standard input has lines `spec FLAG`, which must be there, and `kubeadm FLAG`, which may.

@@ -64,7 +64,9 @@ kubeadm_send_discovery() {
 
 # kubeadm_run_join [TIMEOUT]: kubeadm only warns about a kubelet that is not enabled. It logs each try to promote an etcd learner as a warning.
 kubeadm_run_join() {
-  cri_configure_kubeadm /etc/kubernetes/replank/join.yaml
+  local file=/etc/kubernetes/replank/join.yaml
+  if grep -qs . "$(backup_directory)/kubelet-flags"; then replace_file "$file" kubelet_with_further_flags "$file"; fi
+  cri_configure_kubeadm "$file"
   systemctl stop kubelet
   systemctl enable kubelet
   ${1:+timeout "$1"} kubeadm join --config /etc/kubernetes/replank/join.yaml < /dev/null 2>&1 |
@@ -86,15 +88,6 @@ kubeadm_join() {
   on_machine "$1" kubeadm_clear_interrupted_join
   kubeadm_send_discovery "$1" "$2"
   on_machine "$1" kubeadm_run_join
-}
-
-# kubeadm_revoke_token NAME: on the workstation. The token would let any machine join for the rest of its hour.
-kubeadm_revoke_token() {
-  local id ids
-  ids=$(kube -n kube-system get secrets --field-selector type=bootstrap.kubernetes.io/token --no-headers \
-    -o custom-columns=NAME:.metadata.name,DESCRIPTION:.data.description |
-    awk -v own="$(printf %s "replank $PLAN_MIGRATION $1" | base64 | tr -d '\n')" '$2 == own && sub(/^bootstrap-token-/, "") { print $1 }')
-  for id in $ids; do kube -n kube-system delete secret "bootstrap-token-$id" --ignore-not-found; done
 }
 
 # kubeadm_remove_pod_network: with the old bridge no pod starts after another join, and with the old CNI configuration the node is Ready too early.
@@ -128,6 +121,7 @@ kubeadm_assert_can_reset() { deletion_assert_safe /etc/kubernetes/{manifests,tmp
 kubeadm_reset() {
   local socket empty name
   kubeadm_assert_can_reset
+  kube_vip_terminate
   kubelet_unmount_volumes
   socket=$(cri_kubelet_socket)
   if [ -n "$socket" ]; then save_output "$(backup_directory)/cri-socket" echo "$socket"; fi

@@ -140,8 +140,8 @@ kubean_assert_settings_kept() {
     ours=$(kubean_planned "$key")
     theirs=$(kubean_flatten "$key" <<< "$theirs") || fail "YAML that can be compared in the $key of the operator" 'the line above' 'write it in block style'
     ours=$(kubean_flatten "$key" <<< "$ours") || fail "YAML that can be compared in the $key of the plan" 'the line above'
-    lost=$(comm -23 <(printf '%s\n' "$theirs") <(printf '%s\n' "$ours") | grep -vE '^kube_version = |^all\.hosts\..*\.etcd_member_name = ' || true)
-    added=$(comm -13 <(printf '%s\n' "$theirs") <(printf '%s\n' "$ours"))
+    lost=$(lines_without "$theirs" "$ours" | grep -vE '^kube_version = |^all\.hosts\..*\.etcd_member_name = ' || true)
+    added=$(lines_without "$ours" "$theirs")
     echo "$key, new with this plan:"
     kubean_hide_secrets <<< "${added:-nothing}"
     added=$(grep '^all\.children\.' <<< "$added" || true)

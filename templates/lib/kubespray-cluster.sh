@@ -96,13 +96,6 @@ kubespray_assert_node() {
   echo "$1 is Ready, on $system"
 }
 
-# kubespray_assert_daemonsets NAME: the pods of DaemonSets in kube-system on the node are Ready.
-kubespray_assert_daemonsets() {
-  local found columns='{range .items[*]}{.metadata.ownerReferences[0].kind} {.metadata.name} {.status.conditions[?(@.type=="Ready")].status}{"\n"}{end}'
-  found=$(kube -n kube-system get pods --field-selector="spec.nodeName=$1" -o jsonpath="$columns" | awk '$1 == "DaemonSet" && $3 != "True" { print $2 }')
-  [ -z "$found" ] || fail "the pods of DaemonSets on $1 to be Ready" "that these are not: $found"
-}
-
 # kubespray_assert_nodes_ready: cordoned ones too.
 kubespray_assert_nodes_ready() {
   local nodes others

@@ -147,6 +147,17 @@ kubespray_assert_variables() {
   [ -z "$found" ] || fail 'the variables for which the plan is written' "$found"
 }
 
+# kubespray_check_host_variables NAME: the inventory gives a new host the groups of its model. Its host_vars are the team's files.
+kubespray_check_host_variables() {
+  local model directory theirs names
+  model=$(models_entry model "$1") directory=$(dirname "$(kubespray_inventory)")/host_vars
+  theirs=$(existing_paths "$directory/$model"{,.yml,.yaml,.json})
+  if [ -z "$model" ] || [ -z "$theirs" ] || [ -n "$(existing_paths "$directory/$1"{,.yml,.yaml,.json})" ]; then return; fi
+  names=$(xargs -d '\n' grep -rhE '^[^ #-]' <<< "$theirs" | sed -E 's/[:;].*//; /^(ansible_.*|(access_)?ip6?|etcd_member_name)$/d' || true)
+  [ -z "$names" ] || finding problem "host-variables/$1" \
+    "expected host_vars for $1, because its model has $theirs with $names; found none; copy them, without the addresses of $model"
+}
+
 # kubespray_assert_member_names FILE: no two etcd members get one name. kubespray numbers those without `etcd_member_name` by their position.
 kubespray_assert_member_names() {
   local found

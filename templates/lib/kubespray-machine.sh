@@ -88,7 +88,7 @@ kubespray_use_own_api_server() {
       { print }' "$file" > "$new"
     if [ "$(cat "$new")" != "$(cat "$file")" ]; then
       kubespray_assert_kubeconfig "$new"
-      install -D -m 0600 "$file" "$(backup_file kubeconfigs)$file"
+      place_file "$file" "$(backup_file kubeconfigs)$file" 0600
       replace_file "$file" echo "$(cat "$new")"
       echo "$file now has the server $1"
     fi

@@ -18,6 +18,24 @@ balancer_assert_only_api() {
   [ "$served" = api ] || fail "$PLAN_BALANCER to forward port $PLAN_BALANCER_PORT" 'no such configuration'
 }
 
+# balancer_check_statements: standard input has the file of the plan. Reports each statement of the running file whose keyword that one lacks. The
+# API would listen on all addresses of the machine afterwards.
+balancer_check_statements() {
+  local file=$PLAN_BALANCER_FILE
+  if made_by_plan "$file" || [ ! -s "$file" ]; then return; fi
+  awk -v file="$file" -v port="$PLAN_BALANCER_PORT" '
+    { sub(/#.*/, ""); gsub(/[;{}\r]/, "\n") }
+    { for (i = split($0, statements, "\n"); i > 0; i--) if (split(statements[i], word, " ")) {
+      key = word[1] (word[1] ~ /^(option|timeout|stats|log|http-check)$/ ? "-" word[2] : "")
+      if (list == "plan") { planned[key] = 1; continue }
+      if (word[1] ~ /^(bind|listen)$/ && word[2] ~ "[0-9a-z]\\]?:" port "$" && word[2] !~ /^0[.]0[.]0[.]0:/) { level = "problem"; key = "bind" }
+      else if (key in planned || word[1] ~ /^(global|defaults|frontend|backend|default_backend|daemon)$/) continue
+      else level = "note"
+      gsub(/[^A-Za-z0-9_.-]/, "", key)
+      print level, "load-balancer-statement/" key, file " line " FNR " has it, and the plan replaces that file; to keep it, set `configuration: edited`"
+    } }' list=plan - list=own "$file" | report_findings
+}
+
 # balancer_assert_possible: a service that neither runs nor starts at boot has no users, and its configuration is backed up.
 balancer_assert_possible() {
   soft "${PLAN_BALANCER}_assert_usable"
@@ -44,6 +62,9 @@ balancer_check_text() {
 
 # balancer_check_step_file FILE NAME: on the workstation.
 balancer_check_step_file() { into_machine "$2" balancer_check_text < "steps/$PLAN_STEP/$1"; }
+
+# balancer_check_replaced_file FILE NAME: on the workstation.
+balancer_check_replaced_file() { into_machine "$2" balancer_check_statements < "steps/$PLAN_STEP/$1"; }
 
 # balancer_state
 balancer_state() {
@@ -80,7 +101,7 @@ balancer_reload() {
 
 # balancer_apply: checks the new file, then reloads. An invalid file is replaced by the old one.
 balancer_apply() {
-  "${PLAN_BALANCER_RUNNER}_accept" "$PLAN_BALANCER_FILE" 0644
+  "${PLAN_BALANCER_RUNNER}_accept" "$PLAN_BALANCER_FILE" "$(stat -L -c %a "$PLAN_BALANCER_FILE")"
   if ! "${PLAN_BALANCER}_check"; then
     "${PLAN_BALANCER_RUNNER}_restore" "$(backup_file "$PLAN_BALANCER.conf")" "$PLAN_BALANCER_FILE"
     fail "a valid configuration of $PLAN_BALANCER" 'the errors above' 'the old file is restored'
@@ -134,7 +155,7 @@ balancer_restore_unit() {
 # balancer_assert_upstreams NAMES
 balancer_assert_upstreams() {
   local name found
-  found=$("${PLAN_BALANCER}_upstreams")
+  if [ -n "$PLAN_BALANCER_SERVERS" ]; then found=$(balancer_api_servers); else found=$("${PLAN_BALANCER}_upstreams"); fi
   assert_same_lines "the upstreams of $PLAN_BALANCER" "$(for name in ${1//,/ }; do echo "$(machine_host "$name"):$PLAN_API_PORT"; done)" "$found"
 }
 
@@ -143,7 +164,7 @@ balancer_assert_upstreams() {
 balancer_retire() {
   local saved
   if [ "$PLAN_BALANCER_RUNNER" = service ] && ! unit_exists "$PLAN_BALANCER"; then return; fi
-  if [ -n "${1:-}" ]; then balancer_services "$PLAN_BALANCER_PORT" > /dev/null; fi
+  if [ -n "${1:-}" ] && [ -z "$PLAN_BALANCER_SERVERS" ]; then balancer_services "$PLAN_BALANCER_PORT" > /dev/null; fi
   if [ -n "$PLAN_BALANCER_IS_WHOLE" ]; then "${PLAN_BALANCER_RUNNER}_disable" "$PLAN_BALANCER"; return; fi
   saved=$(backup_directory)$PLAN_BALANCER_FILE.removed-by-replank
   if [ -s "$PLAN_BALANCER_FILE" ]; then

@@ -30,7 +30,7 @@ references_check() {
     }
     $0 == "unreadable" { print "problem reference-scan some kinds of objects could not be read; repair the APIService or webhook that is down"; next }
     { split($1, name, "/"); found = "" }
-    (name[2] "/" name[3]) in updated || name[3] in meaning || name[1] == "Endpoints" && /targetRef/ { next }
+    (name[2] "/" name[3]) in updated || name[3] in meaning || name[1] == "Endpoints" && /targetRef/ || $1 ~ /^HostEndpoint.*-auto-hep$/ { next }
     {
       text = substr($0, length($1) + 1); gsub(/\\[nrt]/, " ", text)
       for (word in long) if (index(text, word) && substr(text, index(text, word) + length(word), 1) !~ /[A-Za-z0-9]/) consider(word)
@@ -39,3 +39,20 @@ references_check() {
       sub(/\/\//, "/", $1); print level[found], "reference/" tolower($1), "it contains " meaning[found] ", which leaves; update it"
     }'
 }
+
+# references_api_users NAME: prints a finding for each workload that is configured with the API server of this machine, which may keep its address.
+# Cilium's `k8sServiceHost` is a variable of its pods, and Calico has a ConfigMap for it.
+references_api_users() {
+  local workloads endpoint name='{.kind}/{.metadata.namespace}/{.metadata.name}'
+  local variable='{.spec.template.spec.containers[*].env[?(@.name=="KUBERNETES_SERVICE_HOST")].value}'
+  workloads=$(kube_list daemonsets,deployments -A -o jsonpath="{range .items[*]}$name $variable{\"\\n\"}{end}") || fail 'the workloads' 'the error above'
+  endpoint=$(kube_list configmaps -A --field-selector=metadata.name=kubernetes-services-endpoint \
+    -o jsonpath="{range .items[*]}$name {.data.KUBERNETES_SERVICE_HOST}{\"\\n\"}{end}") || fail 'the ConfigMaps' 'the error above'
+  awk -v name="$1" -v address="$(machine_address "$1")" '
+    { for (i = 2; i <= NF; i++) if ($i == address || $i == name || index($i, name ".") == 1) {
+      print "problem api-address/" tolower($1), "its KUBERNETES_SERVICE_HOST is " $i ", where the API server stops; set it to an endpoint that stays"
+    } }' <<< "$workloads"$'\n'"$endpoint"
+}
+
+# references_assert_api_unused NAME
+references_assert_api_unused() { findings_are_cleared references_api_users "$1"; }

@@ -88,7 +88,7 @@ wave_save_workloads() {
   file=$(wave_file "$1" workloads)
   wave_save_first "$file" node_workloads "$2"
   workloads=$(node_workloads "$2" | awk '{ key = $1 " " $2 " " $3 } list == "before" { before[key] = $4 }
-    list == "now" && $5 > 0 { print key, (before[key] > $4 ? before[key] : $4) }' list=before "$file" list=now - | sort)
+    list == "now" && $5 > 0 { print key, (before[key] > $4 ? before[key] : $4), $5 }' list=before "$file" list=now - | node_movable_workloads)
   save_once "$(record_file workloads)" echo "$workloads"
 }
 

@@ -2,7 +2,8 @@
 # Between two removals, nothing may be worse than before the first. The workstation calls these.
 
 # workloads_health: prints a name and a level for each workload, Longhorn volume and Ceph cluster: 0 is whole, and higher is worse.
-# The level of a workload is the number of its pods that are not Ready.
+# The level of a workload is the number of its pods that are not Ready. Ceph has one level for all warnings, so those about lost copies count apart
+# (docs.ceph.com, "Health checks").
 # shellcheck disable=SC2016 # a template of kubectl
 workloads_health() {
   local kinds=deployments,statefulsets,daemonsets groups
@@ -11,9 +12,40 @@ workloads_health() {
   if grep -q '^ceph\.rook\.io/' <<< "$groups"; then kinds+=,cephclusters.ceph.rook.io; fi
   kube_list "$kinds" -A -o go-template='{{range .items}}{{.kind}}/{{.metadata.namespace}}/{{.metadata.name}}
     {{- " "}}{{or .spec.replicas .status.desiredNumberScheduled 0}} {{or .status.readyReplicas .status.numberReady 0}}
-    {{- " "}}{{or .status.robustness .status.ceph.health "-"}}{{"\n"}}{{end}}' |
+    {{- " "}}{{or .status.robustness .status.ceph.health "-"}}{{range $name, $_ := .status.ceph.details}} {{$name}}{{end}}{{"\n"}}{{end}}' |
     awk '{ level = $4 ~ /^(faulted|HEALTH_ERR)$/ ? 2 : $4 ~ /^(degraded|HEALTH_WARN)$/ ? 1 : $2 > $3 ? $2 - $3 : 0 }
-      { print tolower($1), level, ($4 == "-" ? $3 " of " $2 " pods ready" : $4) }'
+      { print tolower($1), level, ($4 == "-" ? $3 " of " $2 " pods ready" : $4) }
+      /^CephCluster/ {
+        count = 0; checks = ""
+        for (i = 5; i <= NF; i++) if ($i ~ /^(PG_(AVAILABILITY|DEGRADED|DAMAGED)|OBJECT_UNFOUND|(MON|OSD.*)_DOWN|FS_DEGRADED)$/) {
+          count++; checks = checks " " $i
+        }
+        print tolower($1) "/copies", count checks
+      }' || fail 'the health of workloads and storage' 'the error above'
+  if [[ $kinds == *longhorn* ]]; then workloads_detached_volumes; fi
+}
+
+# workloads_replicas: prints the volumes of Longhorn and their replicas as records.
+workloads_replicas() {
+  kube_list volumes.longhorn.io,replicas.longhorn.io -A -o go-template='{{range .items}}{{.kind}}|
+    {{- if eq .kind "Volume"}}{{.metadata.name}}|{{.metadata.namespace}}|{{or .status.state ""}}|{{or .spec.numberOfReplicas 0}}
+    {{- else}}{{.spec.volumeName}}|{{or .spec.nodeID ""}}|{{or .spec.failedAt ""}}{{end}}{{"\n"}}{{end}}' || fail 'the volumes of Longhorn' 'the error above'
+}
+
+# workloads_detached_volumes: the level is the number of missing replicas. The robustness of a detached volume is `unknown`, and by default it is
+# not rebuilt (longhorn-manager v1.12.1, types/setting.go: offline-replica-rebuilding).
+workloads_detached_volumes() {
+  local nodes replicas
+  nodes=$(node_names) || exit
+  replicas=$(workloads_replicas) || exit
+  nodes=$nodes awk -F '|' '
+    BEGIN { for (i = split(ENVIRON["nodes"], list, "\n"); i > 0; i--) is_node[list[i]] = 1 }
+    $1 == "Volume" && $4 == "detached" { wanted[$2] = $5; namespace[$2] = $3 }
+    $1 == "Replica" && $4 == "" && $3 in is_node { found[$2]++ }
+    END {
+      for (name in wanted) print "detached-volume/" namespace[name] "/" name, (wanted[name] > found[name] ? wanted[name] - found[name] : 0),
+        found[name] + 0, "of", wanted[name], "replicas; attach the volume, so that Longhorn rebuilds them"
+    }' <<< "$replicas" | sort
 }
 
 # workloads_unready_daemons NAMES: prints the DaemonSet of each pod on these nodes that is not Ready. A removal that was interrupted has stopped them.

@@ -40,6 +40,12 @@ pub const CONVERTS_SQLITE: Since = Since(&[(22, 2)]);
 pub const CONVERSION_FAILS: Since = Since(&[(30, 13), (31, 9), (32, 5), (33, 1)]);
 pub const CONVERSION_WORKS_AGAIN: Since = Since(&[(30, 14), (31, 10), (32, 6), (33, 2)]);
 
+/// `k3s token create` (docs.k3s.io/cli/token, "Bootstrap").
+pub(crate) const CREATES_TOKENS: Since = Since(&[(24, 11), (25, 7), (26, 2)]);
+
+/// Servers do not get the label `node-role.kubernetes.io/master` (pull request 12395, merged after v1.33.1).
+pub(crate) const HAS_NO_MASTER_LABEL: Since = Since(&[(34, 0)]);
+
 impl K3sVersion {
     /// Whether this release has a change.
     pub fn has(&self, change: Since) -> bool {

@@ -61,6 +61,10 @@ pub fn apply(edits: &[Edit], source: &Topology, machines: &mut Machines) -> Resu
             Edit::Remove(name) => drop(leaving.insert(existing(name, machines)?)),
             Edit::Replace { old, new } if *old == new.name => {
                 let (id, address) = (existing(old, machines)?, new.address.to_string());
+                if machines.get(id).address() == Some(address.as_str()) {
+                    let advice = "to reinstall it, leave this --replace out, and write its `os` and `reinstall: true` in the spec";
+                    return Err(format!("expected a new name or address for --replace, found those that `{old}` has; {advice}"));
+                }
                 refuse_used(&address, None, "--replace", machines)?;
                 machines.get_mut(id).new_address = Some(address);
             }
@@ -103,7 +107,7 @@ fn add_machine(new: &NewMachine, replaced: Option<Id>, option: &str, machines: &
     let address = new.address.to_string();
     refuse_used(&new.name, None, option, machines)?;
     refuse_used(&address, replaced, option, machines)?;
-    machines.add_named(&new.name, Some(Origin::of_file(option, None).with(address)));
+    machines.add_named(&new.name, Some(Origin::of_file(option, None).with(address))).replaces = replaced;
     Ok(machines.len() - 1)
 }
 

@@ -55,19 +55,19 @@ pub fn keepalived<'e>(cluster: &mut Cluster<'e>, source: &Topology) -> Option<Ke
     for (instance, _) in &held {
         let priority = instance.value.priority.clone().unwrap_or_else(|| instance.origin.with("100".to_owned()));
         cluster.machines.owner(&instance.origin).into_iter().for_each(|id| priorities.entry(id).or_default().push(priority.clone()));
-        let remark = |found: &Found<&str>| {
-            format!("{}: keepalived has {}, which a plan does not write; `run.sh check` will report it", found.origin, found.value)
-        };
+        let remark =
+            |found: &Found<&str>| format!("{}: keepalived has {}. The first phase stops there: change it first", found.origin, found.value);
         cluster.remarks.extend(instance.value.unsupported.iter().map(remark));
     }
     priorities.sort_by_cached_key(|id, claims| (std::cmp::Reverse(claims.first().and_then(|claim| claim.value.parse::<u8>().ok())), *id));
+    cluster.remarks.dedup();
     let (instances, addresses): (Vec<_>, Vec<_>) = held.into_iter().unzip();
     let candidates = candidates(cluster, source, &instances, priorities.keys().copied().collect())?;
     Some(Keepalived { addresses, instances, priorities, candidates })
 }
 
 /// keepalived may hold other addresses too, such as that of an ingress.
-fn api_instances<'e>(cluster: &mut Cluster<'e>) -> Vec<(&'e Found<VrrpInstance>, Found<String>)> {
+fn api_instances<'e>(cluster: &Cluster<'e>) -> Vec<(&'e Found<VrrpInstance>, Found<String>)> {
     let urls = api_urls(cluster.evidence);
     let used: BTreeSet<&str> =
         urls.iter().map(|url| host_and_port(&url.value).0).filter(|host| is_address(host) && !is_local(host)).collect();
@@ -77,15 +77,26 @@ fn api_instances<'e>(cluster: &mut Cluster<'e>) -> Vec<(&'e Found<VrrpInstance>,
         .iter()
         .flat_map(|instance| instance.value.addresses.iter().map(move |address| (instance, address.clone())));
     let (of_api, others): (Vec<_>, Vec<_>) = all.partition(|(_, address)| used.contains(without_prefix(&address.value)));
-    // Only clients outside of a k3s cluster may use the virtual IP.
-    if of_api.is_empty() && (used.is_empty() || cluster.distribution != Some(Distribution::Kubeadm)) {
-        return others;
+    if !of_api.is_empty() {
+        return of_api;
     }
-    let remark = |(_, address): &(_, Found<String>)| {
-        format!("{}: keepalived also holds {}, which is not the address of the API", address.origin, address.value)
-    };
-    cluster.remarks.extend(others.first().map(remark));
-    of_api
+    // Only clients outside of a k3s cluster may use the virtual IP. A name in kubeadm's endpoint may stand for it.
+    let is_k3s = cluster.distribution == Some(Distribution::K3s);
+    let names = [Subject::K3sServer, Subject::K3s].map(|subject| cluster.evidence.values(subject, "tls-san")).concat();
+    let is_certified =
+        |address: &str| names.iter().flat_map(|names| names.value.split(',')).any(|name| name.trim() == without_prefix(address));
+    let is_plausible = if is_k3s { !frontends(cluster).is_empty() } else { used.is_empty() };
+    others.into_iter().filter(|(_, address)| is_plausible || is_certified(&address.value)).collect()
+}
+
+/// keepalived holds addresses, and no file connects one with the API.
+pub fn unexplained_address(cluster: &Cluster<'_>) -> Option<String> {
+    let address = cluster.evidence.vrrp_instances.iter().find_map(|instance| instance.value.addresses.first())?;
+    Some(format!(
+        "keepalived holds {} in {}, which is in no `server` and no `tls-san`. If it is not for the API, remove this key: the plan then leaves \
+         keepalived alone. Otherwise add it to `tls-san` on the servers, and import again.",
+        address.value, address.origin
+    ))
 }
 
 /// A control plane of which there is no file may be a candidate too. One that has failed counts as one: no step runs on it.
@@ -106,7 +117,7 @@ fn candidates(cluster: &Cluster<'_>, source: &Topology, instances: &[&Found<Vrrp
 }
 
 pub fn describe(cluster: &Cluster<'_>, keepalived: &Keepalived<'_>, settings: &mut Outline) {
-    let Keepalived { addresses, instances, priorities, candidates: _ } = keepalived;
+    let Keepalived { addresses, instances, priorities, candidates } = keepalived;
     let claims = |of: fn(&VrrpInstance) -> &Option<Found<String>>| -> Vec<Found<String>> {
         instances.iter().filter_map(|one| of(&one.value).clone()).collect()
     };
@@ -116,17 +127,24 @@ pub fn describe(cluster: &Cluster<'_>, keepalived: &Keepalived<'_>, settings: &m
     let held: Vec<&str> = addresses.iter().map(|address| without_prefix(&address.value)).collect::<IndexSet<_>>().into_iter().collect();
     let question = format!("keepalived holds {}. Write the address of the API with the prefix length of its network.", held.join(" and "));
     vip.required("address", &with_prefix.unwrap_or_default(), &question);
-    vip.required("interface", &claims(|one| &one.interface), "The network interface that carries the address.");
-    vip.optional("instance", &instances.iter().map(|one| one.map(|one| one.name.clone())).collect::<Vec<_>>(), "VI_1");
+    // Each candidate may have another one, which the plan finds by its network.
+    let interfaces = claims(|one| &one.interface);
+    vip.required("interface", interfaces.get(..1).unwrap_or_default(), "The network interface that carries the address.");
+    vip.optional("instance", &instances.iter().take(1).map(|one| one.map(|one| one.name.clone())).collect::<Vec<_>>(), "VI_1");
     vip.required("routerId", &claims(|one| &one.router_id).iter().map(typed).collect::<Vec<_>>(), "`virtual_router_id` of keepalived.");
-    if let Some(origin) = instances.iter().find_map(|one| one.value.password.as_ref()) {
-        vip.constant("password", json!({"file": "/etc/keepalived/vrrp-password"}), format!("{origin}; the plan copies the password there"));
+    if !instances.is_empty() {
+        vip.constant("configuration", "edited", "the files stay yours, and new candidates get a copy");
     }
     let mut by_machine = Outline::default();
     for (id, claims) in priorities {
         by_machine.optional(&cluster.machines.get(*id).name, &claims.iter().map(typed).collect::<Vec<_>>(), 0);
     }
-    vip.compact("sourcePriorities", by_machine);
+    let is_unknown = |id: &Id| !priorities.contains_key(id) && !cluster.machines.get(*id).has_failed;
+    if !instances.is_empty() && ids(Some(candidates)).is_none_or(|ids| ids.iter().any(is_unknown)) {
+        vip.question("sourcePriorities", "The `priority` in keepalived.conf of each candidate, as {NAME: NUMBER}.");
+    } else {
+        vip.compact("sourcePriorities", by_machine);
+    }
     describe_pod(cluster.evidence, "keepalived", &mut vip);
     settings.nested("virtualIp", vip);
     settings.compact("loadBalancer", balancer(cluster));
@@ -157,11 +175,27 @@ fn describe_pod(evidence: &Evidence, program: &str, outline: &mut Outline) {
     );
 }
 
-/// The listeners in front of the API servers. A proxy on a worker does not count.
-fn frontends<'e>(cluster: &Cluster<'e>) -> Vec<&'e Found<Frontend>> {
+/// The port of the API servers. Where no file has it, that of the machines behind the port of the endpoint counts.
+pub fn api_ports(cluster: &Cluster<'_>) -> Vec<Found<String>> {
     let evidence = cluster.evidence;
-    let api_ports = [evidence.values(Subject::Machine, "api-port"), evidence.values(Subject::K3sServer, "https-listen-port")].concat();
-    let api_port = api_ports.first().and_then(|port| port.value.parse().ok()).unwrap_or(6443);
+    let of_k3s = [Subject::K3sServer, Subject::K3s].map(|subject| evidence.values(subject, "https-listen-port")).concat();
+    let configured = [evidence.values(Subject::Machine, "api-port"), of_k3s].concat();
+    if !configured.is_empty() || cluster.distribution != Some(Distribution::Kubeadm) {
+        return configured;
+    }
+    let used: BTreeSet<u16> = api_urls(evidence).iter().filter_map(|url| host_and_port(&url.value).1).collect();
+    let at_endpoint = evidence.frontends.iter().filter(|frontend| frontend.value.ports.iter().any(|port| used.contains(&port.value)));
+    let port = |server: &String| {
+        let (host, port) = host_and_port(server);
+        cluster.machines.id_of_host(host).and(port).map(|port| port.to_string())
+    };
+    at_endpoint.flat_map(|frontend| &frontend.value.servers).filter_map(|server| server.filter_map(port)).collect()
+}
+
+/// The listeners in front of the API servers. A proxy on a worker does not count.
+pub fn frontends<'e>(cluster: &Cluster<'e>) -> Vec<&'e Found<Frontend>> {
+    let evidence = cluster.evidence;
+    let api_port = api_ports(cluster).first().and_then(|port| port.value.parse().ok()).unwrap_or(6443);
     let runs_keepalived: BTreeSet<_> =
         evidence.vrrp_instances.iter().filter_map(|instance| cluster.machines.owner(&instance.origin)).collect();
     let is_for_api = |frontend: &&Found<Frontend>| {
@@ -170,23 +204,6 @@ fn frontends<'e>(cluster: &Cluster<'e>) -> Vec<&'e Found<Frontend>> {
         is_on_candidate && frontend.value.servers.iter().any(|server| host_and_port(&server.value).1 == Some(api_port))
     };
     evidence.frontends.iter().filter(is_for_api).collect()
-}
-
-/// The list of a load balancer may be older than the cluster.
-pub fn remark_on_balancers(cluster: &mut Cluster<'_>, source: &Topology, has_keepalived: bool) {
-    let frontends = frontends(cluster);
-    if let Some(first) = frontends.first().filter(|_| !has_keepalived) {
-        let text = "no file of keepalived goes with this load balancer, so the plan does not change it, and waits until you have";
-        cluster.remarks.push(format!("{}: {text}", first.origin));
-    }
-    for frontend in frontends {
-        let listed: Option<BTreeSet<Id>> =
-            frontend.value.servers.iter().map(|server| cluster.machines.id_of_host(host_and_port(&server.value).0)).collect();
-        let lacks = |id: &&Id| listed.as_ref().is_some_and(|listed| !listed.contains(id));
-        let remark =
-            |id: &Id| format!("{}: the load balancer does not list the control plane {}", frontend.origin, cluster.machines.get(*id).name);
-        cluster.remarks.extend(ids(source.control_plane.as_ref()).into_iter().flatten().find(lacks).map(remark));
-    }
 }
 
 fn balancer(cluster: &Cluster<'_>) -> Outline {
@@ -202,24 +219,14 @@ fn balancer(cluster: &Cluster<'_>) -> Outline {
         if in_use.is_empty() { &others } else { &in_use },
         "The port at which the load balancer accepts clients of the API.",
     );
-    let usual = match (first.value.extent, first.value.program) {
-        (Extent::Whole, "nginx") => "/etc/nginx/nginx.conf",
-        (Extent::Whole, _) => "/etc/haproxy/haproxy.cfg",
-        (Extent::Included, _) => {
-            outline.constant("configuration", "included", &first.origin);
-            ""
-        }
-        (Extent::StreamBlock, _) => {
-            let text = "has the `stream` block itself. Write `whole` if the plan may replace nginx.conf; for `included`, nginx.conf must have that block.";
-            outline.question("configuration", &format!("{} {text}", first.origin.at(0)));
-            ""
-        }
-    };
+    outline.constant("configuration", "edited", "only the servers of the API change");
     let paths: Vec<_> = frontends.iter().filter_map(|frontend| frontend.filter_map(|frontend| frontend.path.clone())).collect();
-    if first.value.extent == Extent::Included {
-        outline.required("file", &paths, "The path of this file on the machines.")
-    } else {
-        outline.optional("file", &paths, usual)
+    match (first.value.extent, first.value.program) {
+        (Extent::Whole, "nginx") => outline.optional("file", &paths, "/etc/nginx/nginx.conf"),
+        (Extent::Whole, _) => outline.optional("file", &paths, "/etc/haproxy/haproxy.cfg"),
+        (Extent::Included | Extent::StreamBlock, _) => {
+            outline.required("file", &paths, &format!("The path of {} on the machines.", first.origin.at(0)));
+        }
     }
     describe_pod(evidence, first.value.program, &mut outline);
     outline

@@ -182,7 +182,10 @@ fn certificates(cluster: &Cluster<'_>, views: &[View<'_>]) -> Outline {
         let paths = views
             .iter()
             .flat_map(|view| [view.last(flag), view.last(&format!("peer-{flag}"))].map(|path| Some(general(path?, view.machine))));
-        paths.flatten().collect()
+        let paths: Vec<_> = paths.flatten().collect();
+        // The server certificate of kubeadm also serves peers (cmd/kubeadm/app/phases/certs/certlist.go).
+        let has_server = paths.iter().any(|path| path.value.contains("/pki/etcd/server."));
+        paths.into_iter().filter(|path| !has_server || !path.value.contains("/pki/etcd/peer.")).collect()
     };
     let of_clients = |of_kubeadm: &str, key: &str| -> Vec<Found<String>> {
         let of_servers = of_k3s(cluster.evidence, key).into_iter().map(|path| general(&path, cluster.machines.owner(&path.origin)));

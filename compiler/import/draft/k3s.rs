@@ -35,7 +35,7 @@ pub fn outline(cluster: &mut Cluster<'_>, [source, target]: [&mut Topology; 2], 
     let ports: Vec<_> = [setting("https-listen-port"), variable("api_port")].concat().iter().map(typed).collect();
     k3s.optional("httpsListenPort", &ports, 6443);
     let mut token = Outline::default();
-    token.constant("file", "/etc/rancher/k3s/join-token", "the plan copies the token of a running server there");
+    token.constant("file", "/etc/rancher/k3s/join-token", "the plan writes the token of each machine there");
     k3s.compact("token", token);
     let urls = |views: &[View<'_>]| -> Vec<Found<String>> { views.iter().filter_map(|view| view.last("server")).cloned().collect() };
     let of_agents =
@@ -118,6 +118,9 @@ fn join_address(
     balancer.optional("address", &others.iter().map(|url| url.map(|url| host_and_port(url).0.to_owned())).collect::<Vec<_>>(), "");
     let port = |url: &String| host_and_port(url).1.or(url.contains("://").then_some(443));
     balancer.optional("port", &others.iter().filter_map(|url| url.filter_map(port)).collect::<Vec<_>>(), 0);
+    if balancer.is_empty() && source.virtual_ip.is_none() {
+        balancer = unjoined_balancer(cluster, source);
+    }
     let joined = settle("joinAddress", &of_agents.iter().filter_map(|url| url.filter_map(name)).collect::<Vec<_>>());
     let stays = |id: &Id| joined.as_ref().is_some_and(|item| item.is(cluster.machines.get(*id).name.as_str()));
     let is_default = !balancer.is_empty() || target.virtual_ip.is_some();
@@ -131,6 +134,19 @@ fn join_address(
             .first()
             .filter(|_| source.virtual_ip.is_some())
             .and_then(|one| settle("", &[one.origin.with("virtualIp")]));
+    }
+    balancer
+}
+
+/// An address in front of the servers at which no node has joined: people and pipelines may use it.
+fn unjoined_balancer(cluster: &Cluster<'_>, source: &Topology) -> Outline {
+    let mut balancer = Outline::default();
+    balancer.optional("address", &cluster.evidence.values(Subject::Machine, "kube-vip-address"), "");
+    if let Some(first) = super::remarks::balancers(cluster, source).first().filter(|_| balancer.is_empty()) {
+        let text =
+            "forwards to the servers. Write the address that its clients use; or remove `loadBalancer`, and no step waits for its change.";
+        balancer.question("address", &format!("The load balancer in {} {text}", first.origin));
+        balancer.optional("port", &first.value.ports, 0);
     }
     balancer
 }

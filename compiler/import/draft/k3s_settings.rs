@@ -1,6 +1,8 @@
 //! The settings with which a k3s process runs, in the form of the spec. `k3s_canonical` in `templates/lib/k3s-settings.sh` has the same rules.
 
-use indexmap::IndexMap;
+use std::collections::BTreeSet;
+
+use indexmap::{IndexMap, IndexSet};
 use serde_json::Value;
 
 use super::Cluster;
@@ -9,7 +11,8 @@ use super::outline::{as_text, is_template};
 use super::roles::Topology;
 use super::views::View;
 use crate::distribution::k3s::resolve::keys;
-use crate::external::origin::Found;
+use crate::external::inventory::Installer;
+use crate::external::origin::{Found, Origin};
 use crate::external::words::{self, Hash, is_local};
 use crate::external::yaml;
 use crate::import::evidence::{Configuration, Layer, Setting, Subject};
@@ -42,41 +45,64 @@ const OF_THE_PLAN: &[&str] = &[
 const SHORT_FLAGS: &[(&str, &str)] =
     &[("c", "config"), ("d", "data-dir"), ("i", "node-ip"), ("l", "log"), ("o", "write-kubeconfig"), ("s", "server"), ("t", "token")];
 
-/// The arguments and files that k3s-ansible installs.
-pub fn of_inventories(cluster: &mut Cluster<'_>) -> Vec<Configuration> {
-    let mut found = Vec::new();
-    for (role, subject) in [("server", Subject::K3sServer), ("agent", Subject::K3sAgent)] {
-        for values in cluster.variables.iter().map(|variables| variables.of_groups(&["k3s_cluster", role])) {
+/// A configuration with its machine, or with none if all hosts of the role have it.
+type Owned = (Option<Id>, Configuration);
+
+/// The arguments and files that k3s-ansible installs. Any group of a host may have them, or the host itself.
+pub fn of_inventories(cluster: &mut Cluster<'_>) -> Vec<Owned> {
+    let (mut found, mut remarks) = (Vec::new(), IndexSet::new());
+    let groups = [Installer::K3sAnsible.control_plane_groups(), Installer::K3sAnsible.node_groups()];
+    for ((role, subject), groups) in [("server", Subject::K3sServer), ("agent", Subject::K3sAgent)].into_iter().zip(groups) {
+        for (inventory, variables) in cluster.evidence.inventories.iter().zip(&cluster.variables) {
+            let hosts = inventory.value.members(groups).map(|members| members.value).unwrap_or_default();
             for (name, layer) in [(format!("{role}_config_yaml"), Layer::File), (format!("extra_{role}_args"), Layer::Arguments)] {
-                let Some(Found { value: text, origin }) = values.get(&name).map(as_text) else { continue };
-                let settings = match layer {
-                    _ if is_template(&text) => None,
-                    Layer::File => yaml::documents(&text, origin.line)
-                        .ok()
-                        .map(|all| all.iter().flat_map(|tree| read::k3s_settings(tree, &origin)).collect()),
-                    Layer::Environment | Layer::DropIn | Layer::Arguments | Layer::Effective => {
-                        words::split(&text, Hash::Text).map(|words| flags(words.into_iter().map(|word| origin.with(word))))
-                    }
-                };
-                match settings {
-                    Some(settings) => found.push(Configuration { subject, layer, origin, settings }),
-                    None => {
-                        cluster.remarks.push(format!("{origin}: `{name}` is a template or malformed; write its settings as `{role}Config`"))
+                let mut values: Vec<_> =
+                    hosts.iter().map(|host| (cluster.machines.id(host), variables.of_host(host, &[&name]).map(as_text))).collect();
+                let texts: BTreeSet<Option<&String>> = values.iter().map(|(_, found)| found.as_ref().map(|found| &found.value)).collect();
+                if texts.len() <= 1 {
+                    let of_group = || variables.of_groups(&["k3s_cluster", role]).get(&name).map(as_text);
+                    values = values.pop().map_or_else(of_group, |(_, found)| found).map(|found| (None, Some(found))).into_iter().collect();
+                }
+                for (machine, value) in values {
+                    let Found { value: text, origin } = value.unwrap_or_else(|| inventory.origin.with(String::new()));
+                    match settings(&text, &origin, layer) {
+                        Some(settings) => found.push((machine, Configuration { subject, layer, origin, settings })),
+                        None => {
+                            remarks.extend([format!("{origin}: `{name}` is a template or malformed; write its settings as `{role}Config`")])
+                        }
                     }
                 }
             }
         }
     }
+    cluster.remarks.extend(remarks);
     found
 }
 
-pub fn views<'c>(cluster: &Cluster<'c>, source: &Topology, of_inventories: &'c [Configuration], role: Role) -> Vec<View<'c>> {
+fn settings(text: &str, origin: &Origin, layer: Layer) -> Option<Vec<Setting>> {
+    match layer {
+        _ if is_template(text) => None,
+        Layer::File => {
+            yaml::documents(text, origin.line).ok().map(|all| all.iter().flat_map(|tree| read::k3s_settings(tree, origin)).collect())
+        }
+        Layer::Environment | Layer::DropIn | Layer::Arguments | Layer::Effective => {
+            words::split(text, Hash::Text).map(|words| flags(words.into_iter().map(|word| origin.with(word))))
+        }
+    }
+}
+
+pub fn views<'c>(cluster: &Cluster<'c>, source: &Topology, of_inventories: &'c [Owned], role: Role) -> Vec<View<'c>> {
     let owner = |configuration: &Configuration| {
         let named =
             ["node-name", "node-ip"].into_iter().find_map(|key| cluster.machines.id(configuration.last(key)?.value.split(',').next()?));
         named.or_else(|| cluster.machines.owner(&configuration.origin))
     };
-    let all = cluster.evidence.configurations.iter().map(|one| (owner(one), one)).chain(of_inventories.iter().map(|one| (None, one)));
+    let all = cluster
+        .evidence
+        .configurations
+        .iter()
+        .map(|one| (owner(one), one))
+        .chain(of_inventories.iter().map(|(machine, one)| (*machine, one)));
     super::views::views(all.filter(|(machine, configuration)| role_of(configuration, *machine, source) == Some(role)))
 }
 

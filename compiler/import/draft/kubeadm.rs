@@ -4,14 +4,14 @@ use serde_json::Value;
 
 use super::outline::{Outline, typed};
 use super::roles::{Topology, ids};
-use super::{Cluster, node_versions, views, with_v};
+use super::{Cluster, endpoint, node_versions, views, with_v};
 use crate::external::origin::Found;
 use crate::external::tree::Tree;
 use crate::import::evidence::{Evidence, Node, Subject};
 
 const PRINT_CONFIGURATION: &str = "kubectl -n kube-system get configmap kubeadm-config -o yaml";
 
-/// Flags that kubeadm or the plan set. `kubelet_compare_flags` in `templates/lib/kubeadm-recipe.sh` has the same list.
+/// Flags that kubeadm or the plan set. `kubelet_carry_flag` in `templates/lib/kubelet-settings.sh` has the same list.
 const OF_KUBEADM: &[&str] = &[
     "cgroup-driver",
     "container-runtime",
@@ -37,7 +37,7 @@ pub fn configured(evidence: &Evidence, path: &str) -> Vec<Found<String>> {
     evidence.kubeadm.iter().filter_map(|configuration| configuration.value.found(path, &configuration.origin)).collect()
 }
 
-pub fn outline(cluster: &Cluster<'_>, source: &Topology, changes_only_workers: bool) -> Outline {
+pub fn outline(cluster: &mut Cluster<'_>, source: &Topology, changes_only_workers: bool) -> Outline {
     let evidence = cluster.evidence;
     let stored: Vec<&Found<Tree>> = evidence.kubeadm.iter().filter(|configuration| is_stored(&configuration.value)).collect();
     let is_release = |version: &Found<String>| version.value.matches('.').count() == 2;
@@ -76,7 +76,7 @@ pub fn outline(cluster: &Cluster<'_>, source: &Topology, changes_only_workers: b
     kubeadm.optional("criSocket", &docker_sockets(evidence), "");
     kubeadm.nested("kubeletExtraArgs", kubelet_flags(cluster, source));
     kubeadm.optional("patches", &of_machines("patches"), "");
-    kubeadm.optional("apiServerPort", &of_machines("api-port").iter().map(typed).collect::<Vec<_>>(), 6443);
+    kubeadm.optional("apiServerPort", &endpoint::api_ports(cluster).iter().map(typed).collect::<Vec<_>>(), 6443);
     describe_taints(evidence, source, &mut kubeadm);
     kubeadm
 }
@@ -89,7 +89,7 @@ fn docker_sockets(evidence: &Evidence) -> Vec<Found<String>> {
     sockets.filter(|socket| socket.value.contains("cri-dockerd")).map(|socket| socket.map(path)).collect()
 }
 
-fn kubelet_flags(cluster: &Cluster<'_>, source: &Topology) -> Outline {
+fn kubelet_flags(cluster: &mut Cluster<'_>, source: &Topology) -> Outline {
     let mut roles = Outline::default();
     for (key, is_control_plane) in [("controlPlane", true), ("workers", false)] {
         let kubelets =
@@ -100,6 +100,13 @@ fn kubelet_flags(cluster: &Cluster<'_>, source: &Topology) -> Outline {
         });
         let mut role = Outline::default();
         for (flag, claims) in views::by_key(flags) {
+            // The plan copies the file that a flag names only if the spec has that flag.
+            let is_path = claims.all.iter().any(|claim| claim.value.as_str().is_some_and(|text| text.starts_with('/')));
+            if let Some(first) = claims.all.first().filter(|_| claims.is_attributed() && !claims.is_common() && !is_path) {
+                let text = "differs between the machines, so the spec does not have it; each machine that joins gets that of its model";
+                cluster.remarks.push(format!("{}: the kubelet flag `{flag}` {text}", first.origin));
+                continue;
+            }
             claims.for_all(&flag, &cluster.machines).into_iter().for_each(|item| role.insert(&flag, item));
         }
         roles.compact(key, role);

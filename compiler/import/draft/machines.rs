@@ -28,6 +28,11 @@ pub struct Machine {
     /// Where its node is not Ready.
     pub not_ready: Option<Origin>,
     pub has_failed: bool,
+    /// From `--replace`.
+    pub replaces: Option<Id>,
+    /// The labels and taints that users have set on its node.
+    pub labels: Vec<(String, String)>,
+    pub taints: Vec<String>,
 }
 
 impl Machine {
@@ -50,6 +55,8 @@ impl Machines {
         let mut machines = Self::default();
         for node in evidence.nodes() {
             let machine = machines.add_named(&node.name.value, node.address.clone());
+            machine.labels.extend(node.labels.iter().cloned());
+            machine.taints.extend(node.taints.iter().filter(|taint| !machine.taints.contains(taint)).cloned().collect::<Vec<_>>());
             machine.not_ready = node.is_ready.as_ref().filter(|is_ready| !is_ready.value).map(|is_ready| is_ready.origin.clone());
         }
         for collected in evidence.of(Subject::Machine) {
@@ -171,7 +178,7 @@ pub fn unnamed(address: &str) -> String {
     format!("{QUESTION}Node name of {address}")
 }
 
-pub fn outline(machines: &Machines, listed: &BTreeSet<Id>, defaults: &ssh::Defaults) -> Outline {
+pub fn outline(machines: &Machines, listed: &BTreeSet<Id>, defaults: &ssh::Defaults, remarks: &mut Vec<String>) -> Outline {
     let mut all = Outline::default();
     for machine in listed.iter().map(|id| machines.get(*id)) {
         let mut entry = Outline::default();
@@ -190,6 +197,10 @@ pub fn outline(machines: &Machines, listed: &BTreeSet<Id>, defaults: &ssh::Defau
         login.optional("port", &machine.ssh_ports.iter().map(typed).collect::<Vec<_>>(), defaults.port);
         login.optional("address", &machine.ssh_addresses, machine.address());
         entry.compact("ssh", login);
+        if let Some(old) = machine.replaces.map(|id| machines.get(id)) {
+            entry.constant("replaces", old.name.as_str(), "--replace");
+            entry.compact("node", node(old, &machine.name, remarks));
+        }
         match (&machine.not_ready, machine.has_failed) {
             (_, true) => entry.constant("state", "failed", "--failed"),
             (Some(origin), false) => entry
@@ -199,4 +210,20 @@ pub fn outline(machines: &Machines, listed: &BTreeSet<Id>, defaults: &ssh::Defau
         all.compact(&machine.name, entry);
     }
     all
+}
+
+/// The labels and taints of the node that is replaced. The new machine may be in another zone.
+fn node(old: &Machine, name: &str, remarks: &mut Vec<String>) -> Outline {
+    let (of_place, labels): (BTreeMap<_, _>, BTreeMap<_, _>) =
+        old.labels.iter().cloned().partition(|(key, _)| key.starts_with("topology."));
+    let remark = |(key, value)| format!("{} has the label {key}={value}; write that of {name} under its `node.labels`", old.name);
+    remarks.extend(of_place.into_iter().map(remark));
+    let mut node = Outline::default();
+    if !labels.is_empty() {
+        node.constant("labels", serde_json::json!(labels), format!("the node {}", old.name));
+    }
+    if !old.taints.is_empty() {
+        node.constant("taints", old.taints.clone(), format!("the node {}", old.name));
+    }
+    node
 }

@@ -12,6 +12,7 @@ mod machines;
 mod ocboot;
 mod outline;
 mod print;
+mod remarks;
 mod roles;
 mod ssh;
 mod views;
@@ -87,7 +88,7 @@ pub fn draft(evidence: &Evidence, edits: &[Edit]) -> Result<Draft, DraftError> {
             settings.nested("distribution", Outline::of("k3s", k3s::outline(&mut cluster, [&mut source, &mut target], edits)))
         }
         Some(Distribution::Kubeadm) => {
-            settings.nested("distribution", Outline::of("kubeadm", kubeadm::outline(&cluster, &source, changes_only_workers)))
+            settings.nested("distribution", Outline::of("kubeadm", kubeadm::outline(&mut cluster, &source, changes_only_workers)))
         }
         Some(Distribution::Kubean) => settings.nested("distribution", Outline::of("kubean", kubean::outline(&mut cluster, &source))),
         Some(Distribution::Kubespray) => settings.nested("distribution", Outline::of("kubespray", kubespray::outline(&cluster, &source))),
@@ -97,9 +98,16 @@ pub fn draft(evidence: &Evidence, edits: &[Edit]) -> Result<Draft, DraftError> {
         [&mut source, &mut target].into_iter().for_each(Topology::keep_nodes_only);
     } else if !cluster.has_playbooks() {
         settings.nested("etcd", etcd::outline(&cluster, &source));
-        keepalived.into_iter().for_each(|keepalived| endpoint::describe(&cluster, &keepalived, &mut settings));
+        match keepalived {
+            Some(keepalived) => endpoint::describe(&cluster, &keepalived, &mut settings),
+            None if distribution == Some(Distribution::K3s) => {
+                endpoint::unexplained_address(&cluster).into_iter().for_each(|question| settings.question("virtualIp", &question));
+            }
+            None => {}
+        }
     }
-    endpoint::remark_on_balancers(&mut cluster, &source, keepalived_is_used);
+    let remarks = remarks::all(&cluster, &remarks::Ends { source: &source, target: &target, has_keepalived: keepalived_is_used }, edits);
+    cluster.remarks.extend(remarks);
     let text = print::text(&document(&mut cluster, settings, [&source, &target], edits)).map_err(DraftError::Bug)?;
     Ok(Draft { text, remarks: cluster.remarks })
 }
@@ -109,7 +117,7 @@ fn document(cluster: &mut Cluster<'_>, settings: Outline, [source, target]: [&To
     let defaults = ssh::Defaults::new(cluster, &listed);
     let mut spec = Outline::of("cluster", settings);
     defaults.describe(cluster.evidence, &mut spec);
-    match machines::outline(&cluster.machines, &listed, &defaults) {
+    match machines::outline(&cluster.machines, &listed, &defaults, &mut cluster.remarks) {
         machines if machines.is_empty() => {
             spec.question("machines", "No file lists machines. Import the output of `kubectl get nodes -o json` too.")
         }

@@ -26,8 +26,14 @@ fn read_document(evidence: &mut Evidence, tree: &Tree, file: &Origin) -> Result<
     let origin = file.at(tree.line);
     match tree.text_at("kind") {
         Some("ConfigMap") => return read_config_map(evidence, tree, file),
-        Some("Pod") => return Ok(pod::read(evidence, tree, file)),
+        Some("Pod" | "DaemonSet") => return Ok(pod::read(evidence, tree, file)),
         Some("ClusterConfiguration") => evidence.kubeadm.push(origin.with(tree.clone())),
+        Some("InitConfiguration" | "JoinConfiguration") => {
+            let port =
+                ["localAPIEndpoint/bindPort", "controlPlane/localAPIEndpoint/bindPort"].iter().find_map(|path| tree.found(path, file));
+            let Some(value) = port else { return Ok(false) };
+            evidence.add(Subject::Machine, Layer::File, file, vec![Setting { key: "api-port".to_owned(), value }]);
+        }
         Some("Cluster" | "ClusterOperation") if tree.text_at("apiVersion").is_some_and(|group| group.starts_with("kubean.io/")) => {
             let paths = [("spec/image", "image"), ("spec/cluster", "resource"), ("spec/sshAuthRef/name", "sshAuth")];
             let own_name = tree.at("spec/hostsConfRef").map(|_| ("metadata/name", "resource"));

@@ -1,4 +1,4 @@
-//! Reads the VRRP instances of keepalived.conf(5). The password itself is not read.
+//! Reads the VRRP instances of keepalived.conf(5). The password is not read.
 
 use super::braces::{self, Statement, Syntax};
 use crate::external::origin::{Malformed, Origin};
@@ -11,12 +11,10 @@ pub fn matches(text: &str) -> bool {
 
 pub fn read(evidence: &mut Evidence, text: &str, file: &Origin) -> Result<(), Malformed> {
     let configuration = braces::read(text, file, Syntax::Keepalived)?;
-    // vrrp_strict switches authentication off (vrrp/vrrp.c, vrrp_complete_instance).
-    let is_on = |statement: &Statement| !statement.words.get(1).is_some_and(|value| ["false", "off", "no"].contains(&value.as_str()));
-    let is_strict = configuration.children("global_defs").flat_map(|global| global.children("vrrp_strict")).any(is_on);
+    let real_server = configuration.children("virtual_server").flat_map(|server| server.children("real_server")).next();
     for block in configuration.children("vrrp_instance") {
         let mut instance = instance(block);
-        instance.password = instance.password.filter(|_| !is_strict);
+        instance.unsupported.extend(real_server.map(|server| server.origin.with("real servers, which the plan does not edit")));
         evidence.vrrp_instances.push(block.origin.with(instance));
     }
     Ok(())
@@ -25,19 +23,14 @@ pub fn read(evidence: &mut Evidence, text: &str, file: &Origin) -> Result<(), Ma
 fn instance(block: &Statement) -> VrrpInstance {
     let mut instance = VrrpInstance { name: block.words.get(1).cloned().unwrap_or_default(), ..VrrpInstance::default() };
     for statement in &block.block {
-        let mut unsupported = |what| instance.unsupported.push(statement.origin.with(what));
-        match (statement.name(), statement.words.get(1).map(String::as_str)) {
-            ("interface", _) => instance.interface = statement.argument(),
-            ("virtual_router_id", _) => instance.router_id = statement.argument(),
-            ("priority", _) => instance.priority = statement.argument(),
-            ("authentication", _) => instance.password = statement.block.first().map(|first| first.origin.clone()),
-            ("virtual_ipaddress", _) => {
-                instance.addresses.extend(statement.block.iter().map(|line| line.origin.with(line.name().to_owned())))
+        match statement.name() {
+            "interface" => instance.interface = statement.argument(),
+            "virtual_router_id" => instance.router_id = statement.argument(),
+            "priority" => instance.priority = statement.argument(),
+            "virtual_ipaddress" => instance.addresses.extend(statement.block.iter().map(|line| line.origin.with(line.name().to_owned()))),
+            name if name.starts_with('@') => {
+                instance.unsupported.push(statement.origin.with("a statement for one host, which fits no new one"))
             }
-            ("unicast_peer", _) => unsupported("unicast peers"),
-            ("use_vmac", _) => unsupported("a virtual MAC address"),
-            ("advert_int", Some(seconds)) if seconds.parse() != Ok(1.0) => unsupported("an `advert_int` other than 1"),
-            (name, _) if name.starts_with('@') => unsupported("a statement for one host"),
             _ => {}
         }
     }

@@ -37,6 +37,12 @@ fn node(object: &Tree, name: Found<String>, file: &Origin) -> Node {
     let taint = object.items_at("spec/taints").iter().find(keeps_pods_away);
     let socket = object.at("metadata/annotations").and_then(|all| all.get("kubeadm.alpha.kubernetes.io/cri-socket"));
     Node {
+        labels: labels
+            .iter()
+            .filter(|(key, _)| is_of_users(key))
+            .map(|(key, value)| ((*key).to_owned(), value.text().unwrap_or_default().to_owned()))
+            .collect(),
+        taints: object.items_at("spec/taints").iter().filter_map(taint_of_users).collect(),
         address: of_type("status/addresses", "InternalIP").and_then(|address| address.found("address", file)),
         roles: labels.keys().filter_map(|label| label.strip_prefix(ROLE)).chain(old_role).map(str::to_owned).collect(),
         is_tainted: Some(taint.map_or_else(|| name.origin.with(false), |taint| file.at(taint.line).with(true))),
@@ -48,6 +54,22 @@ fn node(object: &Tree, name: Found<String>, file: &Origin) -> Node {
         cri_socket: socket.and_then(|socket| Some(file.at(socket.line).with(socket.text()?.to_owned()))),
         name,
     }
+}
+
+/// Kubernetes, k3s and their add-ons set the labels and taints of these domains.
+fn is_of_users(key: &str) -> bool {
+    const DOMAINS: [&str; 8] =
+        ["kubernetes.io", "k8s.io", "k3s.io", "kube-vip.io", "cilium.io", "projectcalico.org", "nvidia.com", "longhorn.io"];
+    match key.split_once('/') {
+        Some(("node-role.kubernetes.io", role)) => !["control-plane", "master", "etcd"].contains(&role),
+        Some(("node-restriction.kubernetes.io" | "topology.kubernetes.io", _)) | None => true,
+        Some((domain, _)) => !DOMAINS.iter().any(|own| domain.ends_with(own)),
+    }
+}
+
+fn taint_of_users(taint: &Tree) -> Option<String> {
+    let value = taint.text_at("value").filter(|value| !value.is_empty()).map(|value| format!("={value}")).unwrap_or_default();
+    Some(format!("{}{value}:{}", taint.text_at("key").filter(|key| is_of_users(key))?, taint.text_at("effect")?))
 }
 
 pub fn is_table(first_line: &str) -> bool {
@@ -74,6 +96,8 @@ pub fn read_table(evidence: &mut Evidence, text: &str, file: &Origin) -> Result<
         };
         nodes.extend(cell("NAME").map(|name| Node {
             name,
+            labels: Vec::new(),
+            taints: Vec::new(),
             address: cell("INTERNAL-IP"),
             roles: cell("ROLES").map(|roles| roles.value.split(',').map(str::to_owned).collect()).unwrap_or_default(),
             is_tainted: None,

@@ -1,4 +1,4 @@
-//! Reads the static pods of etcd, kube-vip, keepalived and HAProxy.
+//! Reads the static pods of etcd, kube-vip, keepalived and HAProxy, and the DaemonSet of kube-vip.
 
 use crate::external::origin::{Found, Origin};
 use crate::external::tree::Tree;
@@ -8,19 +8,29 @@ use crate::import::flags::flags;
 
 /// Returns whether the pod is one of those.
 pub fn read(evidence: &mut Evidence, pod: &Tree, file: &Origin) -> bool {
+    let is_static = pod.text_at("kind") == Some("Pod");
+    let pod = pod.at("spec/template").unwrap_or(pod);
     let Some(container) = pod.items_at("spec/containers").first() else { return false };
     let Some(image) = container.found("image", file) else { return false };
     let program = image.value.split('@').next().and_then(|image| image.rsplit('/').next()).unwrap_or_default();
-    if program.starts_with("etcd") {
+    if is_static && program.starts_with("etcd") {
         evidence.add(Subject::Etcd, Layer::Effective, file, etcd(pod, container, &image));
         return true;
     }
     let settings = if program.starts_with("kube-vip") {
         let variables = variables(container, file);
         let is_for_api = variables.iter().any(|variable| variable.key == "cp_enable" && variable.value.value.eq_ignore_ascii_case("true"));
-        let addresses = variables.into_iter().filter(|variable| is_for_api && matches!(variable.key.as_str(), "address" | "vip_address"));
-        addresses.map(|address| Setting { key: "kube-vip".to_owned(), ..address }).collect()
-    } else if let Some(name) = ["keepalived", "haproxy"].into_iter().find(|name| program.starts_with(name)) {
+        let keys = |variable: &Setting| match variable.key.as_str() {
+            "address" | "vip_address" if is_static => ["kube-vip", "kube-vip-address"].as_slice(),
+            "address" | "vip_address" => &["kube-vip-address"],
+            "port" => &["kube-vip-port"],
+            _ => &[],
+        };
+        let settings = |variable: &Setting| {
+            keys(variable).iter().map(|key| Setting { key: (*key).to_owned(), ..variable.clone() }).collect::<Vec<_>>()
+        };
+        variables.iter().filter(|_| is_for_api).flat_map(settings).collect()
+    } else if let Some(name) = ["keepalived", "haproxy"].into_iter().find(|name| is_static && program.starts_with(name)) {
         vec![Setting::new(&format!("{name}-pod"), &format!("/etc/kubernetes/manifests/{name}.yaml"), &image.origin)]
     } else {
         return false;

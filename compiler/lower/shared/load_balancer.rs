@@ -14,10 +14,19 @@ use crate::lower::sheet::Sheet;
 use crate::model::{Balancer, BalancerConfiguration, MachineName};
 
 pub fn start(moment: &Moment<'_>, machine: &MachineName, upstreams: &[MachineName]) -> Sheet {
-    configured("load-balancer/start", moment, machine, upstreams)
+    let migration = moment.migration;
+    if !migration.edits_load_balancer() {
+        return configured("load-balancer/start", moment, machine, upstreams);
+    }
+    let mut context = context(moment, upstreams);
+    context.insert("copied".into(), super::edited::copied(moment, machine, |name| migration.has_balancer(name)));
+    Sheet::new("load-balancer/edited/start", context)
 }
 
 pub fn reconfigure(moment: &Moment<'_>, machine: &MachineName, upstreams: &[MachineName]) -> Sheet {
+    if moment.migration.edits_load_balancer() {
+        return Sheet::new("load-balancer/edited/reconfigure", context(moment, upstreams));
+    }
     configured("load-balancer/reconfigure", moment, machine, upstreams)
 }
 
@@ -36,7 +45,13 @@ pub fn prove(moment: &Moment<'_>) -> Sheet {
     let mut context = moment.context();
     context.insert("balancer".into(), value(moment));
     context.insert("balancers".into(), moment.machines(balancers));
-    Sheet::new("load-balancer/prove", context)
+    if !moment.migration.edits_load_balancer() {
+        return Sheet::new("load-balancer/prove", context);
+    }
+    let (source, target) = (&moment.migration.source, &moment.migration.target);
+    let loses_machines = source.nodes().any(|role| !target.has_role(&role.value) || moment.migration.changes_address(&role.value));
+    context.insert("loses_machines".into(), json!(loses_machines));
+    Sheet::new("load-balancer/edited/prove", context)
 }
 
 /// What a machine needs before it can have one.
@@ -91,11 +106,15 @@ pub fn is_whole(balancer: &Balancer) -> bool {
     }
 }
 
-fn configured(words: &'static str, moment: &Moment<'_>, machine: &MachineName, upstreams: &[MachineName]) -> Sheet {
+fn context(moment: &Moment<'_>, upstreams: &[MachineName]) -> Map<String, Value> {
     let mut context = moment.context();
     context.insert("balancer".into(), value(moment));
     context.insert("upstreams".into(), moment.machines(upstreams));
-    let sheet = Sheet::new(words, context);
+    context
+}
+
+fn configured(words: &'static str, moment: &Moment<'_>, machine: &MachineName, upstreams: &[MachineName]) -> Sheet {
+    let sheet = Sheet::new(words, context(moment, upstreams));
     match &moment.migration.cluster.balancer {
         Some(balancer) => sheet.with(configuration(moment, balancer, machine, upstreams)),
         None => sheet,

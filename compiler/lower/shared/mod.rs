@@ -2,6 +2,7 @@
 
 pub mod address;
 pub mod daemon;
+pub(crate) mod edited;
 pub mod etcd;
 pub mod etcd_flags;
 pub mod failed;
@@ -9,8 +10,10 @@ pub mod footprint;
 pub mod hook;
 pub mod load_balancer;
 pub mod machine;
+pub(crate) mod models;
 pub mod node_changes;
 pub mod recipe;
+pub(crate) mod safeguards;
 mod static_pod;
 pub mod storage;
 pub mod unmanaged_balancer;

@@ -10,7 +10,7 @@ use crate::ir::{Action, NodeAction};
 use crate::lower::artifact::ArtifactKind;
 use crate::lower::moment::{Moment, row};
 use crate::lower::sheet::Sheet;
-use crate::model::{Machine, MachineName, Migration, NodeMetadata, PodsOnControlPlanes};
+use crate::model::{JoinAddress, Machine, MachineName, Migration, NodeMetadata, PodsOnControlPlanes};
 
 /// Objects that Kubernetes, k3s or the plan keep current, by namespace and name.
 const UPDATED: [&str; 6] = [
@@ -37,6 +37,8 @@ pub fn check(moment: &Moment<'_>, given: impl Fn(&MachineName) -> NodeMetadata, 
     if lines.is_empty() {
         return sheet;
     }
+    let front = moment.join_host(&JoinAddress::VirtualIp).or_else(|| moment.join_host(&JoinAddress::LoadBalancer));
+    lines.extend(front.map(|host| format!("front|{host}")));
     let joins = |machine: &&Machine| {
         let name = &machine.name;
         !migration.source.is_node(name) && (migration.becomes_worker(name) || migration.becomes_control_plane(name))
@@ -45,13 +47,10 @@ pub fn check(moment: &Moment<'_>, given: impl Fn(&MachineName) -> NodeMetadata, 
     lines.extend(migration.machines.values().filter(joins).map(joining));
     // With an inventory, the steps save the metadata of the node and restore it.
     let rejoins = |machine: &&Machine| migration.rejoins(&machine.name) && !migration.architecture().has_inventory();
-    lines.extend(
-        migration
-            .machines
-            .values()
-            .filter(rejoins)
-            .map(|machine| format!("rejoins|{}|{}", machine.name, metadata(machine, &given(&machine.name)))),
-    );
+    lines.extend(migration.machines.values().filter(rejoins).map(|machine| {
+        let restored = if migration.models().get(&machine.name) == Some(&machine.name) { "label taint" } else { "" };
+        format!("rejoins|{}|{}|{restored}", machine.name, metadata(machine, &given(&machine.name)))
+    }));
     let claims = migration.storage.iter().flat_map(|application| application.volumes.iter().map(move |volume| (application, volume)));
     lines.extend(claims.map(|(application, volume)| format!("recreated|{}/{}", application.namespace, volume.claim)));
     lines.extend(UPDATED.into_iter().chain(updated.iter().map(String::as_str)).map(|name| format!("updated|{name}")));

@@ -1,4 +1,4 @@
-//! The files that the settings of a role name, and the running node from which a new one gets them.
+//! The files that a machine that joins gets from its model: those that the settings of its role name, and those in the configuration directories.
 
 use std::collections::BTreeSet;
 
@@ -13,7 +13,7 @@ use crate::model::{AbsolutePath, MachineName};
 
 pub const KUBELET_PORT: u16 = 10250;
 
-/// So many workers are searched for one that can serve as a model. Where a whole fleet is replaced, none stays.
+/// So many workers are searched for one that runs. Where a whole fleet is replaced, none stays.
 const SEARCHED: usize = 64;
 
 /// `lib/recipe.sh` describes each kind.
@@ -32,6 +32,18 @@ pub struct Recipe {
     pub worker: BTreeSet<Entry>,
     /// Files that the installer writes, besides those that the library knows.
     pub generated: Vec<String>,
+}
+
+/// The configuration directories of a distribution, as the kind of `lib/recipe.sh` and the path. The first kind of a file counts.
+pub(crate) type Directories = Vec<(&'static str, String)>;
+
+/// A recipe with the directories of each role.
+pub(crate) struct Configuration {
+    pub named: Recipe,
+    pub control_plane: Directories,
+    pub worker: Directories,
+    /// The prefix of the function of the library that describes a model further.
+    pub facts: &'static str,
 }
 
 /// Flags and settings whose path a program writes to, or creates itself.
@@ -112,24 +124,52 @@ impl Recipe {
 
     /// For a machine that becomes a node, or a control plane. A control plane gets its files when it joins.
     pub fn prepare(&self, moment: &Moment<'_>, machine: &MachineName) -> Sheet {
-        let is_server = moment.migration.becomes_control_plane(machine);
-        let entries = if is_server { &self.control_plane } else { &self.worker };
-        let context = json!({
-            "model": model(moment, machine), "role": if is_server { "control-plane" } else { "worker" },
-            "open_ports": open_ports(moment, machine), "recipe_paths": paths(entries),
-            "can_differ": entries.iter().any(|entry| matches!(entry, Entry::File(_) | Entry::Own(_))),
-            "copies_recipe": !entries.is_empty() && !is_server,
-        });
-        Sheet::new("machine/like-today", object(context))
+        prepare(moment, machine, &paths(&self.worker))
     }
+}
+
+impl Configuration {
+    pub(crate) fn settings(&self) -> Settings {
+        let mut settings = self.named.settings();
+        for ((_, words), directories) in settings.iter_mut().zip([&self.control_plane, &self.worker]) {
+            let all = std::iter::once(words.clone()).chain(directories.iter().map(|(kind, path)| format!("{kind}:{path}")));
+            *words = all.filter(|word| !word.is_empty()).collect::<Vec<_>>().join(" ");
+        }
+        settings.push(("PLAN_RECIPE_FACTS", self.facts.to_owned()));
+        settings
+    }
+
+    /// `recipe` in the surroundings of a step.
+    pub(crate) fn value(&self) -> Value {
+        json!({ "control_plane": left_paths(&self.named.control_plane, &self.control_plane) })
+    }
+
+    pub(crate) fn prepare(&self, moment: &Moment<'_>, machine: &MachineName) -> Sheet {
+        prepare(moment, machine, &left_paths(&self.named.worker, &self.worker))
+    }
+}
+
+fn prepare(moment: &Moment<'_>, machine: &MachineName, paths_of_worker: &BTreeSet<&str>) -> Sheet {
+    let is_server = moment.migration.becomes_control_plane(machine);
+    let context = json!({
+        "neighbor": neighbor(moment, machine), "role": super::models::role(is_server), "open_ports": open_ports(moment, machine),
+        "recipe_paths": paths_of_worker, "copies_recipe": !is_server,
+    });
+    Sheet::new("machine/like-today", object(context))
+}
+
+/// Where copied files stay after a rollback.
+fn left_paths<'a>(entries: &'a BTreeSet<Entry>, directories: &'a Directories) -> BTreeSet<&'a str> {
+    let copied = directories.iter().filter(|(kind, _)| !["archived", "keys", "pod"].contains(kind)).map(|(_, path)| path.as_str());
+    paths(entries).into_iter().chain(copied).collect()
 }
 
 fn paths(entries: &BTreeSet<Entry>) -> BTreeSet<&str> {
     entries.iter().filter_map(Entry::path).collect()
 }
 
-/// A running node of the same role, or else a control plane. In the first phase, the nodes that leave still run.
-fn model(moment: &Moment<'_>, machine: &MachineName) -> Value {
+/// The node from which the network is tested: one of the same role, or else a control plane. In the first phase, the nodes that leave still run.
+fn neighbor(moment: &Moment<'_>, machine: &MachineName) -> Value {
     let migration = moment.migration;
     let workers = migration.source.workers.iter().map(|role| &role.value).filter(|_| !migration.becomes_control_plane(machine));
     let stays = |name: &MachineName| migration.target.is_node(name) && !migration.rejoins(name);

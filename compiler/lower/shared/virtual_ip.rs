@@ -36,7 +36,8 @@ pub fn prove(moment: &Moment<'_>, candidates: &[MachineName], below: u8) -> Shee
     // Then another one could take the address from who holds it.
     context.insert("lowers".into(), json!(reconfigured.iter().any(|(_, priority)| *priority < below)));
     context.insert("lowest".into(), json!(below));
-    Sheet::new("virtual-ip/prove", context).join(super::load_balancer::prove(moment))
+    let words = if moment.migration.edits_keepalived() { "virtual-ip/edited/prove" } else { "virtual-ip/prove" };
+    Sheet::new(words, context).join(super::load_balancer::prove(moment))
 }
 
 fn reconfigured(step: &Step) -> Option<(&MachineName, u8)> {
@@ -45,7 +46,13 @@ fn reconfigured(step: &Step) -> Option<(&MachineName, u8)> {
 }
 
 pub fn start(moment: &Moment<'_>, machine: &MachineName, priority: u8) -> Sheet {
-    configured("virtual-ip/start", moment, machine, priority)
+    let migration = moment.migration;
+    if !migration.edits_keepalived() {
+        return configured("virtual-ip/start", moment, machine, priority);
+    }
+    let mut context = of_candidate(moment, machine, priority);
+    context.insert("copied".into(), super::edited::copied(moment, machine, |name| migration.source.is_virtual_ip_candidate(name)));
+    Sheet::new("virtual-ip/edited/start", context)
 }
 
 pub fn reconfigure(moment: &Moment<'_>, machine: &MachineName, priority: u8) -> Sheet {
@@ -70,6 +77,8 @@ pub fn hand_over(moment: &Moment<'_>, leaving: &[MachineName], api_server: Optio
     };
     context.insert("leaving".into(), leaving.iter().map(leaver).collect());
     context.insert("retiring".into(), moment.machines(leaving.iter().filter(|name| retires(name))));
+    context.insert("has_peers".into(), json!(moment.migration.edits_keepalived() && !staying.is_empty()));
+    context.insert("edited".into(), super::edited::saved_programs(moment.migration));
     context.insert("staying".into(), moment.machines(staying));
     context.insert("service".into(), json!(service.map(|service| service.value(moment))));
     context.insert("balancer".into(), super::load_balancer::value(moment));
@@ -85,6 +94,12 @@ pub fn prepare(moment: &Moment<'_>, machine: &MachineName) -> Sheet {
         group(moment, &moment.step.standing.virtual_ip).into_iter().find(|name| *name != machine && !moment.migration.is_failed(name));
     context.insert("advertiser".into(), advertiser.map_or(Value::Null, |name| moment.machine(name)));
     context.insert("virtual_ip".into(), value(moment));
+    let holders = group(moment, &moment.step.standing.virtual_ip).into_iter().filter(|name| !moment.migration.is_failed(name));
+    context.insert("holders".into(), moment.machines(holders));
+    // An edited load balancer brings all its ports.
+    let balancer = moment.migration.cluster.balancer.as_ref();
+    let program = balancer.filter(|_| moment.migration.edits_load_balancer()).map(|balancer| balancer.program.service.to_owned());
+    context.insert("brought_ports".into(), json!(program.or(balancer.map(|balancer| balancer.port.to_string())).unwrap_or_default()));
     let sheet = Sheet::new("virtual-ip/prepare", context);
     // A password that cannot be used is found here, while nothing has been changed.
     with_password(moment, sheet)
@@ -92,17 +107,21 @@ pub fn prepare(moment: &Moment<'_>, machine: &MachineName) -> Sheet {
 
 /// Brings the password first, where there is one.
 fn with_password(moment: &Moment<'_>, sheet: Sheet) -> Sheet {
-    let has_password = virtual_ip(moment).is_some_and(|vip| vip.password.is_some());
+    let has_password = virtual_ip(moment).is_some_and(|vip| vip.password.is_some()) && !moment.migration.edits_keepalived();
     if has_password { sheet.and_words_first("virtual-ip/password") } else { sheet }
 }
 
 fn configured(words: &'static str, moment: &Moment<'_>, machine: &MachineName, priority: u8) -> Sheet {
+    Sheet::new(words, of_candidate(moment, machine, priority)).with(configuration(moment, machine, priority)).with(check(moment, machine))
+}
+
+fn of_candidate(moment: &Moment<'_>, machine: &MachineName, priority: u8) -> Map<String, Value> {
     let mut context = context(moment);
     let others: Vec<&MachineName> = group(moment, &moment.step.standing.virtual_ip).into_iter().filter(|name| *name != machine).collect();
     context.insert("everyone".into(), moment.machines(others.iter().copied().chain([machine])));
     context.insert("others".into(), moment.machines(others));
     context.insert("priority".into(), json!(priority));
-    Sheet::new(words, context).with(configuration(moment, machine, priority)).with(check(moment, machine))
+    context
 }
 
 fn context(moment: &Moment<'_>) -> Map<String, Value> {
@@ -160,6 +179,7 @@ fn value(moment: &Moment<'_>) -> Value {
         "is_ipv6": vip.address.value.address.is_ipv6(),
         "authenticates": vip.password.is_some(),
         "oldest": OLDEST,
+        "is_edited": moment.migration.edits_keepalived(),
         "daemon": daemon(&moment.migration.cluster).value(moment),
         "password_file": file,
         "password_variable": variable,

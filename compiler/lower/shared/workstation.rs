@@ -86,6 +86,10 @@ pub fn repoint(moment: &Moment<'_>, join: &JoinAddress) -> Sheet {
     let url = moment.join_url(join);
     context.insert("has_certificates".into(), json!(url.starts_with("https:")));
     context.insert("join_url".into(), json!(url));
+    context.insert(
+        "may_stay".into(),
+        json!(matches!(join, JoinAddress::Machine(_)) && moment.migration.architecture().nodes_have_passwords()),
+    );
     context.insert("leaving".into(), leaving.map_or(Value::Null, |name| moment.machine(name)));
     context.insert("comes_back".into(), json!(leaving.is_some_and(|name| moment.migration.is_rebuilt(name))));
     context.insert("until".into(), json!(until.map(|step| step.id.as_str())));

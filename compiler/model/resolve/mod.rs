@@ -15,6 +15,7 @@ pub mod etcd_paths;
 pub mod etcd_pods;
 pub mod failed;
 mod hooks;
+mod inheritance;
 mod limits;
 pub mod machines;
 mod node_metadata;
@@ -101,13 +102,12 @@ fn resolve_parts<D: Rules>(context: &mut Context<'_>, section: &D::Written) -> O
     storage::check(context, &storage, &source);
     // A map has no order; what is listed later must not depend on how the spec was sorted.
     machines.sort_unstable_keys();
-    let unsettled = written.spec.unsettled;
     let (cluster, distribution) = cluster?;
     let spec_version = match written.api_version {
         crate::spec::v1alpha1::ApiVersion::V1 => super::SpecVersion::V1,
         crate::spec::v1alpha1::ApiVersion::V1alpha1 => super::SpecVersion::V1alpha1,
     };
-    let migration = Migration {
+    let mut migration = Migration {
         spec_version,
         name: name?,
         title,
@@ -116,7 +116,7 @@ fn resolve_parts<D: Rules>(context: &mut Context<'_>, section: &D::Written) -> O
         source,
         target,
         temporary,
-        unsettled,
+        unsettled: written.spec.unsettled,
         policy,
         storage,
         acceptances,
@@ -125,5 +125,6 @@ fn resolve_parts<D: Rules>(context: &mut Context<'_>, section: &D::Written) -> O
         schedule,
         access: access::resolve(context),
     };
+    migration.target.inheritance = inheritance::resolve(context, &migration);
     Some((migration, distribution))
 }

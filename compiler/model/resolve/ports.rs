@@ -87,7 +87,9 @@ fn report(context: &mut Context<'_>, machine: &Machine, port: u16, services: [&'
         Some(other) if other != place => diagnostic.related(other.span, format!("the port for {first} is here")),
         Some(_) | None => diagnostic,
     };
-    context.find(diagnostic);
+    let help = "the plan supports no load balancer on the port of its own machine's API server. Move it to another port; or remove \
+                `loadBalancer` and `virtualIp`, and the plan waits while you change both by hand";
+    context.find(if services == [API, BALANCER] { diagnostic.help(help) } else { diagnostic });
 }
 
 fn written(context: &Context<'_>, machine: &Machine, service: &str) -> Option<Place> {

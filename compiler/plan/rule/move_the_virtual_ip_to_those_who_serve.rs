@@ -3,7 +3,7 @@
 //! The gap of the hand-over is the new top candidate's skew, (256 − priority) ÷ 256 of the advertisement interval, and the address
 //! goes straight to it only if every new priority lies above every old one (measured; keepalived 2.2.7 to 2.4.3). So: old
 //! candidates that rank too high are lowered, those that stay take their final priority, new ones start as backups, and then the
-//! old ones stop.
+//! old ones stop. Where keepalived is edited, all priorities stay the team's.
 
 use crate::ir::{Action, EndpointAction, Phase};
 use crate::model::MachineName;
@@ -22,7 +22,7 @@ pub fn apply(change: &Change<'_>, draft: &mut Draft) {
         return;
     }
     let mut priorities = Priorities::of_source(change, PHASE, "");
-    if !are_as_they_should_be(change, &priorities) {
+    if !change.migration.edits_keepalived() && !are_as_they_should_be(change, &priorities) {
         lower_those_who_leave(change, draft, &mut priorities);
         settle_those_who_stay(change, draft, &mut priorities);
     }
@@ -41,7 +41,7 @@ pub fn apply(change: &Change<'_>, draft: &mut Draft) {
 
 /// Where candidates come and go one by one, those of today get their priorities once, before the first of them.
 pub fn give_priorities(change: &Change<'_>, draft: &mut Draft, phase: Phase) {
-    if !draft.has_changed_candidates() {
+    if !draft.has_changed_candidates() && !change.migration.edits_keepalived() {
         let mut priorities = Priorities::of_source(change, phase, "virtual-ip/");
         lower_those_who_leave(change, draft, &mut priorities);
         settle_those_who_stay(change, draft, &mut priorities);
@@ -68,6 +68,9 @@ fn start(change: &Change<'_>, draft: &mut Draft, phase: Phase, step: &str, role:
 /// The priority of a candidate of the target: 250 for the first, so that its skew is 23 ms, and so far apart that two never
 /// race on a busy host (at 4 ms apart one run in four did; 40 ms never).
 pub fn final_priority(change: &Change<'_>, machine: &MachineName) -> u8 {
+    if let Some(priority) = change.migration.inherited_priority(machine) {
+        return priority;
+    }
     let candidates = &change.migration.target.virtual_ip;
     let spacing = if candidates.len() <= 3 { 50 } else { 20 };
     let rank = candidates.iter().position(|role| role.value == *machine).unwrap_or(candidates.len());

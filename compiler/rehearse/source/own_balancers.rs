@@ -13,6 +13,11 @@ const HAPROXY: &str = "global\n    daemon\n    maxconn 1000\n\ndefaults\n    mod
 /// What else HAProxy serves where the API has a file of its own.
 const STATISTICS: &str = "listen statistics\n    bind 127.0.0.1:1936\n    stats enable\n";
 
+/// With `configuration: edited` the plan does not own the file, which may still be the only one.
+fn is_main_file(balancer: &LoadBalancerDocument) -> bool {
+    balancer.is_whole || ["/etc/haproxy/haproxy.cfg", "/etc/nginx/nginx.conf"].contains(&balancer.file.as_str())
+}
+
 pub fn start(stage: &Stage<'_>) -> Result<()> {
     let Some(balancer) = &stage.cluster().load_balancer else { return Ok(()) };
     let source = &stage.plan.topology.source;
@@ -36,7 +41,7 @@ pub fn install(stage: &Stage<'_>, machine: &str) -> Result<()> {
     let Some(balancer) = &stage.cluster().load_balancer else { return Ok(()) };
     let folder = balancer.file.rsplit_once('/').map_or("", |(folder, _)| folder);
     let write = |path, text: &str| stage.world.write(machine, path, "0644", text);
-    match (balancer.program(), balancer.is_whole) {
+    match (balancer.program(), is_main_file(balancer)) {
         _ if balancer.manifest.is_some() => stage.shell(machine, "rm -rf /etc/haproxy").map(|_| ()),
         ("haproxy", true) => write("/etc/haproxy/haproxy.cfg", HAPROXY),
         ("haproxy", false) => {
@@ -53,7 +58,7 @@ fn configuration(balancer: &LoadBalancerDocument, servers: &[(&String, SocketAdd
     let (port, is_ipv6) = (balancer.port, servers.iter().any(|(_, place)| place.is_ipv6()));
     if balancer.program() == "haproxy" {
         let lines: String = servers.iter().map(|(name, place)| format!("    server {name} {place} check\n")).collect();
-        let (head, any) = (if balancer.is_whole { HAPROXY } else { "" }, if is_ipv6 { "::" } else { "*" });
+        let (head, any) = (if is_main_file(balancer) { HAPROXY } else { "" }, if is_ipv6 { "::" } else { "*" });
         return format!(
             "{head}frontend api\n    bind {any}:{port}\n    mode tcp\n    default_backend servers\n\nbackend servers\n    mode tcp\n{lines}"
         );
@@ -63,5 +68,5 @@ fn configuration(balancer: &LoadBalancerDocument, servers: &[(&String, SocketAdd
     let block = format!(
         "    upstream apiserver {{\n{lines}    }}\n    server {{\n        listen {any}{port};\n        proxy_pass apiserver;\n    }}\n"
     );
-    if balancer.is_whole { format!("{NGINX}stream {{\n{block}}}\n") } else { block }
+    if is_main_file(balancer) { format!("{NGINX}stream {{\n{block}}}\n") } else { block }
 }

@@ -19,7 +19,7 @@ pub fn cluster(migration: &Migration, distribution: DistributionDocument) -> Clu
         architecture: Some(architecture(built)),
         etcd: etcd(migration, settings),
         virtual_ip: address.as_ref().map(|address| virtual_ip(migration, address)),
-        load_balancer: balancer.as_ref().map(load_balancer),
+        load_balancer: balancer.as_ref().map(|balancer| load_balancer(migration, balancer)),
     }
 }
 
@@ -48,10 +48,10 @@ fn architecture(architecture: &Architecture) -> ArchitectureDocument {
     }
 }
 
-fn load_balancer(balancer: &Balancer) -> LoadBalancerDocument {
+fn load_balancer(migration: &Migration, balancer: &Balancer) -> LoadBalancerDocument {
     let Balancer { program, port, configuration, file, has_own_machines, manifest, place: _ } = balancer;
     let is_whole = match configuration {
-        BalancerConfiguration::Whole => true,
+        BalancerConfiguration::Whole => !migration.edits_load_balancer(),
         BalancerConfiguration::Included => false,
     };
     let program = (**program != BalancerProgram::NGINX).then(|| program.service.to_owned());

@@ -20,7 +20,7 @@ const PACKAGES: &[(&str, Kind, &str)] = &[
     (
         "coreutils",
         Kind::Basic,
-        "base64 basename cat chmod chown cksum comm cp cut date df dirname du env head id install ln ls mkdir mktemp mv nproc paste readlink rm rmdir \
+        "base64 basename cat chmod chown cksum cp cut date df dirname du env head id install ln ls mkdir mktemp mv nproc paste readlink rm rmdir \
          seq sha256sum sleep sort stat sync tail tee timeout touch tr uname uniq wc",
     ),
     ("findutils", Kind::Basic, "find xargs"),
@@ -72,6 +72,9 @@ const CONDITIONS: &[(&str, &str, Option<&str>)] = &[
     ("runtime_assert_responds", "crictl", Some("PLAN_ETCD_MANIFEST")),
 ];
 
+/// The programs that a static pod has in its image, and the setting that selects the pod.
+const RUNNERS: &[(&str, &str)] = &[("haproxy", "PLAN_BALANCER_RUNNER"), ("keepalived", "PLAN_KEEPALIVED_RUNNER")];
+
 /// Name, package and kind of all programs.
 pub fn all() -> impl Iterator<Item = (&'static str, &'static str, Kind)> {
     PACKAGES.iter().flat_map(|(package, kind, names)| names.split_whitespace().map(move |name| (name, *package, *kind)))
@@ -87,6 +90,9 @@ pub(super) fn looked_for(function: &Function) -> impl Iterator<Item = &str> {
 
 /// Whether the function, where it contains the program, needs it in this plan.
 pub fn is_needed(function: &str, program: &str, plan: &PlanDocument) -> bool {
+    if RUNNERS.iter().any(|(name, setting)| *name == program && plan.setting(setting) == Some("pod")) {
+        return false;
+    }
     let condition = CONDITIONS.iter().find(|(own, name, _)| *own == function && *name == program);
     condition.is_none_or(|(_, _, setting)| setting.and_then(|name| plan.settings.get(name)).is_some_and(|value| !value.is_empty()))
 }

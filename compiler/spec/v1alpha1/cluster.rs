@@ -217,8 +217,8 @@ const KUBE_VIP: &str = "`virtualIp` is for keepalived: take it away, and write t
 pub struct VirtualIp {
     /// The address with the prefix length of its network, such as `10.20.0.100/24`.
     pub address: word::Network,
-    /// The network interface that carries the address. It must have the same name on every candidate. `ip -brief address` on a machine
-    /// lists them.
+    /// The network interface that carries the address. Unless `configuration` is `edited`, it must have the same name on every
+    /// candidate. `ip -brief address` on a machine lists them.
     pub interface: word::InterfaceName,
     /// The name of the `vrrp_instance` in `/etc/keepalived/keepalived.conf`. It must be the name that runs today: a reload with another
     /// name drops the address.
@@ -281,7 +281,7 @@ fn flags(generator: &mut schemars::SchemaGenerator) -> schemars::Schema {
 
 fn priorities(generator: &mut schemars::SchemaGenerator) -> schemars::Schema {
     let names = generator.subschema_for::<word::MachineName>();
-    let values = schemars::json_schema!({"type": "integer", "minimum": 1, "maximum": 254});
+    let values = schemars::json_schema!({"type": "integer", "minimum": 1, "maximum": 255});
     schemars::json_schema!({"type": "object", "propertyNames": names, "additionalProperties": values})
 }
 

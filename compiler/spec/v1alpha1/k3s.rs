@@ -26,8 +26,8 @@ pub struct K3s {
     #[serde(default = "https_listen_port")]
     #[schemars(range(min = 1, max = 65535))]
     pub https_listen_port: u16,
-    /// The token with which nodes join, as a reference. With `{file: /etc/rancher/k3s/join-token}` the plan copies the token of a running
-    /// server into this file on each machine that joins.
+    /// The token with which nodes join, as a reference. With `{file: /etc/rancher/k3s/join-token}` the plan writes it into this file on each
+    /// machine that joins: the token of a running server, or for an agent one of the kind that its model has.
     pub token: Secret,
     /// The files from which k3s is installed. They must be on every machine that joins before the plan starts, whether you write this key
     /// or not. The plan copies the install script to the machines that stay and need it.
@@ -48,7 +48,8 @@ pub struct K3s {
     #[schemars(schema_with = "config_by_machine")]
     pub machine_config: IndexMap<word::MachineName, ConfigKeys>,
     /// An address in front of all servers that the plan does not manage, such as an external load balancer or kube-vip. Nodes join there,
-    /// unless `joinAddress` says otherwise. When servers have joined, and before they leave, a step waits until that is changed there.
+    /// unless `joinAddress` says otherwise. When servers have joined, and before they leave, a step waits until that is changed there;
+    /// with kube-vip it only verifies that kube-vip runs on them.
     pub load_balancer: Option<K3sLoadBalancer>,
     /// ocboot installs the servers of this cluster, for Cloudpods. Only where `datastore` is `embedded`.
     pub ocboot: Option<Ocboot>,

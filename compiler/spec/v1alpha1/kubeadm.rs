@@ -163,10 +163,10 @@ pub struct Balancer {
     /// How much of its configuration the plan may replace.
     #[serde(default)]
     pub configuration: BalancerConfiguration,
-    /// The file that the plan writes. Default for `whole`: `/etc/nginx/nginx.conf` or `/etc/haproxy/haproxy.cfg`; for `included`:
-    /// `/etc/nginx/stream.d/kube-apiserver.conf` or `/etc/haproxy/conf.d/kube-apiserver.cfg`.
+    /// The file that the plan writes or edits. Default for `whole` and `edited`: `/etc/nginx/nginx.conf` or `/etc/haproxy/haproxy.cfg`;
+    /// for `included`: `/etc/nginx/stream.d/kube-apiserver.conf` or `/etc/haproxy/conf.d/kube-apiserver.cfg`.
     pub file: Option<word::AbsolutePath>,
-    /// What runs it. A static pod must be HAProxy with its `whole` configuration. Default: `nginx.service` or `haproxy.service` of systemd.
+    /// What runs it. A static pod must be HAProxy, and not `included`. Default: `nginx.service` or `haproxy.service` of systemd.
     pub runs: Option<super::Runs>,
 }
 

@@ -1,11 +1,14 @@
 //! `run.sh check`: the table of requirements, the findings of the library, and the report.
 
+mod add_ons;
 mod certificates;
+mod models;
 mod network;
 mod own_units;
 mod recipe;
 mod report;
 mod requirements;
+mod services;
 mod upstream;
 mod workloads;
 

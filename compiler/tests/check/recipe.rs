@@ -19,8 +19,9 @@ const ENCRYPTED: &str = "apiServer:
 fn the_paths_in_flags_are_followed_through_volumes_and_outputs_are_not_copied() {
     let tree = example("kubeadm-stacked-replace", &[("apiServer: {}", ENCRYPTED)]);
     let expected = "file:/srv/keys/keys.yaml optional:/etc/localtime directory:/var/log/audit mount:/secrets:/srv/keys";
-    assert_eq!(tree.document().unwrap().settings["PLAN_RECIPE_CONTROL_PLANE"], expected);
-    assert!(tree.files["steps/40-add-control-plane/control-4/step.sh"].contains("recipe_copy control-2 control-4 control-plane"));
+    let entries = &tree.document().unwrap().settings["PLAN_RECIPE_CONTROL_PLANE"];
+    assert!(entries.starts_with(expected) && entries.contains(" tree:/etc/kubernetes "), "{entries}");
+    assert!(tree.files["steps/40-add-control-plane/control-4/step.sh"].contains("recipe_copy control-4 control-plane control-2"));
 }
 
 #[test]
@@ -29,7 +30,7 @@ fn the_paths_in_the_settings_of_k3s_are_copied() {
         "k3s:\n        agentConfig: {kubelet-arg: [config=/etc/kubelet.yaml, tls-cert-file=/etc/own.crt, kubelet-cgroups=/system.slice]}";
     let plan = example("k3s-replace-one", &[("k3s:", settings)]).document().unwrap();
     let entries = &plan.settings["PLAN_RECIPE_WORKER"];
-    assert!(entries.starts_with("file:/etc/kubelet.yaml optional:") && entries.ends_with(" own:/etc/own.crt"), "{entries}");
+    assert!(entries.starts_with("file:/etc/kubelet.yaml own:/etc/own.crt ") && entries.ends_with(" tree:/etc/rancher"), "{entries}");
     assert!(plan.settings["PLAN_RECIPE_CONTROL_PLANE"].contains("optional:/var/lib/rancher/k3s/server/manifests"));
 }
 
@@ -78,12 +79,16 @@ fn files_that_files_name_are_listed_and_logs_are_not() {
 }
 
 #[test]
-fn flags_of_a_running_kubelet_must_be_in_the_spec_unless_kubeadm_sets_them() {
+fn flags_of_the_model_are_carried_over_unless_the_spec_differs_or_kubeadm_sets_them() {
     let shell = Shell::new("PLAN_ACCEPTED_FINDINGS=''\nkubelet_flags_with() { echo root-dir=/data; }\nswapon() { echo /dev/sda2; }");
     let theirs = "cloud-provider=external\nmax-pods=50\nnode-ip=10.0.0.1\nroot-dir=/data\npod-infra-container-image=pause\nserving";
-    let ran = shell.run_with("kubelet_compare_flags b workers max-pods 50 <<< \"$1\"", &[theirs]);
-    assert_eq!(names(&ran.says(97, &["expected no swap"]).err), ["note serving-certificate/a", "problem kubelet-flag/cloud-provider"]);
-    shell.run("kubelet_compare_flags b workers <<< swap").says(0, &[]);
+    let compare =
+        |pods: &str| shell.run_with("sed 's/^/kubelet-flag /' <<< \"$1\" | kubelet_compare_flags b workers max-pods $2", &[theirs, pods]);
+    let ran = compare("50");
+    assert_eq!(names(&ran.says(97, &["expected no swap"]).err), ["note kubelet-flag/cloud-provider", "note serving-certificate/a"]);
+    assert_eq!(ran.out, "cloud-provider=external\n");
+    assert!(names(&compare("60").err).contains(&"problem kubelet-flag/max-pods".to_owned()));
+    shell.run("kubelet_compare_flags b workers <<< 'kubelet-flag swap'").says(0, &[]);
 }
 
 #[test]

@@ -49,6 +49,21 @@ fn drains_that_cannot_end_are_found_and_others_are_not() {
 }
 
 #[test]
+fn jobs_without_a_retry_addresses_of_nodes_and_disks_of_ceph_are_found() {
+    let jobs = [("last", "0|0|"), ("retries", "6|1|"), ("ignores", "0|0|DisruptionTarget,")];
+    let records = jobs.map(|(name, limits)| [pod(name, &[(8, &format!("Job {name} "))]), format!("Job|shop|{name}|||{limits}")]).concat();
+    assert_eq!(found("jobs", &records), ["problem job/shop/last"]);
+    let services = [("all", "10.0.0.1,"), ("some", "10.0.0.1,10.0.0.2,"), ("metal", "10.0.0.200,")];
+    let records = services.map(|(name, addresses)| format!("Service|shop|{name}|||LoadBalancer|{addresses}"));
+    assert_eq!(found("service_addresses", &records), ["note service-address/shop/some", "problem service-address/shop/all"]);
+    let listener = std::net::TcpListener::bind("127.0.0.1:0").unwrap();
+    let in_front = ["front|127.0.0.1".to_owned(), format!("{}|{},", records[0], listener.local_addr().unwrap().port())];
+    assert_eq!(found("service_addresses", &in_front), ["note service-address/shop/all"]);
+    let records = ["rook-ceph-osd-1", "rook-ceph-mon-a"].map(|name| pod(name, &[(5, "kubernetes.io/hostname=old,")]));
+    assert_eq!(found("placement", &records), ["problem ceph-osd/old"]);
+}
+
+#[test]
 fn a_pod_on_a_failed_node_counts_as_replaceable_and_not_as_running() {
     let mut records = vec!["Node||dead||||4|8Gi|node.kubernetes.io/unreachable:NoSchedule,|".to_owned()];
     for (name, second_host, desired) in [("recovers", "dead", 1), ("strict", "dead", 2), ("unready", "master", 1)] {

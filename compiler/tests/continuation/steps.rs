@@ -82,6 +82,15 @@ fn after_every_step_there_is_a_true_spec_or_a_reason() {
 }
 
 #[test]
+fn a_plan_with_the_configuration_of_the_team_can_be_continued_after_as_many_steps() {
+    let priorities = "configuration: edited\n      sourcePriorities: {control-1: 120, control-2: 110, control-3: 100}\n      routerId:";
+    let text = Example::named("kubeadm-stacked-replace").spec.text().replace("routerId:", priorities);
+    let example = Example::compiled("edited", &text.replace("port: 8443}", "port: 8443, configuration: edited}"));
+    let interrupted = Interrupted::read(&example.spec, &example.plan, example.plan.steps.len() - 1).ok().unwrap();
+    assert_eq!((0..example.plan.steps.len()).filter(|step| !is_sayable(&example, &interrupted, *step)).count(), 4);
+}
+
+#[test]
 fn a_new_endpoint_and_other_load_balancers_can_be_continued() {
     use crate::kubeadm::clusters::{Front, cluster};
     for cluster in [

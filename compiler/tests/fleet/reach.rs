@@ -93,9 +93,9 @@ fn a_list_that_was_cut_does_not_give_what_is_expected() {
 fn the_first_section_of_the_runbook_does_not_grow_with_the_fleet() {
     let section = |count| {
         let files = compiled(&with_workers(&fleet(count))).tree.files;
-        let heading = format!("---\n\n## {FIRST}\n");
+        let heading = format!("\n## {FIRST}\n");
         let (_, after) = files.values().find_map(|page| page.split_once(&heading)).unwrap();
-        after.find("\n---\n").unwrap()
+        after.find("\n## ").unwrap()
     };
     assert_eq!(section(60), section(80), "as many digits in its counts");
 }

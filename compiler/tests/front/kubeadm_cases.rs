@@ -58,5 +58,6 @@ pub fn all() -> Vec<Case> {
         Case { code: "M715", text: stacked::SPEC.replace("v1.34.4", "v1.34.1") },
         Case { code: "M716", text: cluster(Front::Unmanaged, "abc", "bcd").new_endpoint().first_failed().text() },
         Case { code: "M717", text: cluster(Front::Nginx, "abc", "bcd").in_pods().text() },
+        Case { code: "M718", text: stacked::SPEC.replacen("routerId:", "configuration: edited\n      routerId:", 1) },
     ]
 }

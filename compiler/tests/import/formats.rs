@@ -135,7 +135,7 @@ fn the_configuration_of_ocboot_gives_roles_and_its_own_keys() {
 #[test]
 fn of_several_listeners_of_nginx_the_one_of_the_endpoint_counts() {
     let draft = Files::of(&["kubeadm/n", "kubeadm/k", "kubeadm/c", "other/nginx.conf"]).draft(&[]);
-    assert_eq!(spec_of(&draft)["cluster"]["loadBalancer"], json!({"program": "nginx", "port": 8443}));
+    assert_eq!(spec_of(&draft)["cluster"]["loadBalancer"], json!({"program": "nginx", "port": 8443, "configuration": "edited"}));
     assert_eq!(draft.remarks, ["other/nginx.conf:5: the load balancer does not list the control plane cp-3"]);
 }
 
@@ -237,8 +237,11 @@ fn the_directory_that_collect_sh_saved_from_a_real_cluster_gives_the_example() {
     let draft = Files::of(&["collected/"]).draft(&[replace("control-1", "control-4", "10.40.0.14")]);
     assert_has_plan(&draft.text);
     let example = std::fs::read_to_string(crate::house::root().join("examples/kubeadm-stacked-replace/migration.yaml")).unwrap();
-    let (example, spec) = (serde_yaml::from_str::<serde_json::Value>(&example).unwrap(), spec_of(&draft));
-    for key in ["/machines", "/source", "/target", "/cluster/loadBalancer", "/cluster/virtualIp/address", "/cluster/virtualIp/password"] {
+    let (mut example, spec) = (serde_yaml::from_str::<serde_json::Value>(&example).unwrap(), spec_of(&draft));
+    example["spec"]["machines"]["control-4"]["replaces"] = json!("control-1");
+    example["spec"]["cluster"]["loadBalancer"]["configuration"] = json!("edited");
+    assert_eq!(spec["cluster"]["virtualIp"]["configuration"], "edited");
+    for key in ["/machines", "/source", "/target", "/cluster/loadBalancer", "/cluster/virtualIp/address"] {
         assert_eq!(spec.pointer(key), example["spec"].pointer(key), "{key}");
     }
     assert!(refusal(Files::of(&["collected/machines/control-1"]).0[0].1.replace("== end", "")).contains("cut off"));

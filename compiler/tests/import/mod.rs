@@ -7,6 +7,7 @@ mod command;
 mod edits;
 mod formats;
 mod messages;
+mod remarks;
 mod saved;
 
 use replank::import::{self, Draft, Edit, Evidence, Unread};

@@ -40,7 +40,8 @@ fn a_server_is_recognised_by_the_address_that_it_advertises() {
     let own = "        loadBalancer: {address: lb.example.org}\n        machineConfig: {server-4: {node-external-ip: 203.0.113.14}}\n";
     let plan = edited(SWAP, &[(DATASTORE, &format!("{DATASTORE}{own}")), ("    joinAddress: virtualIp\n", "")]);
     let asks = plan.calls("75-swap-control-plane/server-1.withdraw/load-balancer", "run");
-    assert_eq!(asks, "workstation: external_balancer_assert_routes confirmed lb.example.org 6443 203.0.113.14 10.30.0.15 10.30.0.16\n");
+    let servers = "server-4,server-5,server-6 203.0.113.14 10.30.0.15 10.30.0.16";
+    assert_eq!(asks, format!("workstation: external_balancer_await confirmed lb.example.org 6443 {servers}\n"));
 }
 
 /// Somebody answers at an address that is no server's: the plan would lead the node away from there.

@@ -36,6 +36,17 @@ fn the_api_is_looked_for_where_each_server_publishes_it() {
 }
 
 #[test]
+fn the_settings_of_a_model_must_be_in_the_spec_but_not_its_addresses() {
+    let compare = |flags: &[&str]| {
+        let node = Node::new();
+        node.unit("k3s-agent", flags);
+        node.compare(&plan(), "agent-1", "10.30.0.21", "k3s-agent model")
+    };
+    assert_eq!(compare(&["--flannel-iface=eth1", "--node-external-ip=203.0.113.9"]), Ok(String::new()));
+    assert!(compare(&["--flannel-iface=eth1", "--kubelet-arg=max-pods=250"]).unwrap_err().contains("max-pods=250"));
+}
+
+#[test]
 fn a_running_machine_is_compared_with_its_own_settings() {
     let plan = plan();
     let compare = |unit: &str, machine: &str, flags: &[&str]| {

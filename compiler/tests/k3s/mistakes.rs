@@ -154,9 +154,12 @@ fn no_secret_is_printed() {
     for base in [DEAD, GROW, SWAP] {
         let plan = of(base);
         for (id, _, shell) in commands(&plan) {
-            // This function is for a variable alone.
-            assert!(shell.lines().filter(|line| line.contains(" k3s_print_token")).all(|line| line.contains("=$(on_machine ")), "{id}");
-            let others = shell.replace(replank::render::library::functions()["k3s_print_token"].definition, "");
+            // These functions print a token, and are called only for a variable or by each other.
+            let printers = ["k3s_print_token", "k3s_static_token", "k3s_own_token", "k3s_create_token"];
+            let others =
+                printers.iter().fold(shell.clone(), |text, name| text.replace(replank::render::library::functions()[name].definition, ""));
+            let prints = |line: &&str| !line.starts_with('#') && printers.iter().any(|name| line.contains(name));
+            assert!(others.lines().filter(prints).all(|line| line.contains("token=$(")), "{id}");
             for line in others.lines().filter(|line| line.contains("server/token") || line.contains("join-token")) {
                 let is_shown = line.contains("cat ") && !line.trim_end().ends_with('|') && !line.contains("> ") && !line.contains("| ");
                 assert!(!is_shown, "{id}: {line}");

@@ -34,7 +34,7 @@ impl Node {
             node.program(name, "");
         }
         // Only a listener of the test responds.
-        node.program("timeout", "[ \"$1\" = --foreground ] && exec \"${@:3}\"; [[ $* == */dev/tcp/127.0.0.2/* ]] && exec \"${@:2}\"");
+        node.program("timeout", "[ \"$1\" = --foreground ] && exec \"${@:3}\"; [[ $* == */dev/tcp/*127.0.0.2* ]] && exec \"${@:2}\"");
         node.program("ping", "exit 1");
         node.program(
             "systemctl",
@@ -90,9 +90,11 @@ impl Node {
         outcome(&command.current_dir(self.0.path()).env("HOME", self.path("home")).env("PATH", path).confined_output())
     }
 
-    /// Runs `k3s_compare_settings` of a plan as the machine with this name and address.
+    /// Runs `k3s_compare_settings` of a plan as the machine with this name and address. With only a unit as argument, all settings count.
     pub fn compare(&self, plan: &Compiled, name: &str, address: &str, arguments: &str) -> Result<String, String> {
-        self.write(EXPECTED, &self.here(plan.file(EXPECTED)));
+        let has_mode = arguments.contains(' ');
+        let lines = plan.file(EXPECTED).lines().filter(|line| has_mode || !line.starts_with("mode "));
+        self.write(EXPECTED, &self.here(&(lines.collect::<Vec<_>>().join("\n") + "\n")));
         let script = plan.script("20-back-up/control-plane", "preconditions", "workstation", "k3s_assert_settings");
         let (definitions, _) = script.rsplit_once('\n').unwrap();
         self.run(&format!("{definitions}\nTHIS_HOST={name} THIS_ADDRESS={address}\nk3s_compare_settings {arguments} < {EXPECTED}"))

@@ -145,19 +145,13 @@ fn a_server_that_joins_has_the_same_parts_switched_off() {
 
 #[test]
 fn a_machine_that_joins_gets_its_images_where_the_others_do() {
-    let step = ("10-prepare/node-4", "run");
-    let (registries, secret) = ("/etc/rancher/k3s/registries.yaml", "configs:\n  r:\n    auth: {password: geheim}\n");
-    let node = two_machines();
-    node.write(registries, secret);
-    let (copy, theirs) = (|| run(&node, &REPLACE_ONE, step, "k3s_copy_registries"), format!("/newcomer{registries}"));
-    assert!(!copy().unwrap().contains("geheim"));
-    assert_eq!(node.read(&theirs).as_deref(), Some(secret));
-    // A configuration that the machine has already stays.
-    node.write(registries, "mirrors: {}\n");
-    copy().unwrap();
-    assert_eq!(node.read(&theirs).as_deref(), Some(secret));
-    node.write(&theirs, "configs:\n  r:\n    tls:\n      ca_file: /nowhere/ca.crt\n");
-    assert!(copy().unwrap_err().contains("expected the file /nowhere/ca.crt"));
+    let step = "40-add-control-plane/node-4";
+    let registries = "/etc/rancher/k3s/registries.yaml";
+    in_order(&REPLACE_ONE.calls(step, "run"), &["recipe_copy node-4 control-plane ", "k3s_start k3s "]);
+    in_order(&REPLACE_ONE.script(step, "run", "workstation", "recipe_copy"), &[&format!("shared:{registries} ")]);
+    let node = Node::new();
+    node.write(registries, "configs:\n  r:\n    tls:\n      ca_file: /nowhere/ca.crt\n");
+    assert!(run(&node, &REPLACE_ONE, (step, "run"), "k3s_start").unwrap_err().contains("expected the file /nowhere/ca.crt"));
 }
 
 #[test]

@@ -98,7 +98,7 @@ fn each_api_server_reads_the_files_of_the_configuration_which_the_plan_copies() 
         let documents = plan.documents(&format!("steps/40-add-control-plane/{name}/kubeadm.yaml"));
         assert_eq!(documents[0]["etcd"]["external"]["certFile"], "/etc/ssl/etcd/ssl/node-m1.pem");
         let looked = plan.calls(&format!("10-prepare/{name}"), "preconditions");
-        in_order(&looked, &["etcd_assert_certificates_possible m1 ", "recipe_assert_compatible m1 "]);
+        in_order(&looked, &["etcd_assert_certificates_possible m1 ", &format!("recipe_assert_compatible {name} control-plane ")]);
         let copies = plan.script(&format!("40-add-control-plane/{name}"), "run", "workstation", "recipe_copy");
         let files = [
             "='file:/etc/kubernetes/pki/secrets.yaml optional:/etc/kubernetes/audit/policy.yaml ",

@@ -4,6 +4,12 @@ use super::clusters::{Front, cluster};
 use super::compiled::of;
 use super::machine::Machine;
 
+fn without_kube_vip() -> Machine {
+    let machine = Machine::new();
+    machine.program("ssh", "exit 0");
+    machine
+}
+
 #[test]
 fn a_person_can_vouch_for_a_silent_server_but_not_for_one_that_should_be_gone() {
     let shell = of(&cluster(Front::Unmanaged, "abc", "bc").accepting()).part("75-swap-control-plane/m-a.withdraw/load-balancer", "run");
@@ -13,7 +19,7 @@ fn a_person_can_vouch_for_a_silent_server_but_not_for_one_that_should_be_gone() 
         ("12", true, "the operator has confirmed"),
         ("12 13 11", true, "found a route to 10.40.0.11"),
     ] {
-        let machine = Machine::new();
+        let machine = without_kube_vip();
         machine.write("/turn", answers);
         machine.program("getent", "exit 2");
         machine
@@ -31,7 +37,7 @@ fn a_person_can_vouch_for_a_silent_server_but_not_for_one_that_should_be_gone() 
 fn each_address_of_a_name_is_asked() {
     let shell = of(&cluster(Front::Unmanaged, "abc", "bc").accepting()).part("75-swap-control-plane/m-a.withdraw/load-balancer", "run");
     for (records, is_done) in [("12 13", true), ("12 13 11", false)] {
-        let machine = Machine::new();
+        let machine = without_kube_vip();
         machine.program("getent", &format!("printf '10.40.0.%s STREAM\\n' {records}"));
         machine.program("kubectl", r#"echo "{\"serverAddress\":\"${1##*/}\"}""#);
         assert_eq!(machine.run(&shell).status.success(), is_done, "{records}");

@@ -16,9 +16,8 @@ fn a_control_plane_leaves_when_the_load_balancer_routes_to_others() {
     let plan = with("        loadBalancer: {address: 10.8.0.100}\n");
     assert!(plan.calls("20-back-up/control-plane", "preconditions").contains("workstation: api_assert_ready https://10.8.0.100:6443\n"));
     let withdraws = "75-swap-control-plane/master-1.withdraw/load-balancer";
-    assert!(
-        plan.calls(withdraws, "run").contains("external_balancer_assert_routes confirmed 10.8.0.100 6443 10.8.0.13 10.8.0.14 10.8.0.15\n")
-    );
+    let servers = "master-3,master-4,master-5 10.8.0.13 10.8.0.14 10.8.0.15";
+    assert!(plan.calls(withdraws, "run").contains(&format!("external_balancer_await confirmed 10.8.0.100 6443 {servers}\n")));
     assert_eq!(plan.place(withdraws) + 1, plan.place("75-swap-control-plane/master-1"));
 }
 

@@ -35,6 +35,13 @@ fn a_new_host_gets_the_variables_that_all_others_have() {
 }
 
 #[test]
+fn a_replacement_gets_the_groups_and_variables_of_the_replaced_host() {
+    let inventory = INVENTORY.replace("ip=10.0.2.1", "ip=10.0.2.1 kubelet_max_pods=200") + "\n[site_a]\nm1\nw1\n\n[site_b]\nw2\n";
+    let found = edited(MASTERS, "w2 w3", &inventory);
+    assert!(found.ends_with("w3 ansible_host=10.0.2.3 ip=10.0.2.3 kubelet_max_pods=200\n\n[site_a]\nm1\nw3\n\n[site_b]\nw2\n"), "{found}");
+}
+
+#[test]
 fn a_new_member_gets_an_unused_name_where_members_have_fixed_ones() {
     let named = INVENTORY.replace("ip=10.0.1.1", "ip=10.0.1.1 etcd_member_name=etcd7");
     assert!(edited("m2 m3 m4", "w1 w2", &named).contains("\nm4 ansible_host=10.0.1.4 ip=10.0.1.4 etcd_member_name=etcd8\n"));

@@ -27,7 +27,7 @@ fn the_gallery_has_each_code_of_a_checkout() {
         ("V213-installer-release-unknown", with_release(&one_worker(), 32, 0), INVENTORY.to_owned()),
         (
             "L113-inventory-not-editable",
-            one_worker(),
+            spec("m1 m2 m3", "w1 w2 w3"),
             INVENTORY.replace("[kube_node]", "[kube_node:children]\na\nb\n[a]").replace("w2 ", "[b]\nw2 "),
         ),
     ];
@@ -85,7 +85,7 @@ fn an_edit_that_would_change_more_than_intended_is_refused() {
     let password = INVENTORY.replace(" ip=", " ansible_password=hunter2 ip=");
     let listed = format!("{INVENTORY}[k8s_cluster]\nm[1:3]\nw[1:2]\n");
     for inventory in [flow, &password, &listed] {
-        let shown = refusal(&one_worker(), inventory);
+        let shown = refusal(&spec("m1 m2 m3", "w1 w2 w3"), inventory);
         assert!(shown.contains("L113") && !shown.contains("hunter2"), "{shown}");
     }
     compiled(&one_worker(), format!("{password}w3 ansible_password=hunter2\n").as_bytes());

@@ -2,9 +2,12 @@
 //!
 //! `bash` is the one in `PATH`, so that the same tests can run under bash 4.2 (docs/testing.md).
 
+mod adaptation;
+mod balancer_servers;
 mod calling;
 mod etcd;
 mod files;
+mod keepalived_edited;
 mod linking;
 mod messages;
 mod safety;

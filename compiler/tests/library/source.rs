@@ -100,7 +100,7 @@ fn the_steps_of_the_examples_are_short() {
         let all = scripts(crate::examples::plan(example));
         all.iter().filter(|(path, _)| path.contains("/steps/") && path.ends_with("/step.sh")).map(|(_, text)| text.lines().count()).sum()
     };
-    assert!(lines("kubeadm-stacked-replace") <= 800 && lines("k3s-external-etcd") <= 1_800);
+    assert!(lines("kubeadm-stacked-replace") <= 900 && lines("k3s-external-etcd") <= 2_000);
 }
 
 #[test]

@@ -40,14 +40,15 @@ fn no_step_of_the_plan_moves_the_address_by_itself() {
         assert!(!plan.plan.steps.iter().any(|step| moves(&step.action)));
     }
     let leave = document(&plan).steps.iter().find(|step| step.action.contains("leave")).unwrap();
+    let release = leave.run.iter().find(|command| command.on != "workstation").unwrap();
     let (machine, manifest) = (Machine::new(), "var/lib/rancher/k3s/agent/pod-manifests/keepalived.yaml");
     machine.write(manifest, "the pod\n");
     machine.program("ip", r#"[ "$5" = 10.127.190.10 ] && [ ! -e "$STATE/holds" ] || echo '2: eth0'"#);
-    machine.succeeds(&leave.run[0].shell);
+    machine.succeeds(&release.shell);
     assert!(!machine.path(manifest).exists());
     assert_eq!(machine.read(&format!("var/backups/replank/random/{}.keepalived.yaml", leave.id.replace('/', "."))), "the pod\n");
     machine.write("holds", "");
-    assert!(machine.fails(&format!("{FAST_CLOCK}{}", leave.run[0].shell)).contains("expected 10.127.190.10 to be released"));
+    assert!(machine.fails(&format!("{FAST_CLOCK}{}", release.shell)).contains("expected 10.127.190.10 to be released"));
 }
 
 /// Of equal priorities the higher address wins: .22 before .21. The one with 100 leaves alive, and nobody joins.

@@ -91,6 +91,20 @@ impl<'a> Walk<'a> {
                 self.program(&["mv".into(), "-f".into(), new, arguments[0].clone()], Vec::new());
             }
             "deletion_assert_safe" | "kubelet_unmount_volumes" | "cluster_assert_identity" | "machine_adopt" => self.status = None,
+            // These only read, and have too many paths to follow.
+            "model_select"
+            | "configuration_facts"
+            | "recipe_files"
+            | "machine_adapt"
+            | "services_survey"
+            | "services_lost"
+            | "node_isolation"
+            | "kubelet_further_flags"
+            | "daemon_named_files"
+            | "balancer_read" => {
+                self.printed_by(|walk| walk.printed = UNKNOWN.into());
+                self.status = None;
+            }
             "k3s_kill_containers" => self.program(&["crictl".into(), "rmp".into()], Vec::new()),
             "k3s_mounts" => self.printed_by(|walk| walk.printed = guessed("/run/k3s/pod") + "\n"),
             "for_each_machine" => {
@@ -100,7 +114,13 @@ impl<'a> Walk<'a> {
                 }
                 self.status = None;
             }
-            _ => self.catch(End::Return, |walk| walk.function(body, arguments)),
+            // A function that calls itself, as for the files that a file names, has no other commands then.
+            "keepalived_with_includes" if self.scope.function.as_ref() == Some(name) => self.status = None,
+            _ => {
+                let outer = self.scope.function.replace(name.clone());
+                self.catch(End::Return, |walk| walk.function(body, arguments));
+                self.scope.function = outer;
+            }
         }
     }
 

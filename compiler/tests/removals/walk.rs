@@ -47,6 +47,8 @@ pub struct Scope {
     pub on: Rc<str>,
     pub variables: Rc<BTreeMap<String, String>>,
     pub arguments: Rc<[String]>,
+    /// The function whose body this is.
+    pub function: Option<String>,
     /// Those that the command defines itself.
     pub functions: Rc<BTreeMap<String, Rc<List>>>,
     pub input: Rc<str>,

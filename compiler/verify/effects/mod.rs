@@ -59,6 +59,7 @@ fn apply_endpoint(action: &EndpointAction, state: &mut State, migration: &Migrat
         EndpointAction::StartVirtualIp { machine, priority } => {
             let is_former = migration.has_former_virtual_ip(machine, state.records.readdressed.contains(machine));
             state.virtual_ip.start(machine, *priority, is_former);
+            state.virtual_ip.allow_preemption(migration);
         }
         EndpointAction::ReconfigureVirtualIp { machine, priority } => state.virtual_ip.reconfigure(machine, *priority),
         EndpointAction::HandOverVirtualIp { leaving } => hand_over(state, leaving, migration, observe),
@@ -253,6 +254,7 @@ fn hand_over(state: &mut State, leaving: &[MachineName], migration: &Migration, 
     let is_former = leaving.iter().any(|name| before.former.contains(name));
     state.virtual_ip = before;
     state.virtual_ip.stop(leaving);
+    state.virtual_ip.allow_preemption(migration);
     if !holders.is_empty() {
         let top = state.virtual_ip.top(is_former);
         state.virtual_ip.predicted_gap_milliseconds = top.and_then(|(_, priority)| priority).map(skew_milliseconds);

@@ -25,8 +25,8 @@ pub fn check(scene: &Scene<'_>, report: &mut Report) {
         // The address is given up, or it is left without a candidate, which is found as such.
         return;
     }
-    // A single one has no other that leaves to pass the address to.
-    if leaving.len() == 1 && scene.migration.endpoint_follows_each_server() {
+    // A single one has no other that leaves to pass the address to. With the team's priorities, the holder still stops last.
+    if leaving.len() == 1 && scene.migration.endpoint_follows_each_server() || scene.migration.edits_keepalived() {
         return;
     }
     let lowest = stays.iter().filter_map(|(_, candidate)| candidate.priority).min();

@@ -1,7 +1,7 @@
 //! No two candidates for the virtual IP have equal priority.
 //!
 //! Equals time out together: for some ten milliseconds both hold the address. What the source has wrong by itself is not the
-//! plan's doing; only pairs with a candidate of the plan's own are looked at.
+//! plan's doing; only pairs with a candidate of the plan's own are looked at. Where keepalived is edited, there is none.
 
 use crate::diag::Code;
 use crate::ir::{Action, EndpointAction};
@@ -13,6 +13,9 @@ pub fn check(scene: &Scene<'_>, report: &mut Report) {
     else {
         return;
     };
+    if scene.migration.edits_keepalived() {
+        return;
+    }
     let mut others = scene.state.virtual_ip.candidates.iter().filter(|(name, _)| *name != machine);
     if let Some((other, _)) = others.find(|(_, candidate)| candidate.priority == Some(*priority)) {
         let text = format!("expected a unique priority; {machine} and {other} both have {priority}");

@@ -57,6 +57,9 @@ fn priorities(whole: &Whole<'_>, report: &mut Report) {
     if whole.migration.architecture().virtual_ip_comes_with_servers() {
         return given_priorities(whole, report);
     }
+    if whole.migration.edits_keepalived() {
+        return;
+    }
     let (source, target) = (&whole.migration.source, &whole.migration.target);
     let candidates = &whole.end.virtual_ip.candidates;
     let untouched = !whole.end.virtual_ip.planned;

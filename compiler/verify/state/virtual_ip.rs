@@ -88,6 +88,13 @@ impl VirtualIpState {
         self.reconfigure(machine, priority);
     }
 
+    /// With the team's own configuration, any candidate may take the address at any time.
+    pub(crate) fn allow_preemption(&mut self, migration: &Migration) {
+        if migration.edits_keepalived() {
+            self.possible_holders.extend(self.candidates.keys().cloned());
+        }
+    }
+
     /// A reload: the address stays where it is.
     pub fn reconfigure(&mut self, machine: &MachineName, priority: u8) {
         self.planned = true;

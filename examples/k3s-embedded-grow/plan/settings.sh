@@ -2,12 +2,14 @@
 # The values that the functions in lib/ read. `yes` and the empty string are true and false.
 # shellcheck shell=bash disable=SC2034,SC2088,SC2209
 
-LIBRARY='backup.sh core.sh deletion.sh etcd.sh files.sh findings.sh host.sh identity.sh k3s-embedded.sh k3s-recipe.sh k3s-removal.sh k3s-settings.sh '\
-'k3s-sqlite.sh k3s-unit.sh k3s.sh keepalived.sh kubeconfig.sh kubectl.sh link.sh network.sh node-deletion.sh node.sh process.sh query.sh recipe.sh '\
-'record.sh service.sh shared-record.sh ssh.sh step.sh virtual-ip.sh workstation.sh'
+LIBRARY='adaptation.sh backup.sh configuration.sh core.sh deletion.sh etcd.sh files.sh findings.sh host.sh identity.sh k3s-embedded.sh k3s-recipe.sh '\
+'k3s-removal.sh k3s-settings.sh k3s-sqlite.sh k3s-token.sh k3s-unit.sh k3s.sh keepalived-settings.sh keepalived.sh kube-vip-leases.sh kubeconfig.sh '\
+'kubectl.sh link.sh models.sh network.sh node-deletion.sh node-join.sh node.sh process.sh query.sh recipe.sh record.sh service.sh services.sh '\
+'shared-record.sh ssh.sh step.sh virtual-ip.sh workload-health.sh workstation.sh'
 
 PLAN_MIGRATION=one-becomes-three
 PLAN_CLUSTER=edge
+PLAN_API_PORT=6443
 PLAN_API_REFUSES_ANONYMOUS=yes
 PLAN_CERTIFICATES=/var/lib/rancher/k3s/server/tls
 PLAN_ACCEPTED_FINDINGS=''
@@ -32,22 +34,33 @@ PLAN_KEEPALIVED_RUNNER=service
 PLAN_KEEPALIVED_OLDEST=2.0.10
 PLAN_KEEPALIVED_INTERFACE=eth0
 PLAN_KEEPALIVED_PASSWORD_FILE=/etc/keepalived/vrrp-password
-PLAN_K3S_DATA_DIR=/var/lib/rancher/k3s
-PLAN_K3S_VERSION=v1.31.4+k3s1
-PLAN_K3S_INSTALL_SCRIPT=/opt/k3s/vendor/install-k3s.sh
-PLAN_K3S_TOKEN_FILE=/etc/rancher/k3s/join-token
-PLAN_K3S_DOCKER=''
-PLAN_K3S_COPIES_SECRETS=yes
-PLAN_RECIPE_CONTROL_PLANE='optional:/etc/default/k3s optional:/etc/sysconfig/k3s optional:/var/lib/rancher/k3s/agent/etc/containerd/config-v3.toml.tmpl '\
-'optional:/var/lib/rancher/k3s/agent/etc/containerd/config.toml.tmpl optional:/var/lib/rancher/k3s/server/manifests'
-PLAN_RECIPE_WORKER='optional:/etc/default/k3s-agent optional:/etc/sysconfig/k3s-agent '\
-'optional:/var/lib/rancher/k3s/agent/etc/containerd/config-v3.toml.tmpl optional:/var/lib/rancher/k3s/agent/etc/containerd/config.toml.tmpl'
-PLAN_RECIPE_GENERATED='/var/lib/rancher/k3s/agent/client-ca.crt /var/lib/rancher/k3s/agent/client-kubelet.crt /var/lib/rancher/k3s/agent/client-kubelet.key '\
+PLAN_RECIPE_CONTROL_PLANE='optional:/var/lib/rancher/k3s/server/manifests shared:/etc/rancher/k3s/registries.yaml '\
+'pod:/var/lib/rancher/k3s/agent/pod-manifests adapted:/var/lib/rancher/k3s/agent/etc adapted:/etc/systemd/system/k3s.service.d adapted:/etc/default/k3s '\
+'adapted:/etc/sysconfig/k3s optional:/var/lib/rancher/credentialprovider tree:/etc/rancher'
+PLAN_RECIPE_WORKER='shared:/etc/rancher/k3s/registries.yaml pod:/var/lib/rancher/k3s/agent/pod-manifests adapted:/var/lib/rancher/k3s/agent/etc '\
+'adapted:/etc/systemd/system/k3s-agent.service.d adapted:/etc/default/k3s-agent adapted:/etc/sysconfig/k3s-agent '\
+'optional:/var/lib/rancher/credentialprovider tree:/etc/rancher'
+PLAN_RECIPE_GENERATED='/etc/rancher/k3s/config.yaml /etc/rancher/k3s/config.yaml.d /etc/rancher/k3s/install.env /etc/rancher/k3s/join-token '\
+'/etc/rancher/k3s/k3s.yaml /etc/rancher/node /var/lib/rancher/k3s/agent/client-ca.crt /var/lib/rancher/k3s/agent/client-kubelet.crt '\
+'/var/lib/rancher/k3s/agent/client-kubelet.key /var/lib/rancher/k3s/agent/etc/cni /var/lib/rancher/k3s/agent/etc/containerd/config.toml '\
+'/var/lib/rancher/k3s/agent/etc/crictl.yaml /var/lib/rancher/k3s/agent/etc/flannel /var/lib/rancher/k3s/agent/etc/k3s-agent-load-balancer.json '\
+'/var/lib/rancher/k3s/agent/etc/k3s-api-server-agent-load-balancer.json /var/lib/rancher/k3s/agent/etc/k3s-etcd-server-load-balancer.json '\
+'/var/lib/rancher/k3s/agent/etc/kubelet.conf.d/00-k3s-defaults.conf /var/lib/rancher/k3s/agent/etc/kubelet.conf.d/10-cli-config.conf '\
+'/var/lib/rancher/k3s/agent/etc/kubelet.conf.d/20-cli-config-dir /var/lib/rancher/k3s/agent/etc/resolv.conf '\
+'/var/lib/rancher/k3s/agent/k3scontroller.kubeconfig /var/lib/rancher/k3s/agent/kubelet.kubeconfig /var/lib/rancher/k3s/agent/kubeproxy.kubeconfig '\
 '/var/lib/rancher/k3s/agent/server-ca.crt /var/lib/rancher/k3s/agent/serving-kubelet.crt /var/lib/rancher/k3s/agent/serving-kubelet.key '\
 '/var/lib/rancher/k3s/server/cred /var/lib/rancher/k3s/server/manifests/ccm.yaml /var/lib/rancher/k3s/server/manifests/coredns.yaml '\
 '/var/lib/rancher/k3s/server/manifests/local-storage.yaml /var/lib/rancher/k3s/server/manifests/metrics-server '\
 '/var/lib/rancher/k3s/server/manifests/rolebindings.yaml /var/lib/rancher/k3s/server/manifests/runtimes.yaml '\
 '/var/lib/rancher/k3s/server/manifests/traefik.yaml /var/lib/rancher/k3s/server/tls'
+PLAN_RECIPE_FACTS=k3s
+PLAN_K3S_DATA_DIR=/var/lib/rancher/k3s
+PLAN_K3S_VERSION=v1.31.4+k3s1
+PLAN_K3S_INSTALL_SCRIPT=/opt/k3s/vendor/install-k3s.sh
+PLAN_K3S_TOKEN_FILE=/etc/rancher/k3s/join-token
+PLAN_K3S_CREATES_TOKENS=yes
+PLAN_K3S_DOCKER=''
+PLAN_K3S_COPIES_SECRETS=yes
 
 # Address, ssh login and ssh port of each machine.
 declare -A PLAN_MACHINES=(

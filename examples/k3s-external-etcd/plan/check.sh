@@ -92,6 +92,17 @@ check_report() {
     }'
 }
 
+# A later step may use an API server that has not joined yet, so all checks use that of the next step.
+check_select_api() {
+  local id
+  [ -n "$next" ] || return 0
+  for id in "${ids[@]:${numbers[$next]}-1}"; do
+    read_step "$id"
+    if [ -n "$step_api" ]; then export REPLANK_CHECK_API=$step_api; break; fi
+  done
+  step=''
+}
+
 check_dry_run() {
   local subject step_id command _
   while read -r subject step_id command _; do
@@ -107,6 +118,7 @@ check() {
   check_list > "$work/list" || stop "cannot write to $work: free some space for temporary files"
   check_files 'steps/*'
   if [ -n "$dry_run" ]; then check_dry_run; return; fi
+  check_select_api
   mkdir "$work/check"
   while read -r subject step_id command needs; do
     if [ ! -d "$work/check/$subject" ]; then mkdir "$work/check/$subject"; subjects+=("$subject"); fi

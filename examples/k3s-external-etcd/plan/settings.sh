@@ -2,13 +2,15 @@
 # The values that the functions in lib/ read. `yes` and the empty string are true and false.
 # shellcheck shell=bash disable=SC2034,SC2088,SC2209
 
-LIBRARY='backup.sh core.sh deletion.sh etcd-external.sh etcd-process.sh etcd-service.sh etcd.sh files.sh findings.sh home.sh host.sh identity.sh '\
-'k3s-recipe.sh k3s-removal.sh k3s-settings.sh k3s-sqlite.sh k3s-unit.sh k3s.sh keepalived-hand-over.sh keepalived-settings.sh keepalived.sh kubeconfig.sh '\
-'kubectl.sh link.sh network.sh node.sh process.sh query.sh recipe.sh record.sh references.sh service.sh shared-record.sh ssh.sh step.sh units.sh '\
-'virtual-ip.sh workload-health.sh workloads.sh workstation.sh'
+LIBRARY='adaptation.sh backup.sh balancer-servers.sh configuration.sh core.sh deletion.sh etcd-external.sh etcd-process.sh etcd-service.sh etcd.sh files.sh '\
+'findings.sh home.sh host.sh identity.sh k3s-recipe.sh k3s-removal.sh k3s-settings.sh k3s-sqlite.sh k3s-token.sh k3s-unit.sh k3s.sh keepalived-edited.sh '\
+'keepalived-hand-over.sh keepalived-settings.sh keepalived.sh kube-vip-leases.sh kubeconfig.sh kubectl.sh link.sh models.sh network.sh node-join.sh node.sh '\
+'process.sh query.sh recipe.sh record.sh references.sh service.sh services.sh shared-record.sh ssh.sh step.sh units.sh virtual-ip.sh workload-health.sh '\
+'workloads.sh workstation.sh'
 
 PLAN_MIGRATION=uecm-tier-1
 PLAN_CLUSTER=uecm
+PLAN_API_PORT=10443
 PLAN_API_REFUSES_ANONYMOUS=yes
 PLAN_API_UNIT=k3s
 PLAN_CERTIFICATES=/var/lib/rancher/k3s/server/tls
@@ -47,22 +49,33 @@ PLAN_KEEPALIVED_PASSWORD_VARIABLE=''
 PLAN_BALANCER=''
 PLAN_BALANCER_RUNNER=service
 PLAN_BALANCER_PORT=''
-PLAN_K3S_DATA_DIR=/var/lib/rancher/k3s
-PLAN_K3S_VERSION=v1.24.17+k3s1
-PLAN_K3S_INSTALL_SCRIPT=/opt/k3s/vendor/install-k3s.sh
-PLAN_K3S_TOKEN_FILE=/etc/rancher/k3s/join-token
-PLAN_K3S_DOCKER=yes
-PLAN_K3S_COPIES_SECRETS=yes
-PLAN_RECIPE_CONTROL_PLANE='optional:/etc/default/k3s optional:/etc/sysconfig/k3s optional:/var/lib/rancher/k3s/agent/etc/containerd/config-v3.toml.tmpl '\
-'optional:/var/lib/rancher/k3s/agent/etc/containerd/config.toml.tmpl optional:/var/lib/rancher/k3s/server/manifests'
-PLAN_RECIPE_WORKER='optional:/etc/default/k3s-agent optional:/etc/sysconfig/k3s-agent '\
-'optional:/var/lib/rancher/k3s/agent/etc/containerd/config-v3.toml.tmpl optional:/var/lib/rancher/k3s/agent/etc/containerd/config.toml.tmpl'
-PLAN_RECIPE_GENERATED='/var/lib/rancher/k3s/agent/client-ca.crt /var/lib/rancher/k3s/agent/client-kubelet.crt /var/lib/rancher/k3s/agent/client-kubelet.key '\
+PLAN_BALANCER_SERVERS=''
+PLAN_RECIPE_CONTROL_PLANE='optional:/var/lib/rancher/k3s/server/manifests pod:/var/lib/rancher/k3s/agent/pod-manifests '\
+'adapted:/var/lib/rancher/k3s/agent/etc adapted:/etc/systemd/system/k3s.service.d adapted:/etc/default/k3s adapted:/etc/sysconfig/k3s '\
+'optional:/var/lib/rancher/credentialprovider tree:/etc/rancher'
+PLAN_RECIPE_WORKER='pod:/var/lib/rancher/k3s/agent/pod-manifests adapted:/var/lib/rancher/k3s/agent/etc adapted:/etc/systemd/system/k3s-agent.service.d '\
+'adapted:/etc/default/k3s-agent adapted:/etc/sysconfig/k3s-agent optional:/var/lib/rancher/credentialprovider tree:/etc/rancher'
+PLAN_RECIPE_GENERATED='/etc/rancher/k3s/config.yaml /etc/rancher/k3s/config.yaml.d /etc/rancher/k3s/install.env /etc/rancher/k3s/join-token '\
+'/etc/rancher/k3s/k3s.yaml /etc/rancher/node /var/lib/rancher/k3s/agent/client-ca.crt /var/lib/rancher/k3s/agent/client-kubelet.crt '\
+'/var/lib/rancher/k3s/agent/client-kubelet.key /var/lib/rancher/k3s/agent/etc/cni /var/lib/rancher/k3s/agent/etc/containerd/config.toml '\
+'/var/lib/rancher/k3s/agent/etc/crictl.yaml /var/lib/rancher/k3s/agent/etc/flannel /var/lib/rancher/k3s/agent/etc/k3s-agent-load-balancer.json '\
+'/var/lib/rancher/k3s/agent/etc/k3s-api-server-agent-load-balancer.json /var/lib/rancher/k3s/agent/etc/k3s-etcd-server-load-balancer.json '\
+'/var/lib/rancher/k3s/agent/etc/kubelet.conf.d/00-k3s-defaults.conf /var/lib/rancher/k3s/agent/etc/kubelet.conf.d/10-cli-config.conf '\
+'/var/lib/rancher/k3s/agent/etc/kubelet.conf.d/20-cli-config-dir /var/lib/rancher/k3s/agent/etc/resolv.conf '\
+'/var/lib/rancher/k3s/agent/k3scontroller.kubeconfig /var/lib/rancher/k3s/agent/kubelet.kubeconfig /var/lib/rancher/k3s/agent/kubeproxy.kubeconfig '\
 '/var/lib/rancher/k3s/agent/server-ca.crt /var/lib/rancher/k3s/agent/serving-kubelet.crt /var/lib/rancher/k3s/agent/serving-kubelet.key '\
 '/var/lib/rancher/k3s/server/cred /var/lib/rancher/k3s/server/manifests/ccm.yaml /var/lib/rancher/k3s/server/manifests/coredns.yaml '\
 '/var/lib/rancher/k3s/server/manifests/local-storage.yaml /var/lib/rancher/k3s/server/manifests/metrics-server '\
 '/var/lib/rancher/k3s/server/manifests/rolebindings.yaml /var/lib/rancher/k3s/server/manifests/runtimes.yaml '\
 '/var/lib/rancher/k3s/server/manifests/traefik.yaml /var/lib/rancher/k3s/server/tls'
+PLAN_RECIPE_FACTS=k3s
+PLAN_K3S_DATA_DIR=/var/lib/rancher/k3s
+PLAN_K3S_VERSION=v1.24.17+k3s1
+PLAN_K3S_INSTALL_SCRIPT=/opt/k3s/vendor/install-k3s.sh
+PLAN_K3S_TOKEN_FILE=/etc/rancher/k3s/join-token
+PLAN_K3S_CREATES_TOKENS=yes
+PLAN_K3S_DOCKER=yes
+PLAN_K3S_COPIES_SECRETS=yes
 
 # Address, ssh login and ssh port of each machine.
 declare -A PLAN_MACHINES=(

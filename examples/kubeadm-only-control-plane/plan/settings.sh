@@ -2,10 +2,10 @@
 # The values that the functions in lib/ read. `yes` and the empty string are true and false.
 # shellcheck shell=bash disable=SC2034,SC2088,SC2209
 
-LIBRARY='backup.sh core.sh cri.sh deletion.sh etcd-process.sh etcd.sh files.sh findings.sh home.sh host.sh identity.sh kubeadm-clients.sh '\
-'kubeadm-cluster.sh kubeadm-control-plane.sh kubeadm-endpoint.sh kubeadm-recipe.sh kubeadm-route.sh kubeadm-stacked.sh kubeadm.sh kubeconfig.sh kubectl.sh '\
-'link.sh network.sh node.sh process.sh query.sh recipe.sh record.sh references.sh shared-record.sh ssh.sh step.sh workload-health.sh workloads.sh '\
-'workstation.sh'
+LIBRARY='adaptation.sh backup.sh configuration.sh core.sh cri.sh deletion.sh etcd-process.sh etcd.sh files.sh findings.sh home.sh host.sh identity.sh '\
+'k3s-unit.sh keepalived-settings.sh kube-vip-leases.sh kubeadm-clients.sh kubeadm-cluster.sh kubeadm-control-plane.sh kubeadm-endpoint.sh kubeadm-recipe.sh '\
+'kubeadm-route.sh kubeadm-stacked.sh kubeadm.sh kubeconfig.sh kubectl.sh kubelet-settings.sh link.sh models.sh network.sh node-join.sh node.sh process.sh '\
+'query.sh recipe.sh record.sh references.sh service.sh services.sh shared-record.sh ssh.sh step.sh workload-health.sh workloads.sh workstation.sh'
 
 PLAN_MIGRATION=new-control-plane
 PLAN_CLUSTER=shop
@@ -33,6 +33,20 @@ PLAN_ETCD_OWN_FLAGS='name data-dir listen-peer-urls listen-client-urls initial-a
 'peer-client-cert-auth config-file debug discovery discovery-fallback discovery-proxy discovery-srv discovery-srv-name enable-log-rotation '\
 'experimental-initial-corrupt-check log-level log-output log-outputs log-package-levels log-rotation-config-json logger strict-reconfig-check wal-dir'
 PLAN_VIP=''
+PLAN_RECIPE_CONTROL_PLANE='pod:/etc/kubernetes/manifests adapted:/etc/systemd/system/kubelet.service.d keys:/etc/kubernetes/pki tree:/etc/kubernetes '\
+'archived:/etc/containerd archived:/etc/crio archived:/etc/docker'
+PLAN_RECIPE_WORKER='pod:/etc/kubernetes/manifests adapted:/etc/systemd/system/kubelet.service.d keys:/etc/kubernetes/pki tree:/etc/kubernetes '\
+'archived:/etc/containerd archived:/etc/crio archived:/etc/docker'
+PLAN_RECIPE_GENERATED='/etc/kubernetes/pki/ca.crt /etc/kubernetes/pki/ca.key /etc/kubernetes/pki/sa.key /etc/kubernetes/pki/sa.pub '\
+'/etc/kubernetes/pki/front-proxy-ca.crt /etc/kubernetes/pki/front-proxy-ca.key /etc/kubernetes/pki/apiserver.crt /etc/kubernetes/pki/apiserver.key '\
+'/etc/kubernetes/pki/apiserver-kubelet-client.crt /etc/kubernetes/pki/apiserver-kubelet-client.key /etc/kubernetes/pki/front-proxy-client.crt '\
+'/etc/kubernetes/pki/front-proxy-client.key /etc/kubernetes/pki/etcd/ca.crt /etc/kubernetes/pki/etcd/ca.key /etc/kubernetes/pki/etcd/server.crt '\
+'/etc/kubernetes/pki/etcd/server.key /etc/kubernetes/pki/etcd/peer.crt /etc/kubernetes/pki/etcd/peer.key /etc/kubernetes/pki/etcd/healthcheck-client.crt '\
+'/etc/kubernetes/pki/etcd/healthcheck-client.key /etc/kubernetes/pki/apiserver-etcd-client.crt /etc/kubernetes/pki/apiserver-etcd-client.key '\
+'/etc/kubernetes/bootstrap-kubelet.conf /etc/kubernetes/super-admin.conf /etc/kubernetes/tmp /etc/kubernetes/replank '\
+'/etc/kubernetes/manifests/.kubelet-keep /etc/kubernetes/manifests/etcd.yaml /etc/kubernetes/manifests/kube-apiserver.yaml '\
+'/etc/kubernetes/manifests/kube-controller-manager.yaml /etc/kubernetes/manifests/kube-scheduler.yaml /etc/systemd/system/kubelet.service.d/10-kubeadm.conf'
+PLAN_RECIPE_FACTS=kubelet
 PLAN_KUBEADM_VERSION=v1.34.4
 PLAN_KUBEADM_CLUSTER_NAME=kubernetes
 PLAN_KUBEADM_ENDPOINT=https://10.40.0.11:6443
@@ -43,9 +57,6 @@ PLAN_KUBEADM_NODE_FILES='ca.crt ca.key sa.key sa.pub front-proxy-ca.crt front-pr
 'apiserver-kubelet-client.key front-proxy-client.crt front-proxy-client.key'
 PLAN_KUBEADM_PATCHES=''
 PLAN_KUBEADM_IGNORED_ERRORS=''
-PLAN_RECIPE_CONTROL_PLANE=''
-PLAN_RECIPE_WORKER=''
-PLAN_RECIPE_GENERATED=''
 
 # Address, ssh login and ssh port of each machine.
 declare -A PLAN_MACHINES=(

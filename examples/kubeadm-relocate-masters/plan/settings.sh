@@ -2,10 +2,11 @@
 # The values that the functions in lib/ read. `yes` and the empty string are true and false.
 # shellcheck shell=bash disable=SC2034,SC2088,SC2209
 
-LIBRARY='backup.sh calico.sh core.sh cri.sh deletion.sh etcd-certificates.sh etcd-external.sh etcd-process.sh etcd-service.sh etcd.sh files.sh findings.sh '\
-'host.sh identity.sh keepalived-hand-over.sh keepalived-settings.sh keepalived.sh kubeadm-clients.sh kubeadm-cluster.sh kubeadm-control-plane.sh '\
-'kubeadm-external.sh kubeadm-recipe.sh kubeconfig.sh kubectl.sh link.sh load-balancer.sh network.sh nginx.sh node.sh process.sh query.sh recipe.sh '\
-'record.sh references.sh service.sh shared-record.sh ssh.sh step.sh virtual-ip.sh workload-health.sh workloads.sh workstation.sh'
+LIBRARY='adaptation.sh backup.sh balancer-servers.sh calico.sh configuration.sh core.sh cri.sh deletion.sh etcd-certificates.sh etcd-external.sh '\
+'etcd-process.sh etcd-service.sh etcd.sh files.sh findings.sh host.sh identity.sh k3s-unit.sh keepalived-edited.sh keepalived-hand-over.sh '\
+'keepalived-settings.sh keepalived.sh kube-vip-leases.sh kubeadm-clients.sh kubeadm-cluster.sh kubeadm-control-plane.sh kubeadm-external.sh '\
+'kubeadm-recipe.sh kubeconfig.sh kubectl.sh kubelet-settings.sh link.sh load-balancer.sh models.sh network.sh nginx.sh node.sh process.sh query.sh '\
+'recipe.sh record.sh references.sh service.sh services.sh shared-record.sh ssh.sh step.sh virtual-ip.sh workload-health.sh workloads.sh workstation.sh'
 
 PLAN_MIGRATION=relocate-masters
 PLAN_CLUSTER=test
@@ -52,6 +53,18 @@ PLAN_BALANCER_RUNNER=service
 PLAN_BALANCER_PORT=443
 PLAN_BALANCER_FILE=/etc/nginx/nginx.conf
 PLAN_BALANCER_IS_WHOLE=yes
+PLAN_BALANCER_SERVERS=''
+PLAN_RECIPE_CONTROL_PLANE='pod:/etc/kubernetes/manifests adapted:/etc/systemd/system/kubelet.service.d keys:/etc/kubernetes/pki tree:/etc/kubernetes '\
+'archived:/etc/containerd archived:/etc/crio archived:/etc/docker'
+PLAN_RECIPE_WORKER='pod:/etc/kubernetes/manifests adapted:/etc/systemd/system/kubelet.service.d keys:/etc/kubernetes/pki tree:/etc/kubernetes '\
+'archived:/etc/containerd archived:/etc/crio archived:/etc/docker'
+PLAN_RECIPE_GENERATED='/etc/kubernetes/pki/ca.crt /etc/kubernetes/pki/ca.key /etc/kubernetes/pki/sa.key /etc/kubernetes/pki/sa.pub '\
+'/etc/kubernetes/pki/front-proxy-ca.crt /etc/kubernetes/pki/front-proxy-ca.key /etc/kubernetes/pki/apiserver.crt /etc/kubernetes/pki/apiserver.key '\
+'/etc/kubernetes/pki/apiserver-kubelet-client.crt /etc/kubernetes/pki/apiserver-kubelet-client.key /etc/kubernetes/pki/front-proxy-client.crt '\
+'/etc/kubernetes/pki/front-proxy-client.key /etc/kubernetes/bootstrap-kubelet.conf /etc/kubernetes/super-admin.conf /etc/kubernetes/tmp '\
+'/etc/kubernetes/replank /etc/kubernetes/manifests/.kubelet-keep /etc/kubernetes/manifests/etcd.yaml /etc/kubernetes/manifests/kube-apiserver.yaml '\
+'/etc/kubernetes/manifests/kube-controller-manager.yaml /etc/kubernetes/manifests/kube-scheduler.yaml /etc/systemd/system/kubelet.service.d/10-kubeadm.conf'
+PLAN_RECIPE_FACTS=kubelet
 PLAN_KUBEADM_VERSION=v1.27.16
 PLAN_KUBEADM_CRI_SOCKET=''
 PLAN_KUBEADM_KNOWS_DOCKER=''
@@ -59,9 +72,6 @@ PLAN_KUBEADM_PKI=/etc/kubernetes/pki
 PLAN_KUBEADM_CONTROL_PLANE_FILES='ca.key sa.key sa.pub front-proxy-ca.crt front-proxy-ca.key apiserver.crt apiserver.key apiserver-kubelet-client.crt '\
 'apiserver-kubelet-client.key front-proxy-client.crt front-proxy-client.key'
 PLAN_KUBEADM_PATCHES=''
-PLAN_RECIPE_CONTROL_PLANE=''
-PLAN_RECIPE_WORKER=''
-PLAN_RECIPE_GENERATED=''
 
 # Address, ssh login and ssh port of each machine.
 declare -A PLAN_MACHINES=(

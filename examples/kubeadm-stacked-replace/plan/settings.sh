@@ -2,10 +2,11 @@
 # The values that the functions in lib/ read. `yes` and the empty string are true and false.
 # shellcheck shell=bash disable=SC2034,SC2088,SC2209
 
-LIBRARY='backup.sh core.sh cri.sh deletion.sh etcd-process.sh etcd.sh files.sh findings.sh haproxy.sh home.sh host.sh identity.sh keepalived-hand-over.sh '\
-'keepalived-settings.sh keepalived.sh kubeadm-cluster.sh kubeadm-control-plane.sh kubeadm-recipe.sh kubeadm-route.sh kubeadm-stacked.sh kubeadm.sh '\
-'kubectl.sh link.sh load-balancer.sh network.sh node.sh process.sh query.sh recipe.sh record.sh references.sh service.sh shared-record.sh ssh.sh step.sh '\
-'virtual-ip.sh workload-health.sh workloads.sh workstation.sh'
+LIBRARY='adaptation.sh backup.sh balancer-servers.sh configuration.sh core.sh cri.sh deletion.sh etcd-process.sh etcd.sh files.sh findings.sh haproxy.sh '\
+'home.sh host.sh identity.sh k3s-unit.sh keepalived-edited.sh keepalived-hand-over.sh keepalived-settings.sh keepalived.sh kube-vip-leases.sh '\
+'kubeadm-cluster.sh kubeadm-control-plane.sh kubeadm-recipe.sh kubeadm-route.sh kubeadm-stacked.sh kubeadm.sh kubectl.sh kubelet-settings.sh link.sh '\
+'load-balancer.sh models.sh network.sh node-join.sh node.sh process.sh query.sh recipe.sh record.sh references.sh service.sh services.sh shared-record.sh '\
+'ssh.sh step.sh virtual-ip.sh workload-health.sh workloads.sh workstation.sh'
 
 PLAN_MIGRATION=replace-control-1
 PLAN_CLUSTER=shop
@@ -47,6 +48,21 @@ PLAN_BALANCER_RUNNER=service
 PLAN_BALANCER_PORT=8443
 PLAN_BALANCER_FILE=/etc/haproxy/haproxy.cfg
 PLAN_BALANCER_IS_WHOLE=yes
+PLAN_BALANCER_SERVERS=''
+PLAN_RECIPE_CONTROL_PLANE='pod:/etc/kubernetes/manifests adapted:/etc/systemd/system/kubelet.service.d keys:/etc/kubernetes/pki tree:/etc/kubernetes '\
+'archived:/etc/containerd archived:/etc/crio archived:/etc/docker'
+PLAN_RECIPE_WORKER='pod:/etc/kubernetes/manifests adapted:/etc/systemd/system/kubelet.service.d keys:/etc/kubernetes/pki tree:/etc/kubernetes '\
+'archived:/etc/containerd archived:/etc/crio archived:/etc/docker'
+PLAN_RECIPE_GENERATED='/etc/kubernetes/pki/ca.crt /etc/kubernetes/pki/ca.key /etc/kubernetes/pki/sa.key /etc/kubernetes/pki/sa.pub '\
+'/etc/kubernetes/pki/front-proxy-ca.crt /etc/kubernetes/pki/front-proxy-ca.key /etc/kubernetes/pki/apiserver.crt /etc/kubernetes/pki/apiserver.key '\
+'/etc/kubernetes/pki/apiserver-kubelet-client.crt /etc/kubernetes/pki/apiserver-kubelet-client.key /etc/kubernetes/pki/front-proxy-client.crt '\
+'/etc/kubernetes/pki/front-proxy-client.key /etc/kubernetes/pki/etcd/ca.crt /etc/kubernetes/pki/etcd/ca.key /etc/kubernetes/pki/etcd/server.crt '\
+'/etc/kubernetes/pki/etcd/server.key /etc/kubernetes/pki/etcd/peer.crt /etc/kubernetes/pki/etcd/peer.key /etc/kubernetes/pki/etcd/healthcheck-client.crt '\
+'/etc/kubernetes/pki/etcd/healthcheck-client.key /etc/kubernetes/pki/apiserver-etcd-client.crt /etc/kubernetes/pki/apiserver-etcd-client.key '\
+'/etc/kubernetes/bootstrap-kubelet.conf /etc/kubernetes/super-admin.conf /etc/kubernetes/tmp /etc/kubernetes/replank '\
+'/etc/kubernetes/manifests/.kubelet-keep /etc/kubernetes/manifests/etcd.yaml /etc/kubernetes/manifests/kube-apiserver.yaml '\
+'/etc/kubernetes/manifests/kube-controller-manager.yaml /etc/kubernetes/manifests/kube-scheduler.yaml /etc/systemd/system/kubelet.service.d/10-kubeadm.conf'
+PLAN_RECIPE_FACTS=kubelet
 PLAN_KUBEADM_VERSION=v1.34.4
 PLAN_KUBEADM_CLUSTER_NAME=kubernetes
 PLAN_KUBEADM_ENDPOINT=https://api.shop.example:8443
@@ -57,9 +73,6 @@ PLAN_KUBEADM_NODE_FILES='ca.crt ca.key sa.key sa.pub front-proxy-ca.crt front-pr
 'apiserver-kubelet-client.key front-proxy-client.crt front-proxy-client.key'
 PLAN_KUBEADM_PATCHES=''
 PLAN_KUBEADM_IGNORED_ERRORS=''
-PLAN_RECIPE_CONTROL_PLANE=''
-PLAN_RECIPE_WORKER=''
-PLAN_RECIPE_GENERATED=''
 
 # Address, ssh login and ssh port of each machine.
 declare -A PLAN_MACHINES=(

@@ -2,11 +2,14 @@
 # The values that the functions in lib/ read. `yes` and the empty string are true and false.
 # shellcheck shell=bash disable=SC2034,SC2088,SC2209
 
-LIBRARY='backup.sh core.sh cri.sh deletion.sh files.sh findings.sh home.sh host.sh identity.sh kubeadm-cluster.sh kubeadm-recipe.sh kubeadm.sh kubectl.sh '\
-'link.sh network.sh node.sh process.sh query.sh record.sh references.sh shared-record.sh ssh.sh step.sh workload-health.sh workloads.sh workstation.sh'
+LIBRARY='adaptation.sh backup.sh configuration.sh core.sh cri.sh deletion.sh files.sh findings.sh home.sh host.sh identity.sh k3s-unit.sh '\
+'keepalived-settings.sh kube-vip-leases.sh kubeadm-cluster.sh kubeadm-recipe.sh kubeadm.sh kubectl.sh kubelet-settings.sh link.sh models.sh network.sh '\
+'node-join.sh node.sh process.sh query.sh recipe.sh record.sh references.sh service.sh services.sh shared-record.sh ssh.sh step.sh workload-health.sh '\
+'workloads.sh workstation.sh'
 
 PLAN_MIGRATION=new-worker
 PLAN_CLUSTER=shop
+PLAN_API_PORT=6443
 PLAN_API_REFUSES_ANONYMOUS=''
 PLAN_CERTIFICATES=/etc/kubernetes/pki
 PLAN_ACCEPTED_FINDINGS=''
@@ -17,6 +20,20 @@ PLAN_KUBECONFIG=''
 PLAN_KUBE_CONTEXT=''
 PLAN_KUBECTL_IS_OLD=''
 PLAN_ETCD_PEER_PORT=2380
+PLAN_RECIPE_CONTROL_PLANE='pod:/etc/kubernetes/manifests adapted:/etc/systemd/system/kubelet.service.d keys:/etc/kubernetes/pki tree:/etc/kubernetes '\
+'archived:/etc/containerd archived:/etc/crio archived:/etc/docker'
+PLAN_RECIPE_WORKER='pod:/etc/kubernetes/manifests adapted:/etc/systemd/system/kubelet.service.d keys:/etc/kubernetes/pki tree:/etc/kubernetes '\
+'archived:/etc/containerd archived:/etc/crio archived:/etc/docker'
+PLAN_RECIPE_GENERATED='/etc/kubernetes/pki/ca.crt /etc/kubernetes/pki/ca.key /etc/kubernetes/pki/sa.key /etc/kubernetes/pki/sa.pub '\
+'/etc/kubernetes/pki/front-proxy-ca.crt /etc/kubernetes/pki/front-proxy-ca.key /etc/kubernetes/pki/apiserver.crt /etc/kubernetes/pki/apiserver.key '\
+'/etc/kubernetes/pki/apiserver-kubelet-client.crt /etc/kubernetes/pki/apiserver-kubelet-client.key /etc/kubernetes/pki/front-proxy-client.crt '\
+'/etc/kubernetes/pki/front-proxy-client.key /etc/kubernetes/pki/etcd/ca.crt /etc/kubernetes/pki/etcd/ca.key /etc/kubernetes/pki/etcd/server.crt '\
+'/etc/kubernetes/pki/etcd/server.key /etc/kubernetes/pki/etcd/peer.crt /etc/kubernetes/pki/etcd/peer.key /etc/kubernetes/pki/etcd/healthcheck-client.crt '\
+'/etc/kubernetes/pki/etcd/healthcheck-client.key /etc/kubernetes/pki/apiserver-etcd-client.crt /etc/kubernetes/pki/apiserver-etcd-client.key '\
+'/etc/kubernetes/bootstrap-kubelet.conf /etc/kubernetes/super-admin.conf /etc/kubernetes/tmp /etc/kubernetes/replank '\
+'/etc/kubernetes/manifests/.kubelet-keep /etc/kubernetes/manifests/etcd.yaml /etc/kubernetes/manifests/kube-apiserver.yaml '\
+'/etc/kubernetes/manifests/kube-controller-manager.yaml /etc/kubernetes/manifests/kube-scheduler.yaml /etc/systemd/system/kubelet.service.d/10-kubeadm.conf'
+PLAN_RECIPE_FACTS=kubelet
 PLAN_KUBEADM_VERSION=v1.33.5
 PLAN_KUBEADM_CLUSTER_NAME=kubernetes
 PLAN_KUBEADM_ENDPOINT=https://api.shop.example:6443
@@ -25,6 +42,7 @@ PLAN_KUBEADM_KNOWS_DOCKER=''
 PLAN_KUBEADM_PKI=/etc/kubernetes/pki
 PLAN_KUBEADM_NODE_FILES='ca.crt ca.key sa.key sa.pub front-proxy-ca.crt front-proxy-ca.key apiserver.crt apiserver.key apiserver-kubelet-client.crt '\
 'apiserver-kubelet-client.key front-proxy-client.crt front-proxy-client.key'
+PLAN_KUBEADM_PATCHES=''
 PLAN_KUBEADM_IGNORED_ERRORS=''
 
 # Address, ssh login and ssh port of each machine.

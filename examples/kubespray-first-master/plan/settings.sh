@@ -2,9 +2,10 @@
 # The values that the functions in lib/ read. `yes` and the empty string are true and false.
 # shellcheck shell=bash disable=SC2034,SC2088,SC2209
 
-LIBRARY='backup.sh bootstrap.sh core.sh deletion.sh etcd.sh files.sh findings.sh home.sh host.sh identity.sh kubeconfig.sh kubectl.sh kubespray-checkout.sh '\
-'kubespray-cluster.sh kubespray-inventory.sh kubespray-machine.sh kubespray-operation.sh kubespray-rewritten.sh link.sh node.sh operation.sh os.sh '\
-'process.sh query.sh record.sh references.sh service.sh shared-record.sh ssh.sh step.sh workload-health.sh workloads.sh workstation.sh'
+LIBRARY='adaptation.sh backup.sh bootstrap.sh configuration.sh core.sh deletion.sh etcd.sh files.sh findings.sh home.sh host.sh identity.sh k3s-unit.sh '\
+'keepalived-settings.sh kube-vip-leases.sh kubeconfig.sh kubectl.sh kubespray-checkout.sh kubespray-cluster.sh kubespray-inventory.sh kubespray-machine.sh '\
+'kubespray-operation.sh kubespray-rewritten.sh link.sh models.sh node-join.sh node.sh operation.sh os.sh process.sh query.sh recipe.sh record.sh '\
+'references.sh service.sh services.sh shared-record.sh ssh.sh step.sh workload-health.sh workloads.sh workstation.sh'
 
 PLAN_MIGRATION=replace-master-1
 PLAN_CLUSTER=production
@@ -26,6 +27,10 @@ PLAN_ETCD_CA=/etc/ssl/etcd/ssl/ca.pem
 PLAN_ETCD_CLIENT_CERT='/etc/ssl/etcd/ssl/admin-{machine}.pem'
 PLAN_ETCD_CLIENT_KEY='/etc/ssl/etcd/ssl/admin-{machine}-key.pem'
 PLAN_ETCD_CLIENT=etcd
+PLAN_RECIPE_CONTROL_PLANE=''
+PLAN_RECIPE_WORKER=''
+PLAN_RECIPE_GENERATED=''
+PLAN_RECIPE_FACTS=''
 PLAN_RUNNER=kubespray
 PLAN_KUBESPRAY_CHECKOUT='~/kubespray'
 PLAN_KUBESPRAY_RELEASE=v2.31.0

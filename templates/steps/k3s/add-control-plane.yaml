@@ -22,6 +22,7 @@ run:
     call: k3s_start {{ service }} 300
     timeoutSeconds: 420
 verify:
+  - include: node/like-model
   - include: node/joined
   - note: {en: "Its own API server is ready", zh: "其自身的 API server 已就绪"}
     on: workstation

@@ -17,7 +17,9 @@ run:
     call: k3s_start {{ service }} 180
     timeoutSeconds: 300
 verify:
+  - include: node/like-model
   - include: node/joined
+  - {when: k3s.creates_tokens, include: node/revoke-token}
 rollback:
   - note: {en: "Stop and uninstall the agent", zh: "停止并卸载 agent"}
     on: "{{ here.name }}"
@@ -28,6 +30,7 @@ rollback:
     call: node_delete {{ here.name }}
     timeoutSeconds: 120
     retryEverySeconds: 5
+  - {when: k3s.creates_tokens, include: node/revoke-token}
 leaves:
   - "{{ k3s.agent_data_dir }}"
   - "/var/lib/kubelet"

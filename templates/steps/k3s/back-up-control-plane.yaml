@@ -22,6 +22,12 @@ preconditions:
     call: k3s_assert_agent_settings{{ ' joins' if not are_repointed }}
     inAdvance: always
     timeoutSeconds: 1800
+  - when: has_agent_models
+    note: {en: "The agents that are replaced, join again, or are models of new ones match the spec", zh: "将被替换、重新加入或作为新机器参照的 agent 与 spec 一致"}
+    on: workstation
+    call: k3s_assert_model_settings
+    inAdvance: always
+    timeoutSeconds: 1800
   - when: balancer_url
     note: {en: "The API is available through the load balancer, and the certificate of the servers includes its address", zh: "可通过负载均衡访问 API，且 server 的证书包含其地址"}
     on: workstation

@@ -28,6 +28,10 @@ preconditions:
     note: {en: "The files that its own settings name exist", zh: "其专属配置所引用的文件均已存在"}
     on: "{{ here.name }}"
     call: assert_files {{ own_files | join(' ') }}
+  - when: flannel_interface
+    note: {en: "It has the interface that `flannel-iface` names", zh: "具有 `flannel-iface` 指定的网络接口"}
+    on: "{{ here.name }}"
+    call: network_check_interface {{ flannel_interface | quoted }} flannel-iface
 run:
   - when: remove_leftovers
     note: {en: "Remove the older k3s and its containers; other containers are kept", zh: "删除旧的 k3s 及其容器，其他容器不受影响"}
@@ -37,19 +41,15 @@ run:
   - note: {en: "Install the k3s binary", zh: "安装 k3s 程序"}
     on: "{{ here.name }}"
     call: k3s_install_binary {{ k3s.binary }}
-  - note: {en: "The SELinux policy of k3s is installed on {{ here.name }}, if {{ model.name }} has it", zh: "若 {{ model.name }} 装有 k3s 的 SELinux 策略，{{ here.name }} 也已安装"}
+  - note: {en: "The SELinux policy of k3s is installed on {{ here.name }}, if its model has it", zh: "若其参照机器装有 k3s 的 SELinux 策略，{{ here.name }} 也已安装"}
     on: workstation
-    call: k3s_assert_selinux_like {{ model.name }} {{ here.name }}
+    call: k3s_assert_selinux_like {{ here.name }} {{ role }} {{ api.machine.name }}
     timeoutSeconds: 60
   - when: k3s.images
     note: {en: "Load the container images", zh: "导入镜像"}
     on: "{{ here.name }}"
     call: k3s_load_images {{ data_dir }} {{ k3s.images | join(' ') }}
     timeoutSeconds: 1800
-  - when: registries
-    note: {en: "Copy the registry configuration of {{ model.name }}, unless this machine has one; it may contain passwords, and is not shown", zh: "复制 {{ model.name }} 的镜像仓库配置（本机已有则保留）；其中可能含有密码，不会显示"}
-    on: workstation
-    call: k3s_copy_registries {{ model.name }} {{ here.name }} {{ registries }}
 verify:
   - note: {en: "The cluster runs the same k3s release", zh: "版本与集群一致"}
     on: workstation

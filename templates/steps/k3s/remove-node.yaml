@@ -51,6 +51,11 @@ verify:
     timeoutSeconds: 180
     retryEverySeconds: 5
 rollback:
+  - when: renews_token
+    note: {en: "If the agent has joined with a bootstrap token, make that valid for one hour", zh: "若该 agent 曾以 bootstrap token 加入，使该 token 再次生效一小时"}
+    on: workstation
+    call: k3s_renew_token {{ api.machine.name }} {{ here.name }}
+    timeoutSeconds: 120
   - note: {en: "Start k3s again; the node registers itself", zh: "重新启动 k3s，节点会自行注册"}
     on: "{{ here.name }}"
     call: k3s_undo_stop {{ service }}
@@ -58,6 +63,9 @@ rollback:
     on: workstation
     call: "{% if wave %}k3s_restore_wave_cordons {{ wave.number }}{% else %}k3s_restore_cordons{% endif %} {{ here.name }}"
     timeoutSeconds: 300
+  - note: {en: "Put its archive aside: the next attempt makes a new one", zh: "搁置其配置归档：再次执行时会重新归档"}
+    on: workstation
+    call: configuration_forget {{ here.name }}
 leaves:
   - "~/replank-backups/{{ migration }}"
 trouble:

@@ -1,7 +1,7 @@
 # The last part of a step that adds a control plane, or of the rollback of one that demotes it.
 why:
-  en: "{% if gets_kube_vip %}kube-vip starts last, because it needs the API server of its own machine. The address stays where it is.{% else %}kube-vip stops first. If it holds {{ kubeadm.kube_vip.address }}, the address does not respond for some seconds, and an idle watch reconnects within 45 seconds.{% endif %}"
-  zh: "{% if gets_kube_vip %}kube-vip 最后启动，因为它依赖本机的 API server。地址不会漂移。{% else %}在此之前先停止 kube-vip。若它持有 {{ kubeadm.kube_vip.address }}，该地址会中断数秒，空闲的 watch 会在 45 秒内察觉。{% endif %}"
+  en: "{% if gets_kube_vip %}kube-vip starts last, because it needs the API server of its own machine. The address stays where it is.{% else %}kube-vip stops first. If it holds {{ kubeadm.kube_vip.address }}, another control plane takes the address before that, and an idle watch reconnects within 45 seconds.{% endif %}"
+  zh: "{% if gets_kube_vip %}kube-vip 最后启动，因为它依赖本机的 API server。地址不会漂移。{% else %}在此之前先停止 kube-vip。若它持有 {{ kubeadm.kube_vip.address }}，会先由其他控制平面节点接管该地址，空闲的 watch 会在 45 秒内察觉。{% endif %}"
 run:
   - when: gets_kube_vip
     note: {en: "Start kube-vip with the manifest of {{ api.machine.name }}", zh: "使用 {{ api.machine.name }} 的清单启动 kube-vip"}

@@ -55,7 +55,7 @@ run:
     call: kubeadm_join {{ here.name }} {{ api.machine.name }}
     timeoutSeconds: 600
   - when: joins
-    include: kubeadm/revoke-token
+    include: node/revoke-token
   - note: {en: "Copy the CA certificates and keys and the service account key (their content is not shown)", zh: "复制 CA 证书与私钥以及 service account 密钥（不显示内容）"}
     on: workstation
     call: control_plane_copy_keys {{ api.machine.name }} {{ here.name }}
@@ -74,6 +74,7 @@ run:
     call: control_plane_mark {{ here.name }}{% for label in kubeadm.labels %} label {{ label }}={% endfor %}{% for taint in taints %} taint {{ taint.key }}=:{{ taint.effect }}{% endfor %}
     timeoutSeconds: 60
 verify:
+  - include: node/like-model
   - when: joins
     include: node/joined
   - note: {en: "The kubelet has reported, and the node is Ready", zh: "kubelet 已上报状态，节点就绪"}
@@ -110,7 +111,7 @@ rollback:
     on: workstation
     call: node_uncordon
   - when: joins
-    include: kubeadm/revoke-token
+    include: node/revoke-token
 leaves:
   - "/etc/systemd/system/multi-user.target.wants/kubelet.service"
   - "{% if was_worker %}~/replank-backups/{{ migration }}{% endif %}"

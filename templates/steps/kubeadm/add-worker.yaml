@@ -15,8 +15,9 @@ run:
     on: workstation
     call: kubeadm_join {{ here.name }} {{ api.machine.name }}
     timeoutSeconds: 600
-  - include: kubeadm/revoke-token
+  - include: node/revoke-token
 verify:
+  - include: node/like-model
   - include: node/joined
   - note: {en: "The API server reaches its kubelet", zh: "API server 可访问其 kubelet"}
     on: workstation
@@ -33,7 +34,7 @@ rollback:
     call: node_delete {{ here.name }}
     timeoutSeconds: 120
     retryEverySeconds: 5
-  - include: kubeadm/revoke-token
+  - include: node/revoke-token
 leaves:
   - "/etc/systemd/system/multi-user.target.wants/kubelet.service"
   - "/var/lib/kubelet"

@@ -24,9 +24,15 @@ preconditions:
   - note: {en: "The preflight checks of `kubeadm join` pass", zh: "`kubeadm join` 的预检全部通过"}
     on: "{{ here.name }}"
     call: kubeadm_assert_preflight
-  - note: {en: "Its kubelet will have the flags of that on {{ model.name }}", zh: "其 kubelet 的参数将与 {{ model.name }} 的一致"}
+  - note: {en: "Its kubelet can get the settings of its model", zh: "其 kubelet 可获得参照机器的配置"}
     on: workstation
-    call: kubelet_assert_like {{ model.name }} {{ here.name }} {{ 'workers' if role == 'worker' else 'controlPlane' }} {{ kubelet_flags | map('quoted') | join(' ') }}
+    call: kubelet_assert_like {{ here.name }} {{ role }} {{ api.machine.name }} {{ kubelet_flags | map('quoted') | join(' ') }}
+run:
+  - note: {en: "Save the flags of its model's kubelet that the spec lacks, for the join", zh: "保存参照机器的 kubelet 中 spec 未列出的参数，供加入时使用"}
+    on: workstation
+    call: kubelet_copy_flags {{ here.name }} {{ role }} {{ api.machine.name }} {{ kubelet_flags | map('quoted') | join(' ') }}
+leaves:
+  - "/var/backups/replank/{{ migration }}"
 trouble:
   - symptom: {en: "`expected no pod network of an older cluster`", zh: "`expected no pod network of an older cluster`（残留旧集群的 Pod 网络）"}
     action: {en: "A reset leaves it behind, and no pod would start on the node. Delete the files that the message names, reboot {{ here.name }}, and run this step again.", zh: "重置不会清除这些内容，节点上将无法启动 Pod。请删除消息中列出的文件，重启 {{ here.name }}，然后重新执行本步骤。"}

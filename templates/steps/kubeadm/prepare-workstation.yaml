@@ -8,7 +8,7 @@ preconditions:
     call: kubeadm_assert_configuration
     timeoutSeconds: 60
     retryEverySeconds: 5
-  - note: {en: "All nodes run {{ kubeadm.version }}", zh: "所有节点均运行 {{ kubeadm.version }}"}
+  - note: {en: "All kubelets are of {{ kubeadm.version }}, or at most two minor releases older", zh: "所有 kubelet 均为 {{ kubeadm.version }}，或最多低两个次版本"}
     on: workstation
     call: kubeadm_assert_node_versions
     timeoutSeconds: 60
@@ -34,7 +34,7 @@ preconditions:
   - when: writes_manifests
     note: {en: "The spec describes the patches of {{ api.machine.name }}", zh: "spec 已描述 {{ api.machine.name }} 的补丁"}
     on: "{{ api.machine.name }}"
-    call: kubeadm_assert_recipe_is_known {{ known_manifests | join(' ') }}
+    call: kubeadm_assert_patches_are_known
 trouble:
   - when: writes_manifests
     symptom: {en: "A control plane runs with other flags than the spec has (`not in the spec`, `only in the spec`)", zh: "控制平面的运行参数与 spec 不一致（`not in the spec`、`only in the spec`）"}

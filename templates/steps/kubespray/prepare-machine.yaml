@@ -1,4 +1,8 @@
 # Follows `playbooks/prepare-machine`.
+checks:
+  - note: {en: "It has host_vars, if its model has some", zh: "若其参照机器有 host_vars，它也有"}
+    on: workstation
+    call: kubespray_check_host_variables {{ here.name }}
 verify:
   - note: {en: "Ansible logs in to {{ here.name }} with the lines of `trial.diff`, and becomes root; the inventory is not changed", zh: "Ansible 可按 `trial.diff` 中的内容登录 {{ here.name }} 并切换为 root；主机清单不会被修改"}
     on: workstation

@@ -11,6 +11,9 @@ checks:
     note: {en: "{{ balancer.name }} accepts the configuration of the plan", zh: "{{ balancer.name }} 接受本计划的配置"}
     on: workstation
     call: balancer_check_step_file {{ balancer.artifact }} {{ here.name }}
+  - note: {en: "The file of the plan has the statements of the running one", zh: "计划生成的文件包含现有文件中的各条语句"}
+    on: workstation
+    call: balancer_check_replaced_file {{ balancer.artifact }} {{ here.name }}
 preconditions:
   - note: {en: "The machine reaches all API servers of the new list", zh: "它可访问新列表中的所有 API server"}
     on: "{{ here.name }}"

@@ -24,11 +24,15 @@ run:
     call: node_annotate {{ here.name }} {{ here.node.annotations | map('quoted') | join(' ') }}
     timeoutSeconds: 60
     retryEverySeconds: 5
-  - note: {en: "A test pod starts on the node and gets a pod IP; it is deleted again", zh: "使用 Pod 网络的 Pod 可在该节点上运行；随后删除该 Pod"}
+  - note: {en: "A test pod starts on the node, and reaches a pod on another node; it is deleted again", zh: "测试 Pod 可在该节点上启动，并能访问其他节点上的 Pod；随后删除该 Pod"}
     on: workstation
     call: node_assert_pod_starts {{ here.name }}
-    timeoutSeconds: 240
+    timeoutSeconds: 360
     retryEverySeconds: 60
+  - note: {en: "The pods of its DaemonSets, and its static pods, are Ready", zh: "其 DaemonSet 的 Pod 与静态 Pod 均已就绪"}
+    on: workstation
+    call: node_wait_for_daemons {{ here.name }}
+    timeoutSeconds: 660
 trouble:
   - symptom: {en: "`expected a pod with the pod network to start`", zh: "`expected a pod with the pod network to start`（节点上无法启动使用 Pod 网络的 Pod）"}
     action: {en: "The lines above it are the events of the pod. `failed to find plugin`: the container runtime on {{ here.name }} looks for CNI plugins in another directory than the one that has them (`bin_dir` of containerd). `already has an IP address`: the machine still has the bridge of an earlier cluster, so reboot it. Otherwise read the log of the network plugin's pod on this node. Then run this step again.", zh: "该消息之前的几行是 Pod 的事件。`failed to find plugin`：{{ here.name }} 上的容器运行时在别的目录中查找 CNI 插件（containerd 的 `bin_dir`）。`already has an IP address`：机器上仍有旧集群的网桥，请重启机器。其他情况请查看该节点上网络插件 Pod 的日志。然后重新执行本步骤。"}

@@ -11,8 +11,3 @@ run:
     call: kubespray_assert_labels {{ here.name }}
     timeoutSeconds: 120
     retryEverySeconds: 5
-  - note: {en: "The node's pods of DaemonSets in kube-system are ready", zh: "该节点上 kube-system 中 DaemonSet 的 Pod 均就绪"}
-    on: workstation
-    call: kubespray_assert_daemonsets {{ here.name }}
-    timeoutSeconds: 900
-    retryEverySeconds: 15

@@ -18,6 +18,11 @@ run:
     on: workstation
     call: handover_record_holder {{ everyone | names }}
     timeoutSeconds: 120
+  - each: edited
+    note: {en: "Save the configuration of {{ item.program }} of the machines that stop, for those that join later", zh: "保存即将停止的机器上 {{ item.program }} 的配置，供稍后加入的机器使用"}
+    on: workstation
+    call: daemon_save {{ item.program }} {{ leaving | names }} {{ item.file }}
+    timeoutSeconds: 600
   - each: leaving
     note: {en: "{{ item.name }}: stop keepalived, unless the machine holds the address", zh: "{{ item.name }}：若未持有该地址，则停止 keepalived"}
     on: "{{ item.name }}"
@@ -28,6 +33,11 @@ run:
     on: "{{ item.name }}"
     call: handover_stop_holder{% if item.retires and balancer %} balancer_retire{{ ' check' if not balancer.is_proved }}{% endif %}
     timeoutSeconds: 120
+  - when: has_peers
+    note: {en: "Remove them from the unicast peers of the remaining candidates", zh: "将其从保留的候选节点的单播对端列表中移除"}
+    on: workstation
+    call: keepalived_set_peers {{ staying | names }} {{ staying | names }}
+    timeoutSeconds: 300
 verify:
   - note: {en: "Exactly one machine holds the address, and it is a remaining candidate", zh: "该地址只由一台保留的候选节点持有"}
     on: workstation
@@ -46,6 +56,11 @@ verify:
     timeoutSeconds: 180
     retryEverySeconds: 5
 rollback:
+  - when: has_peers
+    note: {en: "Add them to the unicast peers of the remaining candidates again", zh: "将其重新加入保留的候选节点的单播对端列表"}
+    on: workstation
+    call: keepalived_set_peers {{ staying | names }} {{ everyone | names }}
+    timeoutSeconds: 300
   - when: virtual_ip.has_balancer
     each: leaving
     note: {en: "{{ item.name }}: start {{ balancer.name }} before the address comes back", zh: "{{ item.name }}：在虚拟 IP 漂回之前启动 {{ balancer.name }}"}
@@ -64,6 +79,7 @@ rollback:
     call: handover_finish_rollback {{ staying | names }}
     timeoutSeconds: 120
 leaves:
+  - "{% if has_peers %}/var/backups/replank/{{ migration }}{% endif %}"
   - "{{ daemon.leaves(virtual_ip.daemon) }}"
   - "{{ daemon.leaves(service) }}"
   - "~/replank-backups/{{ migration }}"

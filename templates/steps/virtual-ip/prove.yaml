@@ -3,6 +3,11 @@ title: {en: "Check the current holder of the virtual IP {{ virtual_ip.address }}
 why:
   en: "If two groups of candidates reject each other's advertisements, both hold the address. Router id, password and advertisement interval must therefore be the same on old and new candidates. Every new priority must be higher than every old one; then the address moves only once, directly to the right machine. Anything else that keepalived does on these machines would be lost with its configuration."
   zh: "若两组候选节点互不承认对方的通告，就会同时持有该地址。因此新旧候选节点的 router id、密码与通告间隔必须一致。所有新优先级都必须高于旧优先级，这样虚拟 IP 只漂移一次，并直接到达目标机器。keepalived 若还承担其他用途，会随其配置一起丢失。"
+checks:
+  - each: candidates
+    note: {en: "The file of the plan has the health checks and settings of keepalived on {{ item.machine.name }}", zh: "计划生成的文件包含 {{ item.machine.name }} 上 keepalived 的健康检查与配置"}
+    on: "{{ item.machine.name }}"
+    call: keepalived_check_scripts
 preconditions:
   - each: candidates
     when: virtual_ip.daemon.pod
@@ -13,22 +18,11 @@ preconditions:
     note: {en: "keepalived on {{ item.machine.name }} is configured as expected, and serves nothing else", zh: "{{ item.machine.name }} 上的 keepalived 配置符合预期，且不承担其他用途"}
     on: "{{ item.machine.name }}"
     call: keepalived_assert_settings {{ 'stays' if item.is_reconfigured else 'stops' }} {{ '=' ~ item.priority if item.priority else '<' ~ lowest }}{{ ' nopreempt' if lowers }}
-  - when: virtual_ip.is_certified
-    each: candidates
-    note: {en: "The certificate of {{ item.machine.name }} covers the virtual IP", zh: "{{ item.machine.name }} 的证书包含虚拟 IP"}
-    on: "{{ item.machine.name }}"
-    call: api_assert_certificate_covers {{ virtual_ip.name or virtual_ip.address }} {{ virtual_ip.api_port }}
+  - include: virtual-ip/certified
 run:
-  - note: {en: "Exactly one machine holds the address", zh: "恰有一台机器持有该地址"}
-    on: workstation
-    call: vip_assert_holder {{ machines | names }}
-    timeoutSeconds: 60
+  - include: virtual-ip/held
 verify:
-  - note: {en: "The API responds at the virtual IP", zh: "通过虚拟 IP 可访问 API"}
-    on: workstation
-    call: api_assert_ready https://{{ virtual_ip.host }}:{{ virtual_ip.api_port }} {{ (virtual_ip.name or '') if virtual_ip.is_certified else 'kubernetes' }}
-    timeoutSeconds: 60
-    retryEverySeconds: 5
+  - include: virtual-ip/responds
 rollback:
   - note: {en: "Nothing in the cluster was changed", zh: "集群未被变更"}
     on: workstation
@@ -46,11 +40,7 @@ trouble:
     symptom: {en: "`expected nopreempt in keepalived.conf`", zh: "`expected nopreempt in keepalived.conf`（缺少 nopreempt）"}
     action: {en: "On each candidate, the holder of the address last, replace `state MASTER` in its vrrp_instance by `state BACKUP` and `nopreempt`, {% if virtual_ip.daemon.pod %}with an editor that writes the file in place, such as nano, {% endif %}and run `{{ 'pkill -HUP --oldest keepalived' if virtual_ip.daemon.pod else 'systemctl reload keepalived' }}`. The address stays where it is. Then check again.", zh: "请在每个候选节点上（先备节点）把其 vrrp_instance 中的 `state MASTER` 改为 `state BACKUP` 并加上 `nopreempt`{% if virtual_ip.daemon.pod %}（须使用原地写入文件的编辑器，如 nano）{% endif %}，再执行 `{{ 'pkill -HUP --oldest keepalived' if virtual_ip.daemon.pod else 'systemctl reload keepalived' }}`。地址不会漂移。然后重新检查。"}
   - symptom: {en: "keepalived has more than the spec describes: another address, an instance, a virtual server, a script (`not in the spec`)", zh: "keepalived 的配置多于 spec 的描述：其他地址、实例、虚拟服务器或脚本（`not in the spec`）"}
-    action: {en: "Nothing has been changed yet. The plan gives keepalived a configuration with only the address of the cluster, and stops it on machines that will not be candidates any more, so everything else must work without it. Move the rest to other machines{% if not virtual_ip.daemon.pod %}, or to a second keepalived on this machine with a unit and files of its own (`--use-file`, `--pid`, `--vrrp_pid`, `--checkers_pid`){% endif %}. Then reload this one, and check again.", zh: "尚未变更任何内容。计划会让 keepalived 的配置只保留集群地址，并在不再担任候选节点的机器上停止它，因此其余内容必须能脱离它继续工作。请把其余内容迁到其他机器{% if not virtual_ip.daemon.pod %}，或在本机改由第二个 keepalived 承担（使用独立的 unit 与文件：`--use-file`、`--pid`、`--vrrp_pid`、`--checkers_pid`）{% endif %}。随后重新加载当前的 keepalived，并重新检查。"}
+    action: {en: "Nothing has been changed yet. Set `configuration: edited` under `virtualIp`, and compile again: the files then stay as they are, and new candidates get a copy.", zh: "尚未变更任何内容。请在 `virtualIp` 下声明 `configuration: edited` 并重新生成计划：此后现有文件保持不变，新的候选节点会获得其副本。"}
   - symptom: {en: "An address, an interface, a router id or a priority differs from the spec (`only in the spec`, `expected the priority`)", zh: "地址、网卡、router id 或优先级与 spec 不一致（`only in the spec`、`expected the priority`）"}
     action: {en: "Nothing has been changed yet. Correct `virtualIp` in the spec, and compile the plan again.", zh: "尚未变更任何内容。请更正 spec 文件中的 `virtualIp`，重新生成计划。"}
-  - symptom: {en: "The certificate does not cover the virtual IP", zh: "证书不包含虚拟 IP"}
-    action: {en: "Clients cannot use the address today either. Fix this before you begin with this plan{% if kubeadm is defined %}, on one control plane after the other: add the address under `apiServer.certSANs` in the cluster's own configuration, move apiserver.crt and apiserver.key out of its certificate directory, run `kubeadm init phase certs apiserver --config FILE`, and stop its kube-apiserver with `crictl stop`.{% else %}: add the address to `tls-san` on that server and restart it, one server at a time.{% endif %}", zh: "客户端现在也无法使用该地址。请在开始执行本计划之前解决：{% if kubeadm is defined %}逐台处理控制平面节点，在集群自身配置的 `apiServer.certSANs` 中加入该地址，将 apiserver.crt 与 apiserver.key 移出证书目录，执行 `kubeadm init phase certs apiserver --config FILE`，再用 `crictl stop` 停止其 kube-apiserver。{% else %}将该地址加入该 server 的 `tls-san` 并重启，每次只处理一台。{% endif %}"}
-  - symptom: {en: "Two machines hold the address", zh: "两台机器同时持有该地址"}
-    action: {en: "This problem already exists: compare virtual_router_id, password and advert_int on both machines, and solve it before you begin with this plan.", zh: "这是已经存在的故障：请比对两台机器的 virtual_router_id、密码与 advert_int，在开始执行本计划之前解决。"}
 pause: {en: "Yes.", zh: "可以。"}

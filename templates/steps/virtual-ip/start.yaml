@@ -20,6 +20,7 @@ preconditions:
     call: api_assert_responds {{ virtual_ip.own_url }}
     timeoutSeconds: 60
     retryEverySeconds: 5
+  - include: virtual-ip/serves-all-ports
 run:
   - note: {en: "Create /etc/keepalived, and back up the files that are already in it", zh: "创建目录，并备份其中已有的内容"}
     on: "{{ here.name }}"

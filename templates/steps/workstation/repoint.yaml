@@ -12,11 +12,13 @@ preconditions:
 run:
   - note: {en: "Back up the kubeconfig, and change the server address in it", zh: "备份 kubeconfig，并修改其中的 server 地址"}
     on: workstation
-    call: kubeconfig_repoint {{ join_url }}
+    call: |-
+      {% if may_stay %}kubeconfig_unless_valid {{ api.machine.name }} {% endif %}kubeconfig_repoint {{ join_url }}
 verify:
   - note: {en: "The kubeconfig has the new address, and the API responds through it", zh: "kubeconfig 已是新地址，且可通过它访问 API"}
     on: workstation
-    call: kubeconfig_assert_works {{ join_url }}
+    call: |-
+      {% if may_stay %}kubeconfig_unless_valid {{ api.machine.name }} {% endif %}kubeconfig_assert_works {{ join_url }}
     timeoutSeconds: 90
     retryEverySeconds: 5
 rollback:

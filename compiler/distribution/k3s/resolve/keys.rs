@@ -33,6 +33,7 @@ pub(super) const SERVER: &[&str] = &[
     "write-kubeconfig",
     "write-kubeconfig-mode",
     "write-kubeconfig-group",
+    "write-kubeconfig-name",
     "helm-job-image",
     "helm-controller-arg",
     "kine-tls",
@@ -238,6 +239,9 @@ pub(super) fn instead(key: &str) -> Option<&'static str> {
             "remove it: the value is a secret, which the plan copies from a running server"
         }
         "cluster-init" => "remove it: a server with this key creates a new cluster if its data is ever lost",
+        "supervisor-port" | "apiserver-port" | "apiserver-bind-address" => {
+            "remove it from the servers: the plan expects the API and the supervisor at `httpsListenPort`"
+        }
         "disable-etcd" => "remove it: every server is an etcd member",
         _ if key.starts_with("cluster-reset") => "remove it: it removes all other members",
         _ if key.starts_with("datastore-") => "set `cluster.etcd` and the `etcd` lists of `source` and `target`",

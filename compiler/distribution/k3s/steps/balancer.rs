@@ -4,8 +4,8 @@ use std::collections::BTreeSet;
 
 use crate::distribution::k3s::model::K3s;
 use crate::ir::{Action, NodeAction, Step};
-use crate::lower::moment::Moment;
-use crate::model::{JoinAddress, Machine, MachineName};
+use crate::lower::moment::{Moment, row};
+use crate::model::{JoinAddress, Machine, MachineName, Migration};
 
 /// Agents that stay, and are asked before anything changes.
 pub struct Agents<'m> {
@@ -36,6 +36,23 @@ impl<'m> Agents<'m> {
         };
         Self { machines: migration.machines.values().filter(is_asked).collect(), are_repointed }
     }
+}
+
+/// The rows of the agents that are models: their settings must be in the spec, from which the new ones get theirs.
+pub(super) fn agent_models(migration: &Migration) -> Vec<String> {
+    let models: BTreeSet<&MachineName> = migration.models().values().filter(|name| migration.source.is_worker(name)).collect();
+    models.into_iter().filter_map(|name| Some(format!("{name} {}", row(migration.machines.get(name)?)))).collect()
+}
+
+/// For `k3s_compare_settings`: the nodes that join again, and the servers that are replaced.
+pub(super) fn modes(migration: &Migration) -> Vec<String> {
+    let mode = |(name, model): (&MachineName, &MachineName)| match name == model {
+        true if migration.changes_address(name) => Some(format!("mode {name} moves")),
+        true => Some(format!("mode {name} rejoins")),
+        false => (migration.source.is_control_plane(model) && !migration.target.is_control_plane(model))
+            .then(|| format!("mode {model} replaced")),
+    };
+    migration.models().iter().filter_map(mode).collect::<BTreeSet<_>>().into_iter().collect()
 }
 
 /// Names and addresses at which a node may join, today or when it is asked again later in the plan: those of every server, as long as whoever asks at one

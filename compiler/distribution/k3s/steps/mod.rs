@@ -17,7 +17,7 @@ use balancer::Agents;
 use serde_json::{Map, Value, json};
 
 use super::model::{ConfigKeys, EtcdMode, K3s, Runtime};
-use super::releases::READS_DROP_INS;
+use super::releases::{CREATES_TOKENS, READS_DROP_INS};
 use crate::diag::Findings;
 use crate::ir::{Action, ConfigAction, HostAction, Ledger, NodeAction, Plan};
 use crate::lower::artifact::{Artifact, ArtifactKind, Body, Destination};
@@ -118,10 +118,11 @@ fn node_step(moment: &Moment<'_>, k3s: &K3s, action: &NodeAction) -> Option<Shee
 }
 
 fn prepare_workstation(moment: &Moment<'_>, k3s: &K3s) -> Sheet {
-    let given =
-        |machine: &MachineName| recipe::node_metadata(&config_of(moment, k3s, machine), moment.migration.becomes_control_plane(machine));
+    let given = |machine: &MachineName| {
+        recipe::node_metadata(k3s, &config_of(moment, k3s, machine), moment.migration.becomes_control_plane(machine))
+    };
     let sheet = shared::workstation::prepare(moment).join(shared::load_balancer::prove(moment)).join(provided::sheet(moment, k3s));
-    sheet.join(shared::node_changes::check(moment, given, &[]))
+    sheet.join(shared::node_changes::check(moment, given, &[])).join(shared::models::list_and_check(moment))
 }
 
 fn config_of(moment: &Moment<'_>, k3s: &K3s, machine: &MachineName) -> ConfigKeys {
@@ -133,12 +134,11 @@ fn prepare_machine(moment: &Moment<'_>, k3s: &K3s, machine: &MachineName) -> She
     let becomes_node = migration.becomes_control_plane(machine) || migration.becomes_worker(machine);
     if becomes_node && (shared::machine::has_left(moment, machine) || !migration.source.is_node(machine)) {
         let mut context = context(moment, Role::Server);
-        let registries = node::registries(k3s, migration.becomes_control_plane(machine));
-        context.insert("registries".into(), json!(registries));
+        context.insert("flannel_interface".into(), json!(config_of(moment, k3s, machine).get("flannel-iface").and_then(Value::as_str)));
         context.insert("protects_kernel".into(), json!(recipe::is_on(&config_of(moment, k3s, machine), "protect-kernel-defaults")));
         context.insert("own_files".into(), json!(recipe::own_files(k3s, machine)));
         context.insert("data_dir".into(), json!(k3s.data_dirs.of(migration.becomes_control_plane(machine))));
-        let sheet = Sheet::new("k3s/prepare-machine", context).join(recipe::of(k3s).prepare(moment, machine));
+        let sheet = Sheet::new("k3s/prepare-machine", context).join(recipe::configuration(k3s).prepare(moment, machine));
         let becomes_member = migration.target.is_etcd_member(machine) && !migration.source.is_etcd_member(machine);
         let is_client = k3s.datastore == EtcdMode::External && migration.becomes_control_plane(machine) && !becomes_member;
         if is_client { sheet.join(shared::etcd::prepare_client(moment, machine)) } else { sheet }
@@ -159,6 +159,10 @@ fn back_up_control_plane(moment: &Moment<'_>, k3s: &K3s, machine: &MachineName) 
     context.insert("asks_agents".into(), json!(!machines.is_empty()));
     let sheet = if machines.is_empty() { Sheet::default() } else { Sheet::default().with(shared::workstation::machines(machines)) };
     context.insert("balancer_url".into(), json!(moment.load_balancer().map(|_| moment.join_url(&JoinAddress::LoadBalancer))));
+    let models = balancer::agent_models(migration);
+    context.insert("has_agent_models".into(), json!(!models.is_empty()));
+    let sheet =
+        if models.is_empty() { sheet } else { sheet.with(shared::workstation::list("agent-models", ArtifactKind::MachineList, &models)) };
     Sheet::new("k3s/back-up-control-plane", context).join(sheet).with(comparison(moment, k3s, machine))
 }
 
@@ -177,7 +181,9 @@ fn comparison(moment: &Moment<'_>, k3s: &K3s, machine: &MachineName) -> Artifact
     };
     let joins = [format!("server-joins {for_servers}"), format!("agent-joins {for_agents}")].into_iter().chain(datastore).collect();
     // The settings of a single machine come first: they replace those of its role.
-    let lines: Vec<String> = [joins, prefixed("machine", machines), prefixed("server", servers), prefixed("agent", agents)].concat();
+    let lines: Vec<String> =
+        [joins, balancer::modes(moment.migration), prefixed("machine", machines), prefixed("server", servers), prefixed("agent", agents)]
+            .concat();
     shared::workstation::list("k3s-settings", ArtifactKind::SettingList, &lines)
 }
 
@@ -196,6 +202,7 @@ fn remove_node(moment: &Moment<'_>, k3s: &K3s, machine: &MachineName, cordoned: 
     context.insert("is_server".into(), json!(is_server));
     context.insert("serving".into(), json!(serving(moment, k3s, machine)));
     context.insert("leaving".into(), json!(cordoned));
+    context.insert("renews_token".into(), json!(!is_server && k3s.version.value.has(CREATES_TOKENS)));
     Sheet::new("k3s/remove-node", context).join(before_it_rejoins(moment, machine))
 }
 
@@ -273,6 +280,7 @@ fn agent(words: &'static str, moment: &Moment<'_>, k3s: &K3s, machine: &MachineN
     let url = moment.join_url(join);
     context.insert("join_url".into(), json!(url));
     context.insert("join_address".into(), json!(moment.join_host(join)));
+    context.insert("is_joining".into(), json!(!matches!(moment.step.action, Action::Node(NodeAction::RepointWorker { .. }))));
     context.insert("join_port".into(), json!(moment.join_port(join)));
     let settings = node::agent_config(moment, k3s, machine, &url);
     Sheet::new(words, context).and_words_first("k3s/token").with(config(machine, settings)).with(install_env(machine, Role::Agent))
@@ -291,12 +299,12 @@ fn shared_context(k3s: &K3s) -> Map<String, Value> {
         "version": k3s.version.value.to_string(),
         "docker": matches!(k3s.runtime, Runtime::Docker),
         "binary": k3s.binary, "install_script": k3s.install_script, "images": k3s.images,
-        "token_file": token_file,
+        "token_file": token_file, "creates_tokens": k3s.version.value.has(CREATES_TOKENS),
         "token_variable": match &k3s.token { SecretReference::File(_) => None, SecretReference::Environment(name) => Some(name.as_str()) },
         "server_token": format!("{}/server/token", k3s.data_dirs.server),
         "data_dir": k3s.data_dirs.server, "agent_data_dir": k3s.data_dirs.agent,
     });
-    [("k3s".to_owned(), value), ("recipe".to_owned(), recipe::of(k3s).value())].into_iter().collect()
+    [("k3s".to_owned(), value), ("recipe".to_owned(), recipe::configuration(k3s).value())].into_iter().collect()
 }
 
 /// What the functions for k3s read.
@@ -308,12 +316,13 @@ fn settings(k3s: &K3s) -> Settings {
         ("PLAN_K3S_VERSION", k3s.version.value.to_string()),
         ("PLAN_K3S_INSTALL_SCRIPT", k3s.install_script.to_string()),
         ("PLAN_K3S_TOKEN_FILE", node::token_file(k3s).to_string()),
+        ("PLAN_K3S_CREATES_TOKENS", flag(k3s.version.value.has(CREATES_TOKENS))),
         ("PLAN_K3S_DOCKER", flag(matches!(k3s.runtime, Runtime::Docker))),
         // ocboot writes the units of all servers again.
         ("PLAN_K3S_COPIES_SECRETS", flag(k3s.version.value.has(READS_DROP_INS) && k3s.ocboot.is_none())),
         ("PLAN_K3S_SNAPSHOT_IS_ZIP", flag(recipe::is_on(&k3s.server_config, "etcd-snapshot-compress"))),
     ];
-    [own, recipe::of(k3s).settings()].concat()
+    [own, recipe::configuration(k3s).settings()].concat()
 }
 
 fn config(machine: &MachineName, value: Value) -> Artifact {

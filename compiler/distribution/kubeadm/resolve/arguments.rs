@@ -9,7 +9,7 @@ use serde_json::Value;
 
 use super::{CONFIGURATION, contradiction};
 use crate::diag::{Code, Diagnostic};
-use crate::distribution::kubeadm::model::Kubeadm;
+use crate::distribution::kubeadm::model::{Front, Kubeadm};
 use crate::model::MachineName;
 use crate::model::resolve::context::Context;
 use crate::model::resolve::topology::Roles;
@@ -84,11 +84,23 @@ fn check_own_addresses(context: &mut Context<'_>, kubeadm: &Kubeadm, ends: [&Rol
                 "kubeadm gives the same options to every control plane, and a component does not start on a machine that does not have \
                  the address.",
             );
+            if part == "apiServer" && shares_its_port(context, kubeadm) {
+                let help = "a load balancer has the same port, so keep one address for each API server: remove the flag from the cluster's own \
+                            configuration, set it with a patch of kube-apiserver on each control plane, and write their directory as `patches`";
+                context.find(diagnostic.help(help));
+                continue;
+            }
             let help = "change it in the cluster's own configuration and in the manifest of each control plane first; then copy the \
                         configuration here";
             context.find(diagnostic.help_copy(help, format!("{name}: \"{anywhere}\"")));
         }
     }
+}
+
+/// Whether the endpoint has the port of the API servers, and may be on their machines.
+fn shares_its_port(context: &Context<'_>, kubeadm: &Kubeadm) -> bool {
+    let has_same_port = kubeadm.endpoint.as_ref().is_some_and(|endpoint| endpoint.port == kubeadm.api_server_port);
+    has_same_port && (kubeadm.front == Front::Unmanaged || context.document.has("/spec/cluster/loadBalancer"))
 }
 
 fn check_of_server(context: &mut Context<'_>, name: &str, value: &str) {

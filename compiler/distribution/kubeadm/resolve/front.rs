@@ -48,13 +48,14 @@ fn kube_vip(context: &mut Context<'_>, written: &spec::KubeVip) -> Option<KubeVi
 pub(super) fn check(context: &mut Context<'_>, cluster: &Cluster, kubeadm: &Kubeadm, machines: &Machines, ends: [&Roles; 2]) {
     check_join_addresses(context, kubeadm);
     if lacks_an_endpoint(context, kubeadm, machines, ends) {
-        let diagnostic = Diagnostic::at(
-            Code::M703,
-            &context.key(KUBEADM),
-            "expected a `controlPlaneEndpoint` in front of the control planes, found none",
-        )
-        .why("kubeadm lets no control plane join without an endpoint, and clients of a single API server lose the API with it.")
-        .help_copy("let the plan give the cluster one first, under `kubeadm`: a DNS name, a load balancer or a virtual IP", NEW_ENDPOINT);
+        let found = kubeadm.endpoint.as_ref().map_or_else(|| "none".to_owned(), |at| format!("`{at}`, the address of one of them"));
+        let label = format!("expected a `controlPlaneEndpoint` in front of the control planes, found {found}");
+        let diagnostic = Diagnostic::at(Code::M703, &context.key(KUBEADM), label)
+            .why("kubeadm lets no control plane join without an endpoint, and clients of a single API server lose the API with it.")
+            .help_copy(
+                "let the plan give the cluster one first, under `kubeadm`: a DNS name, a load balancer or a virtual IP",
+                NEW_ENDPOINT,
+            );
         return context.find(diagnostic);
     }
     match &kubeadm.front {

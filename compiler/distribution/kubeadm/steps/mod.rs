@@ -90,7 +90,9 @@ fn node_step(moment: &Moment<'_>, kubeadm: &Kubeadm, action: &NodeAction) -> Opt
         NodeAction::Join { machine, roles, .. } => {
             runtime::with_change(moment, machine, "kubeadm/runtime/new", stacked::join(moment, kubeadm, machine, roles))
         }
-        NodeAction::Leave { machine, leader_to, cordoned, .. } => stacked::leave(moment, kubeadm, machine, leader_to.as_ref(), cordoned),
+        NodeAction::Leave { machine, leader_to, cordoned, .. } => {
+            stacked::leave(moment, kubeadm, machine, leader_to.as_ref(), cordoned).join(prepare::before_it_rejoins(moment, machine))
+        }
         NodeAction::AddControlPlane { machine, datastore, cordoned } => add_control_plane(moment, kubeadm, machine, datastore, cordoned),
         NodeAction::RepointControlPlane { machine, datastore } => repoint_control_plane(moment, kubeadm, machine, datastore),
         NodeAction::DemoteControlPlane { machine } => endpoint::with_kube_vip(moment, kubeadm, demote_control_plane(moment, machine)),
@@ -314,7 +316,7 @@ fn shared_context(moment: &Moment<'_>, kubeadm: &Kubeadm) -> Map<String, Value> 
         "endpoint_moves": moment.endpoint.is_some() || moment.uses_former_virtual_ip,
         "image_repository": kubeadm.configuration.get("imageRepository"),
     });
-    [("kubeadm".to_owned(), value), ("recipe".to_owned(), recipe::of(kubeadm, &moment.migration.cluster.etcd).value())]
+    [("kubeadm".to_owned(), value), ("recipe".to_owned(), recipe::configuration(kubeadm, &moment.migration.cluster).value())]
         .into_iter()
         .collect()
 }
@@ -340,7 +342,7 @@ fn settings(moment: &Moment<'_>, kubeadm: &Kubeadm) -> Settings {
         ("PLAN_KUBEADM_PATCHES", optional(kubeadm.join.patches.as_ref())),
         ("PLAN_KUBEADM_IGNORED_ERRORS", kubeadm.join.ignored_preflight_errors.iter().cloned().collect::<Vec<_>>().join(",")),
     ];
-    settings.extend(recipe::of(kubeadm, etcd).settings());
+    settings.extend(recipe::configuration(kubeadm, &moment.migration.cluster).settings());
     if let Front::KubeVip(kube_vip) = &kubeadm.front {
         settings.extend([("PLAN_VIP", kube_vip.address.to_string()), ("PLAN_KUBE_VIP_MANIFEST", kube_vip.manifest.to_string())]);
     }

@@ -1,6 +1,6 @@
 //! What is checked before anything changes: the cluster against the spec, and each machine that gets a role.
 
-use serde_json::{Value, json};
+use serde_json::{Map, Value, json};
 
 use super::{configuration, context, endpoint, flags, objects, recipe, runtime, stacked, workers};
 use crate::distribution::kubeadm::model::{Front, Kubeadm};
@@ -9,7 +9,7 @@ use crate::lower::artifact::{Artifact, ArtifactKind, Body, Destination};
 use crate::lower::moment::Moment;
 use crate::lower::shared;
 use crate::lower::sheet::Sheet;
-use crate::model::{AbsolutePath, EtcdProcess, MachineName};
+use crate::model::MachineName;
 
 /// The cluster's own configuration lies beside the commands that compare it with the cluster's.
 pub fn workstation(moment: &Moment<'_>, kubeadm: &Kubeadm) -> Sheet {
@@ -31,7 +31,6 @@ pub fn workstation(moment: &Moment<'_>, kubeadm: &Kubeadm) -> Sheet {
     let writes_manifests = moment.later.iter().any(writes);
     context.insert("writes_manifests".into(), json!(writes_manifests));
     context.insert("servers".into(), moment.machines(&moment.step.standing.api));
-    context.insert("known_manifests".into(), json!(known_manifests(moment, kubeadm)));
     let publishes = moment.later.iter().any(|step| matches!(step.action, Action::Config(ConfigAction::PublishControlPlane { .. })));
     context.insert("monitoring".into(), if publishes { objects::monitoring(moment, kubeadm, &[]) } else { json!([]) });
     let mut sheet = Sheet::new("kubeadm/prepare-workstation", context).with(own);
@@ -50,15 +49,31 @@ fn node_changes(moment: &Moment<'_>, kubeadm: &Kubeadm) -> Sheet {
     let calico = kubeadm.calico.iter().map(|calico| format!("{}/{}", calico.namespace, calico.config_map));
     let updated: Vec<String> = calico.chain(kubeadm.monitoring.iter().map(|each| format!("{}/{}", each.namespace, each.name))).collect();
     shared::node_changes::check(moment, |machine| recipe::node_metadata(moment, kubeadm, machine), &updated)
+        .join(shared::models::list_and_check(moment))
+        .join(rejoining(moment, kubeadm))
 }
 
-/// Static pods on a control plane that the spec describes, besides those of kubeadm.
-fn known_manifests<'a>(moment: &Moment<'a>, kubeadm: &'a Kubeadm) -> Vec<&'a AbsolutePath> {
-    let cluster = &moment.migration.cluster;
-    let kube_vip = if let Front::KubeVip(kube_vip) = &kubeadm.front { Some(&kube_vip.manifest) } else { None };
-    let etcd = if let EtcdProcess::StaticPod(pod) = &cluster.etcd.process { Some(&pod.manifest) } else { None };
-    let keepalived = cluster.virtual_ip.as_ref().and_then(|virtual_ip| virtual_ip.manifest.as_ref());
-    [kube_vip, etcd, keepalived, cluster.balancer.as_ref().and_then(|balancer| balancer.manifest.as_ref())].into_iter().flatten().collect()
+/// The kubelets of the machines that are their own models, by role.
+fn rejoining(moment: &Moment<'_>, kubeadm: &Kubeadm) -> Sheet {
+    let migration = moment.migration;
+    let rejoins = |is_server: &bool| {
+        migration.models().iter().any(|(name, model)| name == model && migration.source.is_control_plane(name) == *is_server)
+    };
+    let role = |is_server| json!({ "role": shared::models::role(is_server), "flags": kubelet_flags(kubeadm, is_server) });
+    let roles: Value = [true, false].into_iter().filter(rejoins).map(role).collect();
+    Sheet::new("kubeadm/check-rejoining", [("rejoining".to_owned(), roles)].into_iter().collect())
+}
+
+/// Names and values in turn.
+fn kubelet_flags(kubeadm: &Kubeadm, is_control_plane: bool) -> Value {
+    kubeadm.join.kubelet_flags(is_control_plane).iter().flat_map(|(name, value)| [name.as_str(), value]).collect()
+}
+
+/// A kubelet may be older than the cluster, and one that joins may not.
+pub(super) fn before_it_rejoins(moment: &Moment<'_>, machine: &MachineName) -> Sheet {
+    let migration = moment.migration;
+    let keeps_its_disk = migration.rejoins(machine) && !migration.is_reinstalled(machine) && !migration.is_failed(machine);
+    if keeps_its_disk { Sheet::new("kubeadm/before-it-rejoins", Map::new()) } else { Sheet::default() }
 }
 
 /// What later steps start anew on every node.
@@ -93,15 +108,13 @@ pub fn machine(moment: &Moment<'_>, kubeadm: &Kubeadm, machine: &MachineName) ->
         ("kubeadm/prepare-control-plane", becomes_server),
         ("kubeadm/stacked/prepare", becomes_server && kubeadm.is_stacked),
         ("kubeadm/stacked/prepare-promotion", becomes_server && !becomes_node && kubeadm.is_stacked && !migration.is_reinstalled(machine)),
-        ("kubeadm/copy-patches", (becomes_node || becomes_server) && kubeadm.join.patches.is_some()),
         ("kube-vip/prepare", becomes_server && matches!(kubeadm.front, Front::KubeVip(_))),
     ];
     let mut sheet = shared::machine::prepare(moment, machine);
     sheet.words.extend(parts.into_iter().filter_map(|(words, applies)| applies.then_some(words)));
     if becomes_node || becomes_server {
-        sheet = sheet.join(recipe::of(kubeadm, &migration.cluster.etcd).prepare(moment, machine));
-        let flags = kubeadm.join.kubelet_flags(serves).iter().flat_map(|(name, value)| [name.as_str(), value]);
-        sheet.context.insert("kubelet_flags".into(), flags.collect());
+        sheet = sheet.join(recipe::configuration(kubeadm, &migration.cluster).prepare(moment, machine));
+        sheet.context.insert("kubelet_flags".into(), kubelet_flags(kubeadm, serves));
         let servers = moment.step.standing.api.iter().filter_map(|name| moment.address(name)).map(|address| address.to_string());
         let hosts = moment.join_host(&moment.join_address()).into_iter().chain(kubeadm.endpoint.iter().map(|at| at.host.clone()));
         sheet.context.insert("direct_hosts".into(), json!(hosts.last().into_iter().chain(servers.filter(|_| serves)).collect::<Vec<_>>()));

@@ -6,12 +6,44 @@ use serde_json::Value;
 
 use super::flags::{self, PARTS};
 use super::{configuration, files};
-use crate::distribution::kubeadm::model::Kubeadm;
+use crate::distribution::kubeadm::model::{Front, Kubeadm};
 use crate::lower::moment::Moment;
-use crate::lower::shared::recipe::{Entry, Recipe, plain_path};
-use crate::model::{EtcdSettings, MachineName, NodeMetadata};
+use crate::lower::shared::recipe::{Configuration, Directories, Entry, Recipe, plain_path};
+use crate::model::{AbsolutePath, Cluster, EtcdProcess, EtcdSettings, MachineName, NodeMetadata};
 
-pub fn of(kubeadm: &Kubeadm, etcd: &EtcdSettings) -> Recipe {
+/// What kubeadm and the plan write in /etc/kubernetes, besides certificates (cmd/kubeadm/app/constants).
+const OF_KUBEADM: &str = "bootstrap-kubelet.conf super-admin.conf tmp replank manifests/.kubelet-keep manifests/etcd.yaml \
+                          manifests/kube-apiserver.yaml manifests/kube-controller-manager.yaml manifests/kube-scheduler.yaml";
+
+pub(super) fn configuration(kubeadm: &Kubeadm, cluster: &Cluster) -> Configuration {
+    let mut named = named(kubeadm, &cluster.etcd);
+    named.generated.extend(OF_KUBEADM.split(' ').map(|name| format!("/etc/kubernetes/{name}")));
+    named.generated.extend(known_manifests(kubeadm, cluster).map(ToString::to_string));
+    named.generated.push("/etc/systemd/system/kubelet.service.d/10-kubeadm.conf".to_owned());
+    let patches = kubeadm.join.patches.iter().flat_map(|path| [("shared", path.to_string()), ("directory", path.to_string())]);
+    // Every machine has its own certificates, and the container runtime belongs to its operating system.
+    let others = [
+        ("pod", "/etc/kubernetes/manifests"),
+        ("adapted", "/etc/systemd/system/kubelet.service.d"),
+        ("keys", files::directory(kubeadm)),
+        ("tree", "/etc/kubernetes"),
+        ("archived", "/etc/containerd"),
+        ("archived", "/etc/crio"),
+        ("archived", "/etc/docker"),
+    ];
+    let directories: Directories = patches.chain(others.map(|(kind, path)| (kind, path.to_owned()))).collect();
+    Configuration { named, control_plane: directories.clone(), worker: directories, facts: "kubelet" }
+}
+
+/// Static pods that the spec describes, besides those of kubeadm.
+fn known_manifests<'a>(kubeadm: &'a Kubeadm, cluster: &'a Cluster) -> impl Iterator<Item = &'a AbsolutePath> {
+    let kube_vip = if let Front::KubeVip(kube_vip) = &kubeadm.front { Some(&kube_vip.manifest) } else { None };
+    let etcd = if let EtcdProcess::StaticPod(pod) = &cluster.etcd.process { Some(&pod.manifest) } else { None };
+    let keepalived = cluster.virtual_ip.as_ref().and_then(|virtual_ip| virtual_ip.manifest.as_ref());
+    [kube_vip, etcd, keepalived, cluster.balancer.as_ref().and_then(|balancer| balancer.manifest.as_ref())].into_iter().flatten()
+}
+
+fn named(kubeadm: &Kubeadm, etcd: &EtcdSettings) -> Recipe {
     let of_kubelet = |is_control_plane| {
         let flags = kubeadm.join.kubelet_flags(is_control_plane).iter();
         flags.filter_map(|(name, value)| Entry::of_kubelet(name, value)).collect::<BTreeSet<_>>()
@@ -23,7 +55,6 @@ pub fn of(kubeadm: &Kubeadm, etcd: &EtcdSettings) -> Recipe {
     // A machine that is an etcd member too may have its own.
     control_plane.extend(files::towards_etcd(kubeadm).into_iter().filter_map(plain_path).map(Entry::Optional));
     control_plane.retain(|entry| !matches!(entry, Entry::File(path) if generated.contains(path)));
-    generated.retain(|_| !control_plane.is_empty());
     Recipe { control_plane, worker: of_kubelet(false), generated }
 }
 

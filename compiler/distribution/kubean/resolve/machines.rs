@@ -102,6 +102,6 @@ fn check_packages(context: &mut Context<'_>, kubean: &Kubean, subject: &Subject<
     }
 }
 
-const PACKAGED: &str = "kubean builds packages for centos-7, kylin-v10-sp2, kylin-v10-sp3, openeuler-22.03, oracle 8 and 9, rhel 7 to \
-                        10, rocky 8 and 9, and ubuntu 20.04, 22.04 and 24.04; for another release of these, list the packages that you \
+const PACKAGED: &str = "kubean builds packages for centos-7, kylin-v10-sp2, kylin-v10-sp3, kylin-v11, openeuler-22.03, oracle 8 and 9, \
+                        rhel 7 to 10, rocky 8 and 9, and ubuntu 20.04, 22.04 and 24.04; for another release of these, list the packages that you \
                         have built under `offline.imports`";

@@ -279,7 +279,7 @@ mod tests {
             calls(IN_PLACE, "62-rebuild-workers/worker/remove"),
             ["Before gather-services.yml -e node=worker", "Main remove-node.yml -e node=worker -e '{\"reset_restart_network\": false}'",]
         );
-        let failed = "-e reset_nodes=false -e allow_ungraceful_removal=true -e drain_timeout=20s";
+        let failed = "-e reset_nodes=false -e '{\"allow_ungraceful_removal\": true}' -e drain_timeout=20s";
         assert_eq!(calls(REPLACED, "25-recover-failed/worker-2"), [format!("Main remove-node.yml -e node=worker-2 {failed}")]);
         let member =
             REPLACED.replace("10.8.0.22}", "10.8.0.22, state: failed}").replace("[etcd-2, etcd-3, etcd-4]", "[etcd-1, etcd-3, etcd-4]");

@@ -95,8 +95,11 @@ fn named(folder: &'static str, release: String) -> Rpm {
     Rpm { folder, expanded: release.clone(), release, medium_folders: &[""] }
 }
 
-/// `v10-sp2` lies in `10/sp2`.
+/// `v10-sp2` is in `10/sp2`. Of v11, kubean v0.37.0 has one release (`build/os-packages/Dockerfile.kylin-v112503`).
 fn kylin_folder(os: &OperatingSystem) -> String {
+    if os.version() == "v11" {
+        return "11/2503".to_owned();
+    }
     os.version().trim_start_matches('v').replace('-', "/")
 }
 
@@ -126,6 +129,7 @@ mod tests {
             ]
         );
         assert_eq!(of("rocky-9.4").len(), 3);
+        assert_eq!(of("kylin-v11")[1], "http://10.6.0.5:9000/kubean/kylin-iso/11/2503/os/$basearch");
         assert_eq!(of("kylin-v10-sp2")[1], "http://10.6.0.5:9000/kubean/kylin-iso/10/sp2/os/$basearch");
         assert_eq!(of("openeuler-22.03-lts")[0], "http://10.6.0.5:9000/kubean/openeuler/22.03/os/$basearch");
         assert!(of("debian-12").is_empty() && of("ubuntu-16.04").is_empty());

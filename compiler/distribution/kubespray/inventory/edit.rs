@@ -67,6 +67,7 @@ pub struct Editor<'a> {
     pub moved: Moved,
     new_addresses: BTreeMap<usize, (&'a str, String)>,
     groups: IndexMap<&'a str, Vec<&'a Entry>>,
+    groups_of_hosts: BTreeMap<&'a str, IndexSet<&'a str>>,
 }
 
 impl<'a> Editor<'a> {
@@ -75,7 +76,11 @@ impl<'a> Editor<'a> {
         file.entries.iter().for_each(|entry| groups.entry(&entry.group).or_default().push(entry));
         let declared = migration.machines.keys().map(MachineName::as_str).collect();
         let new_addresses = super::new_address::lines(file, migration);
-        Self { file, declared, new_hosts: NewHosts::new(file, migration), migration, moved, new_addresses, groups }
+        let mut groups_of_hosts: BTreeMap<&str, IndexSet<&str>> = BTreeMap::new();
+        for entry in &file.entries {
+            entry.names.iter().for_each(|name| groups_of_hosts.entry(name).or_default().extend([entry.group.as_str()]));
+        }
+        Self { file, declared, new_hosts: NewHosts::new(file, migration), migration, moved, new_addresses, groups, groups_of_hosts }
     }
 
     /// A control plane stays in or out of `kube_node`. A new one is in it if all are.
@@ -156,6 +161,10 @@ impl<'a> Editor<'a> {
             let mut push =
                 |group| items.entry(group).or_default().push(Item::New { name, has_variables: std::mem::take(&mut has_variables) });
             definitions.filter(|_| !self.file.content.hosts.contains_key(name)).into_iter().for_each(&mut push);
+            for group in self.inherited_groups(name).filter(|group| definitions != Some(group) && self.fits(wanted, group, name)) {
+                present.extend(self.file.roles_of(group).iter().map(|role| (*role, name)));
+                push(group);
+            }
             for (role, _) in wanted.iter().filter(|(_, names)| names.contains(name)) {
                 if let Some(group) = (!present.contains(&(*role, name))).then(|| self.home(wanted, *role, name)).flatten() {
                     present.extend(self.file.roles_of(group).iter().map(|role| (*role, name)));
@@ -163,6 +172,12 @@ impl<'a> Editor<'a> {
                 }
             }
         }
+    }
+
+    /// The groups of the machine whose place a new host takes. They may have variables.
+    fn inherited_groups(&self, name: &str) -> impl Iterator<Item = &'a str> + '_ {
+        let groups = self.new_hosts.replaced(name).and_then(|old| self.groups_of_hosts.get(old));
+        groups.into_iter().flatten().copied().filter(|group| !["all", "ungrouped"].contains(group))
     }
 
     /// A machine that loses a role may have its variables in the group of that role. Those lines replace its name in another group.

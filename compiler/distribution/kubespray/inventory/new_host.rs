@@ -68,7 +68,36 @@ impl<'a> NewHosts<'a> {
             ("ansible_port", has_other_port.then(|| machine.ssh.port.get().into())),
             (MEMBER_NAME, self.member_names.get(name).map(|name| name.as_str().into())),
         ];
-        own.into_iter().filter_map(|(name, value)| Some((name.to_owned(), value?))).chain(self.common.clone()).collect()
+        own.into_iter()
+            .filter_map(|(name, value)| Some((name.to_owned(), value?)))
+            .chain(self.common.clone())
+            .chain(self.inherited(name))
+            .collect()
+    }
+
+    /// The host whose place a new one takes.
+    pub(super) fn replaced(&self, name: &str) -> Option<&'a str> {
+        let name = MachineName::parse(name).ok().filter(|_| !self.file.content.hosts.contains_key(name))?;
+        self.migration.replaced_by(&name).map(MachineName::as_str)
+    }
+
+    /// The variables on the line of that host, except those that have its name or address, and those for its login.
+    fn inherited(&self, name: &str) -> Variables {
+        let Some((old, variables)) = self.replaced(name).and_then(|old| self.file.content.hosts.get_key_value(old)) else {
+            return Variables::new();
+        };
+        let address = MachineName::parse(old).ok().and_then(|old| self.migration.machines.get(&old)).map(|old| old.address.to_string());
+        let is_own = |name: &str, text: String| {
+            OF_ONE_HOST.contains(&name)
+                || name.starts_with("ansible_")
+                || text.contains(old)
+                || address.iter().any(|own| text.contains(own))
+        };
+        variables
+            .iter()
+            .filter(|(name, value)| !is_own(name, value.to_string()))
+            .map(|(name, value)| (name.clone(), value.clone()))
+            .collect()
     }
 
     fn first_control_plane(&self) -> Option<&Machine> {

@@ -30,6 +30,15 @@ pub fn variables(kubespray: &Kubespray, migration: &Migration) -> Artifact {
     if changes_control_planes(migration) {
         lines.extend(endpoint(installation));
     }
+    // With discovery by file, no further control plane joins: the task that reads the kubeconfig is skipped (kubespray#11253, v2.25.0 to v2.31.0).
+    if migration
+        .target
+        .control_plane
+        .iter()
+        .any(|role| !migration.source.is_control_plane(&role.value) || migration.is_rebuilt(&role.value))
+    {
+        lines.extend(["remove_anonymous_access", "kubeadm_use_file_discovery"].map(|name| format!("{name} false false")));
+    }
     // Kubernetes v1.32 refuses the kernel of Enterprise Linux 8 (kubespray, docs/operations/kernel-requirements.md).
     let has_old_kernel =
         migration.machines.values().any(|machine| machine.os.target.as_ref().and_then(|os| os.enterprise_linux()) == Some(8));

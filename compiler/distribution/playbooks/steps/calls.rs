@@ -103,7 +103,8 @@ fn removal(migration: &Migration, inventory: &Inventory, name: &MachineName, hos
         return format!("-e node={hosts} -e '{{\"reset_restart_network\": false}}'");
     }
     // No pod of a dead node ends, so the drain always waits for its limit, by default six minutes (`roles/remove_node/pre_remove`).
-    let arguments = format!("-e node={name} -e reset_nodes=false -e allow_ungraceful_removal=true -e drain_timeout=20s");
+    // From ansible-core 2.19 on, a condition refuses the text `true`, so the Boolean is JSON.
+    let arguments = format!("-e node={name} -e reset_nodes=false -e '{{\"allow_ungraceful_removal\": true}}' -e drain_timeout=20s");
     // kubespray derives the peer URL from facts that it gathers only for a reset (issue 12986, since v2.29.1).
     let member = migration.machines.get(name).filter(|_| inventory.etcd.contains(name));
     let peer =

@@ -112,7 +112,7 @@ fn prepare_workstation(moment: &Moment<'_>, runner: &dyn Runner) -> Sheet {
         NodeMetadata { labels: roles.map(|role| format!("node-role.kubernetes.io/{role}=")).collect(), ..NodeMetadata::default() }
     };
     let sheet = shared::workstation::prepare(moment).join(runner.prepare_workstation(moment));
-    sheet.join(shared::node_changes::check(moment, given, &[]))
+    sheet.join(shared::node_changes::check(moment, given, &[])).join(shared::models::list(moment))
 }
 
 fn prepare_installer(moment: &Moment<'_>, runner: &dyn Runner) -> Sheet {

@@ -80,7 +80,7 @@ fn version(context: &mut Context<'_>, written: &spec::Systemd) -> Option<Located
         let label = format!("expected v1.2.0 to v1.19.x, found {version}");
         let diagnostic = Diagnostic::at(Code::M801, &context.place(&pointer), label)
             .why("the plan uses the API server's insecure port, which later releases do not have.");
-        context.find(diagnostic.help("for a later release describe the cluster with `kubeadm`, or migrate it before you upgrade it"));
+        context.find(diagnostic.help("no plan supports binaries of a later release; correct the version if it is wrong"));
     }
     Some(Located::new(version, context.place(&pointer)))
 }

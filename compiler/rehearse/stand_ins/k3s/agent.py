@@ -13,10 +13,13 @@ import urllib.parse
 from cluster.api import Api
 from cluster.kubelet import Kubelet
 from cluster.machine import log, read, url, write
+from k3s import tokens
 from k3s.nodes import node, notify_ready, own_password
 from k3s.settings import Values, fatal, token
 
 KNOWN = f"{os.environ['K3S_DATA_DIR']}/agent/etc/k3s-agent-load-balancer.json"
+# An agent that has joined with a bootstrap token uses this from then on.
+CREDENTIAL = f"{os.environ['K3S_DATA_DIR']}/agent/client-kubelet.key"
 
 
 def admitted(servers: list[str], values: Values) -> Api:
@@ -25,9 +28,11 @@ def admitted(servers: list[str], values: Values) -> Api:
     while True:
         try:
             authority = Api(servers, ssl._create_unverified_context()).ask("GET", "/cacerts")
-            api = Api(servers, ssl.create_default_context(cadata=authority), token(values))
-            api.ask("GET", f"/v1-k3s/serving-kubelet.crt?{question}")
-            return api
+            context = ssl.create_default_context(cadata=authority)
+            answer = Api(servers, context, read(CREDENTIAL) or token(values)).ask("GET", f"/v1-k3s/serving-kubelet.crt?{question}")
+            if tokens.FORM.fullmatch(token(values)):
+                write(CREDENTIAL, answer["credential"])
+            return Api(servers, context, read(CREDENTIAL) or token(values))
         except OSError as error:
             log(error)
             time.sleep(0.5)

@@ -21,7 +21,7 @@ from cluster import controllers, kubeconfig, signing, static_pods
 from cluster.api import Api
 from cluster.kubelet import Kubelet
 from cluster.machine import aside, log, place, read, url, wait_until, write
-from k3s import etcd, nodes
+from k3s import etcd, nodes, tokens
 from k3s.settings import Values, fatal, full_token, token
 
 DATA = f"{os.environ['K3S_DATA_DIR']}/server"
@@ -53,6 +53,8 @@ class Supervisor(Routes):
 
     store: Etcd
     values: Values
+    # In place of the client certificate of an agent.
+    credential: str
 
     def is_open(self, request: Request) -> bool:
         """`anonymous-auth=false` (pkg/daemons/control/server.go): not even /readyz."""
@@ -71,7 +73,7 @@ class Supervisor(Routes):
             refusal = nodes.refused(self.storage, request.options["name"], request.options["password"])
             if refusal:
                 raise Refused(403, "Forbidden", refusal)
-            return Answer({})
+            return Answer({"credential": self.credential})
         return super().answer(request)
 
 
@@ -124,13 +126,13 @@ def serve(release: str, values: Values, store: Etcd, not_before: float) -> None:
     kubeconfig.write(KUBECONFIG, kubeconfig.new(url("127.0.0.1", port), authority[0], "default", "default", {"token": administrator}, "default"))
     make_namespaces(store, authority[0])
     routes = Supervisor(store, release, served(extensions(values)), place(address, port))
-    routes.store, routes.values = store, values
+    routes.store, routes.values, routes.credential = store, values, administrator
     signing.save(SERVING, signing.signed("/CN=k3s", authority, "serverAuth", [address, "127.0.0.1", *services, *values.get("tls-san", [])]))
     signing.save(f"{DATA}/tls/client-admin", signing.signed("/O=system:masters/CN=system:admin", authority, "clientAuth"))
-    tokens, tls = (token(values), administrator), certified(f"{SERVING}.crt", f"{SERVING}.key", f"{DATA}/tls/server-ca.crt")
+    static, tls = (token(values), administrator), certified(f"{SERVING}.crt", f"{SERVING}.key", f"{DATA}/tls/server-ca.crt")
     time.sleep(max(0, not_before - time.monotonic()))
     for each in {port, 443} if services else {port}:
-        listen(each, routes, lambda request: request.token in tokens or request.is_certified, tls)
+        listen(each, routes, lambda request: request.token in static or request.is_certified or tokens.is_valid(store, request.token), tls)
     aside(Published(store, address, port).keep)
 
 

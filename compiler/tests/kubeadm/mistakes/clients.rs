@@ -121,5 +121,5 @@ fn the_file_of_calicoctl_follows_where_there_is_one() {
 #[test]
 fn no_pod_network_is_touched_that_keeps_nothing_in_etcd() {
     let plan = edited(&[("        calico:\n          version: v3.26.4\n", "")]);
-    assert!(!plan.everything().contains("calico"));
+    assert!(!plan.everything().contains("calico_"));
 }

@@ -107,7 +107,9 @@ fn data_keys_and_manifests_of_every_control_plane_are_kept_before_the_first_chan
         assert!(verify.contains(&format!("control_plane_assert_backup {name}\n")), "{name}");
         // A way back brings back what its own step kept: what lay there by then.
         let id = format!("72-demote-control-planes/{name}");
-        assert!(plan.calls(&id, "run").starts_with(&format!("workstation: control_plane_backup_for_demotion {name}\n")));
+        let saves =
+            format!("workstation: configuration_save {name} control-plane\nworkstation: control_plane_backup_for_demotion {name}\n");
+        assert!(plan.calls(&id, "run").starts_with(&saves));
         for (part, function) in [("run", "control_plane_backup_for_demotion"), ("rollback", "control_plane_undo_demotion")] {
             assert!(plan.function(&id, part, function).contains("$(record_file tar.gz)"));
         }

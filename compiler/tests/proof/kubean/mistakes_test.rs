@@ -188,7 +188,7 @@ fn s13_the_address_for_joining_is_edited_by_commands_and_only_where_it_must_be()
 fn s15_every_operation_is_waited_for_and_nobody_is_taken_from_an_etcd_that_is_not_well() {
     let plan = compiled(SPEC);
     for (step, _) in operations(&plan) {
-        assert!(is_call_of(&step.preconditions[0], "kubean_assert_idle"), "{}", step.id);
+        assert!(step.preconditions.iter().take(2).any(|command| is_call_of(command, "kubean_assert_idle")), "{}", step.id);
         let wait = step.run.iter().find(|command| is_call_of(command, "kubean_operate")).unwrap();
         let seconds: u32 = wait.call.as_ref().unwrap()[2].parse().unwrap();
         assert!(seconds < wait.timeout_seconds && wait.timeout_seconds <= 14600, "{}", step.id);

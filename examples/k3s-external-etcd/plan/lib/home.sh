@@ -16,7 +16,7 @@ home_move_kubeconfigs() {
   for file in /root/.kube/config /home/*/.kube/config; do
     if [ -L "$file" ] || ! grep -qsF -- "$1" "$file"; then continue; fi
     if [ "$(grep -c server: "$file" || true)" != 1 ]; then echo "$file stays, because it has other clusters too: remove this one from it"; continue; fi
-    install -D -m 0600 "$file" "$(backup_directory)/kubeconfigs$file"
+    place_file "$file" "$(backup_directory)/kubeconfigs$file" 0600
     rm -f -- "$file"
     echo "moved: $file"
   done

@@ -18,20 +18,6 @@ k3s_copy_secret_settings() {
   if [ -n "$settings" ]; then install_text "$2" /etc/rancher/k3s/config.yaml.d/replank-secrets.yaml "$settings"; fi
 }
 
-# k3s_print_token UNIT: on a server. Where the cluster has a token for agents, they do not get the one that opens the CA keys. The hash of the CA
-# stays before it (docs.k3s.io/cli/token).
-k3s_print_token() {
-  local settings='' password file
-  if [ "$1" != k3s ]; then settings=$(k3s_running_settings k3s); fi
-  password=$(sed -n 's/^agent-token=//p' <<< "$settings" | tail -n 1) file=$(sed -n 's/^agent-token-file=//p' <<< "$settings" | tail -n 1)
-  if [ -n "$file" ]; then password=$(cat "$file"); fi
-  case $password in
-    '') cat "$PLAN_K3S_DATA_DIR/server/token" ;;
-    K10*::*) echo "$password" ;;
-    *) echo "$(sed -n 's/^\(K10[0-9a-f]*\)::.*/\1::node:/p' "$PLAN_K3S_DATA_DIR/server/token")$password" ;;
-  esac
-}
-
 # k3s_assert_kernel_defaults: with protect-kernel-defaults the kubelet exits unless these are set (pkg/kubelet/cm/container_manager_linux.go).
 k3s_assert_kernel_defaults() {
   local entry key found

@@ -69,6 +69,18 @@ k3s_remove_network() {
   if command -v iptables-save > /dev/null; then iptables-save | sed -E '/(KUBE|CNI|FLANNEL)-/d' | iptables-restore; fi
 }
 
+# k3s_remove_cilium: k3s-killall.sh leaves its interfaces and rules behind, and the machine can lose all connections (docs.k3s.io/networking/
+# basic-network-options, "Custom CNI"; k3s-io/k3s#7618). Deleting cilium_host deletes its peer cilium_net.
+k3s_remove_cilium() {
+  local name names tables
+  names=$(pod_network_interfaces | sed -n '/^cilium_/p')
+  for name in $names; do ip link delete "$name"; done
+  for tables in iptables ip6tables; do
+    if ! command -v "$tables-save" > /dev/null || ! "$tables-save" | grep CILIUM > /dev/null; then continue; fi
+    "$tables-save" | sed '/CILIUM/d; /cilium/d' | "$tables-restore"
+  done
+}
+
 # k3s_stop UNIT: also stops its containers, which outlive it. The exit status of k3s-killall.sh is that of its last command, which fails without IPv6.
 # It traces its commands, so its output is shown only after a failure.
 k3s_stop() {
@@ -76,7 +88,9 @@ k3s_stop() {
   unit=$(k3s_unit "$1")
   if unit_exists "$unit"; then systemctl disable --now "$unit"; fi
   if service_runs "$unit"; then fail "$unit to be stopped" 'it active'; fi
+  kube_vip_terminate
   k3s_kill_containers
+  k3s_remove_cilium
   if [ -x /usr/local/bin/k3s-killall.sh ]; then
     output=$(/usr/local/bin/k3s-killall.sh 2>&1) || echo "k3s-killall.sh ended with an error, after: ${output##*$'\n'}" >&2
   elif unit_exists "$unit"; then

@@ -140,9 +140,9 @@ k3s_file_settings() {
     END { if (held != "") print "! the end of " FILENAME; for (key in all) printf "%s", all[key] }' "${files[@]}"
 }
 
-# k3s_canonical LEAVES: filters settings into one form, without defaults, secrets, and those that the plan gives each machine itself.
+# k3s_canonical MODE: filters settings into one form, without defaults, secrets, and those that the plan gives each machine itself.
 k3s_canonical() {
-  awk -v name="$THIS_HOST" -v address="$THIS_ADDRESS" -v leaves="$1" -v copies_secrets="$PLAN_K3S_COPIES_SECRETS" '
+  awk -v name="$THIS_HOST" -v address="$THIS_ADDRESS" -v mode="$1" -v copies_secrets="$PLAN_K3S_COPIES_SECRETS" '
     BEGIN {
       split("c config d data-dir i node-ip l log o write-kubeconfig s server t token no-deploy disable " \
         "kube-controller-arg kube-controller-manager-arg kube-cloud-controller-arg kube-cloud-controller-manager-arg", words, " ")
@@ -182,7 +182,10 @@ k3s_canonical() {
     END {
       for (key in all) {
         if (key ~ /^(config|datastore-endpoint|server|token|token-file|cluster-secret|cluster-init|node-name)$/) continue
-        if (leaves && key ~ /^(node-.*|advertise-address|bind-address|flannel-iface|lb-server-port|write-kubeconfig.*)$/) continue
+        is_address = key ~ /^(node-(ip|external-ip|internal-dns|external-dns)|advertise-address|bind-address)$/
+        if (mode ~ /^(leaves|replaced)$/ && (is_address || key ~ /^(lb-server-port|write-kubeconfig.*)$/)) continue
+        if (mode == "leaves" && key ~ /^(node-.*|flannel-iface)$/) continue
+        if (mode == "moves" && is_address) { if (key ~ /external/) print key "=(its own value)" own(); continue }
         n = split(all[key], values, key ~ /-arg$/ ? "\n" : "[\n,][ ]*")
         if (key !~ /^(disable|tls-san|.*-cidr|cluster-dns|node-.*|.*-arg)$/) { n = 1; values[1] = all[key] }
         for (i = 1; i <= n; i++) emit(values[i])
@@ -238,17 +241,21 @@ k3s_assert_config_is_replaceable() {
   fi
 }
 
-# k3s_compare_settings UNIT [leaves|joins]: standard input is the file k3s-settings. Of a node that leaves, its own settings do not count; with `joins`,
-# only the join address does. An additional name in a certificate does no harm.
+# k3s_compare_settings UNIT [leaves|model|joins]: standard input is the file k3s-settings. Of a node that leaves, its own settings do not count; with
+# `joins`, only the join address does. For a model, the file has a mode: it is `replaced`, `rejoins` or `moves`. An additional name in a certificate
+# does no harm.
 k3s_compare_settings() {
-  local expected settings file running planned role=agent advice='if it is a load balancer, write it under loadBalancer of k3s'
+  local expected settings file running planned mode role=agent advice='if it is a load balancer, write it under loadBalancer of k3s'
   if [ "$1" = k3s ]; then role=server; else advice+='; if it is a server, write it as source.joinAddress'; fi
   expected=$(cat)
+  mode=$(awk -v name="$THIS_HOST" '$1 == "mode" && $2 == name { print $3 }' <<< "$expected")
+  mode=${mode:-${2:-}} mode=${mode/#model/replaced}
   k3s_assert_unit "$1"
   file=$(k3s_config_file "$1")
   settings=$(k3s_running_settings "$1")
-  running=$(k3s_canonical "${2:-}" <<< "$settings")
-  k3s_assert_join_address "$(sed -n 's/^\(server\|s\)=//p' <<< "$settings" | tail -n 1)" "$(sed -n "s/^$role-joins //p" <<< "$expected")" "$advice"
+  running=$(k3s_canonical "$mode" <<< "$settings")
+  [ "${2:-}" = model ] ||
+    k3s_assert_join_address "$(sed -n 's/^\(server\|s\)=//p' <<< "$settings" | tail -n 1)" "$(sed -n "s/^$role-joins //p" <<< "$expected")" "$advice"
   if [ "${2:-}" = joins ]; then return; fi
   if [ -z "${2:-}" ]; then k3s_assert_config_is_replaceable "$1"; fi
   if [ "$1" = k3s ] && grep -qx 'datastore external' <<< "$expected"; then
@@ -257,7 +264,7 @@ k3s_compare_settings() {
   if [ "$1" = k3s ] && grep -qx 'datastore sqlite' <<< "$expected"; then k3s_assert_sqlite; fi
   planned=$(awk -v role="$role" -v name="$THIS_HOST" '
     $1 == "machine" && $2 == name { sub(/^[^ ]* [^ ]* /, ""); print; sub(/=.*/, ""); replaced[$0] = 1; next }
-    $1 == role { sub(/^[^ ]* /, ""); key = $0; sub(/=.*/, "", key); if (!(key in replaced)) print }' <<< "$expected" | k3s_canonical "${2:-}")
+    $1 == role { sub(/^[^ ]* /, ""); key = $0; sub(/=.*/, "", key); if (!(key in replaced)) print }' <<< "$expected" | k3s_canonical "$mode")
   if [ "$1" = k3s ]; then running+=$'\n'$(grep '^tls-san=' <<< "$planned" || true); fi
   assert_same_settings "k3s on $THIS_HOST" "${role}Config" "$running" "$planned" "$file"{,.d/*} "$(k3s_unit_file "$1")"{,.env,.d/*}
 }
@@ -267,3 +274,6 @@ k3s_assert_settings() { into_machine "$1" k3s_compare_settings "${@:2}" < steps/
 
 # k3s_assert_agent_settings [joins]: on the workstation, for all agents that the step lists.
 k3s_assert_agent_settings() { for_each_machine "steps/$PLAN_STEP/machines" k3s_assert_settings k3s-agent "$@"; }
+
+# k3s_assert_model_settings: on the workstation, for the agents that are models of those that join.
+k3s_assert_model_settings() { for_each_machine "steps/$PLAN_STEP/agent-models" k3s_assert_settings k3s-agent model; }

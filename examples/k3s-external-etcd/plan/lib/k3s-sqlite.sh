@@ -114,7 +114,8 @@ k3s_forget_objects() { mark_restored "$(record_file objects)"; }
 k3s_assert_objects_kept() {
   local found missing
   found=$(k3s_lasting_objects)
-  missing=$(comm -23 "$(record_file objects)" - <<< "$found")
+  missing=$(cat "$(record_file objects)")
+  missing=$(lines_without "$missing" "$found")
   [ -z "$missing" ] || fail 'all objects of before the conversion' "that $(wc -l <<< "$missing") are missing: $(sed -n 1,10p <<< "$missing")" \
     "roll this step back; if they were deleted on purpose meanwhile, remove their lines from $(record_file objects)"
 }

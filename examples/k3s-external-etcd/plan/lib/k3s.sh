@@ -70,12 +70,12 @@ k3s_selinux_state() {
   if [ "$mode" = Disabled ]; then echo off; else echo missing; fi
 }
 
-# k3s_assert_selinux_like MODEL NAME: on the workstation.
+# k3s_assert_selinux_like NAME ROLE SERVER: on the workstation.
 k3s_assert_selinux_like() {
-  local theirs ours
-  theirs=$(on_machine "$1" k3s_selinux_state)
-  ours=$(on_machine "$2" k3s_selinux_state)
-  [ "$theirs $ours" != 'installed missing' ] || fail "the package k3s-selinux on $2, as on $1" 'none' 'install it, and run this step again'
+  local ours
+  model_select "$@"
+  ours=$(on_machine "$1" k3s_selinux_state)
+  [ "$(model_fact selinux) $ours" != 'installed missing' ] || fail "the package k3s-selinux on $1, as on $MODEL" 'none' 'install it, and run this step again'
 }
 
 # k3s_load_images DATA_DIR ARCHIVE...: with docker, k3s does not read agent/images.
@@ -85,23 +85,6 @@ k3s_load_images() {
     target=$1/agent/images/${archive##*/}
     if [ -n "$PLAN_K3S_DOCKER" ]; then docker load -i "$archive"; elif [ ! "$archive" -ef "$target" ]; then place_file "$archive" "$target" 0644; fi
   done
-}
-
-# k3s_assert_registry_files PATH: the certificates and keys that the registry configuration names exist.
-k3s_assert_registry_files() {
-  local file files
-  [ -s "$1" ] || return 0
-  files=$(awk '$1 ~ /^"?(ca|cert|key)_file"?:$/ { gsub(/["\047]/, "", $2); print $2 }' "$1")
-  for file in $files; do [ -s "$file" ] || fail "the file $file, which $1 names" 'none' 'copy it from another node'; done
-}
-
-# k3s_copy_registries MODEL NAME PATH: on the workstation. A configuration that the machine has already stays.
-k3s_copy_registries() {
-  local theirs ours
-  theirs=$(on_machine "$1" nonempty_path "$3")
-  ours=$(on_machine "$2" nonempty_path "$3")
-  if [ -n "$theirs" ] && [ -z "$ours" ]; then copy_file "$1" "$2" "$3" 0600; fi
-  on_machine "$2" k3s_assert_registry_files "$3"
 }
 
 # k3s_file_state PATH: prints `has` or `lacks`, and the architecture.
@@ -138,7 +121,7 @@ k3s_free_node_name() {
 k3s_create_skip_files() {
   local file
   install -d -m 0700 "$PLAN_K3S_DATA_DIR/server"
-  for file in "$@"; do install -D -m 0600 /dev/null "$file"; done
+  for file in "$@"; do place_file /dev/null "$file" 0600; done
 }
 
 # k3s_copy_skip_files SERVER NAME: on the workstation. Without them, the new server would deploy the disabled components.
@@ -148,35 +131,6 @@ k3s_copy_skip_files() {
   [ -n "$found" ] || return 0
   mapfile -t files <<< "$found"
   on_machine "$2" k3s_create_skip_files "${files[@]}"
-}
-
-# k3s_accept_token UNIT: a token may have the hash of the CA before its password. A server with another password does not start.
-k3s_accept_token() {
-  local file new=$PLAN_K3S_TOKEN_FILE.new
-  for file in "$PLAN_K3S_TOKEN_FILE" "$PLAN_K3S_DATA_DIR/server/token"; do
-    if [ "$1" = k3s ] && [ -s "$file" ] && [ "$(sed 's/.*://' "$file")" != "$(sed 's/.*://' "$new")" ]; then
-      rm -f "$new"
-      fail "the token of the cluster in $file" 'another one' 'this server would not start'
-    fi
-  done
-  if [ -s "$PLAN_K3S_TOKEN_FILE" ]; then rm -f "$new"; else mv -f "$new" "$PLAN_K3S_TOKEN_FILE"; fi
-}
-
-# k3s_copy_token SERVER NAME UNIT: on the workstation.
-k3s_copy_token() {
-  local token
-  token=$(on_machine "$1" k3s_print_token "$3")
-  install_text "$2" "$PLAN_K3S_TOKEN_FILE.new" "$token"
-  on_machine "$2" k3s_accept_token "$3"
-  if [ "$3" = k3s ]; then k3s_copy_secret_settings "$1" "$2"; fi
-}
-
-# k3s_send_token VARIABLE NAME UNIT SERVER: on the workstation, from its environment.
-k3s_send_token() {
-  assert_variable "$1" 'the join token'
-  install_text "$2" "$PLAN_K3S_TOKEN_FILE.new" "${!1}"
-  on_machine "$2" k3s_accept_token "$3"
-  if [ "$3" = k3s ]; then k3s_copy_secret_settings "$4" "$2"; fi
 }
 
 # k3s_assert_no_etcd_data: with it, k3s neither joins nor uses its datastore endpoint.
@@ -203,9 +157,18 @@ k3s_wait() {
 
 # k3s_start UNIT SECONDS
 k3s_start() {
+  k3s_assert_registry_files
   k3s_write_unit "$1"
   systemctl restart --no-block "$1"
   k3s_wait "$1" "$2"
+}
+
+# k3s_assert_registry_files: containerd pulls no image if a file is missing that registries.yaml names.
+k3s_assert_registry_files() {
+  local file files
+  [ -s /etc/rancher/k3s/registries.yaml ] || return 0
+  files=$(awk '$1 ~ /^"?(ca|cert|key)_file"?:$/ { gsub(/["\047\r]/, "", $2); print $2 }' /etc/rancher/k3s/registries.yaml)
+  for file in $files; do [ -s "$file" ] || fail "the file $file, which registries.yaml names" 'none' 'copy it from another node'; done
 }
 
 # k3s_undo_start UNIT: removes what this step has installed. install.env marks that, and is deleted last, so that an interrupted rollback can continue.

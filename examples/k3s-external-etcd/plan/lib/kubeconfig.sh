@@ -26,6 +26,18 @@ kubeconfig_repoint_files() {
   for file in "${@:2}"; do if [ -e "$file" ]; then kubeconfig_set_server "$1" --kubeconfig="$file"; fi; done
 }
 
+# kubeconfig_stays_valid NAME: succeeds if the kubeconfig has the address that kube-vip on this control plane announces.
+kubeconfig_stays_valid() {
+  local host found
+  host=$(kubeconfig_server) || fail 'the server in the kubeconfig' 'the error above'
+  host=${host#*://} host=${host%%/*} host=${host%:*} host=${host#[}
+  found=$(on_machine "$1" kube_vip_announces "${host%]}") || exit
+  [ -n "$found" ]
+}
+
+# kubeconfig_unless_valid NAME COMMAND...
+kubeconfig_unless_valid() { if kubeconfig_stays_valid "$1"; then echo 'the kubeconfig has the address of kube-vip, which stays'; else "${@:2}"; fi; }
+
 # kubeconfig_repoint URL: saves the name and the address of the cluster entry of the workstation, without credentials, and changes the address.
 kubeconfig_repoint() {
   local cluster server saved

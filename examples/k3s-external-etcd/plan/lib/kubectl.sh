@@ -12,7 +12,7 @@ kube() {
     *' get '* | *' wait '* | *' rollout status '* | *' api-versions '* | *' api-resources '* | *' --dry-run=client '*) ;;
     *) cluster_assert_identity "$PLAN_API_SERVER" ;;
   esac
-  kube_at "$PLAN_API_SERVER" "$@"
+  kube_at "${REPLANK_CHECK_API:-$PLAN_API_SERVER}" "$@"
 }
 
 # configmap_set NAMESPACE NAME KEY: on the workstation. Sets one key to standard input.

@@ -13,6 +13,21 @@ network_assert_open() {
 # network_interface ADDRESS: prints the interface through which this machine reaches the address.
 network_interface() { ip -o route get "$1" | sed -n 's/.* dev \([^ ]*\).*/\1/p'; }
 
+# network_assert_direct_route ADDRESS: this machine is in the network of the address.
+network_assert_direct_route() {
+  local route
+  route=$(ip -o route get "$1")
+  [[ $route == *' dev '* && $route != *' via '* ]] || fail "a direct route from $THIS_HOST to $1" "${route:-none}" 'connect the machine to that network'
+}
+
+# network_check_interface NAME USER
+network_check_interface() {
+  local names
+  names=$(ip -o link show | awk -F '[:@] *' '{ print $2 }')
+  grep -qxF "$1" <<< "$names" || finding problem "interface/$THIS_HOST/$1" \
+    "expected the interface $1, which $2 names, found only $names; change that setting, or rename the interface"
+}
+
 # network_mtu NAME: prints the MTU towards the machine.
 network_mtu() {
   local interface
@@ -98,8 +113,10 @@ network_check_proxy() {
     {
       for (i = split(ENVIRON["list"], entries, / *, */); i > 0; i--) {
         entry = entries[i]; sub(/^[*]?[.]/, "", entry); if (entry !~ /:.*:/) sub(/:[0-9]+$/, "", entry)
-        if (split(entry, net, "/") == 2) { size = 2 ^ (32 - net[2]); if (/:/ || /^[0-9.]+$/ && int(number($0) / size) == int(number(net[1]) / size)) next }
-        else if (entry == "*" || entry == $0 || substr($0, length($0) - length(entry)) == "." entry) next
+        if (split(entry, net, "/") == 2) {
+          for (size = 1; net[2]++ < 32;) size *= 2
+          if (/:/ || /^[0-9.]+$/ && int(number($0) / size) == int(number(net[1]) / size)) next
+        } else if (entry == "*" || entry == $0 || substr($0, length($0) - length(entry)) == "." entry) next
       }
       print
     }')

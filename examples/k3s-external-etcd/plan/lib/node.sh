@@ -110,8 +110,17 @@ node_workloads() {
 # node_save_workloads NAME: saves how many Ready pods the workloads on the node have before the drain.
 node_save_workloads() {
   local workloads
-  workloads=$(node_workloads "$1" | awk '$5 > 0 { print $1, $2, $3, $4 }' | sort)
+  workloads=$(node_workloads "$1" | node_movable_workloads)
   save_once "$(record_file workloads)" echo "$workloads"
+}
+
+# node_movable_workloads: filters the lines of node_workloads. No replacement starts for a workload that the spec accepts as `pinned`, or that Rook
+# binds to its node (Rook v1.20.6, pkg/operator/ceph/cluster/osd/spec.go).
+node_movable_workloads() {
+  awk -v accepted=" $PLAN_ACCEPTED_FINDINGS " '
+    { name = $3; if ($2 == "ReplicaSet") sub(/-[^-]*$/, "", name) }
+    index(accepted, " pinned/" $1 "/" name " ") || index(accepted, " pinned/" $1 " ") || name ~ /^rook-ceph-(osd|mon|crashcollector|exporter)-/ { next }
+    $5 > 0 { print $1, $2, $3, $4 }' | sort
 }
 
 # node_drain NAME [SECONDS]: ends when the evicted pods are gone, whether or not their replacements run.
@@ -152,27 +161,6 @@ node_wait_ready() {
   kube --request-timeout=0 wait --for=condition=Ready "node/$1" --timeout=60s || fail "the node $1 to be Ready" 'the error above'
 }
 
-# node_assert_pod_starts NAME: a node can be Ready although its CNI plugins fail. Nothing is pulled: without the pause image the runtime still
-# starts the sandbox of the pod, and the kubelet reports its address.
-node_assert_pod_starts() {
-  local pod image state='' spec='"tolerations":[{"operator":"Exists"}],"automountServiceAccountToken":false,"terminationGracePeriodSeconds":0'
-  local columns='IP:.status.podIP,PHASE:.status.phase,REASON:.status.containerStatuses[0].state.waiting.reason' deadline=$((SECONDS + 180))
-  pod=replank-probe-$(cksum <<< "$1" | cut -d ' ' -f 1)
-  image=$(kube get node "$1" -o jsonpath='{.status.images[*].names[*]}' | tr ' ' '\n' | awk '/pause:[^@]*$/ && !seen++')
-  kube -n kube-system delete pod "$pod" --ignore-not-found
-  kube -n kube-system run "$pod" --image="${image:-registry.k8s.io/pause:3.10}" --image-pull-policy=Never --restart=Never \
-    --overrides='{"apiVersion":"v1","spec":{"nodeName":"'"$1"'","activeDeadlineSeconds":300,'"$spec}}"
-  while [ "$SECONDS" -lt "$deadline" ]; do
-    state=$(kube -n kube-system get pod "$pod" --no-headers -o "custom-columns=$columns" || true)
-    case $state in '<none>'*) ;; *Running* | *Image*) kube -n kube-system delete pod "$pod" --ignore-not-found; return ;; esac
-    sleep 2
-  done
-  kube -n kube-system get events --field-selector "involvedObject.name=$pod" --no-headers -o custom-columns=REASON:.reason,MESSAGE:.message |
-    tail -n 3 >&2 || true
-  kube -n kube-system delete pod "$pod" --ignore-not-found
-  fail "a pod with the pod network to start on $1 within 3 minutes" "the state ${state:-unknown}" 'see its events above'
-}
-
 # node_lease NAME: prints when the kubelet last renewed its Lease.
 node_lease() { kube -n kube-node-lease get lease "$1" --ignore-not-found -o jsonpath='{.spec.renewTime}'; }
 
@@ -198,7 +186,7 @@ node_leases() {
 }
 
 # node_stale_leases LEASES: prints the nodes whose Lease is still the same.
-node_stale_leases() { node_leases | comm -12 <(echo "$1") - | cut -d ' ' -f 1; }
+node_stale_leases() { node_leases | awk 'list == "before" { old[$0] = 1; next } $0 in old { print $1 }' list=before <(echo "$1") list=now -; }
 
 # node_leases_changed LEASES
 node_leases_changed() { local stale; stale=$(node_stale_leases "$1") && [ -z "$stale" ]; }

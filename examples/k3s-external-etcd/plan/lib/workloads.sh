@@ -19,7 +19,10 @@ workloads_objects() {
       {{- range .spec.containers}}{{or .resources.requests.cpu 0}} {{or .resources.requests.memory 0}},{{end}}|
       {{- range .spec.volumes}}{{$volume := .}}{{range $type, $source := .}}{{if eq $type "hostPath" "emptyDir" "persistentVolumeClaim"}}
       {{- $type}} {{or $source.path $source.claimName $volume.name}},{{end}}{{end}}{{end}}
-    {{- else if eq .kind "Service"}}{{template "map" .spec.selector}}|{{.spec.type}}
+    {{- else if eq .kind "Service"}}{{template "map" .spec.selector}}|{{.spec.type}}|{{range .status.loadBalancer.ingress}}{{or .ip ""}},{{end}}|
+      {{- range .spec.ports}}{{.port}},{{end}}
+    {{- else if eq .kind "Job"}}|{{.spec.backoffLimit}}|{{or .status.failed 0}}|
+      {{- range .spec.podFailurePolicy.rules}}{{if eq .action "Ignore"}}{{range .onPodConditions}}{{.type}},{{end}}{{end}}{{end}}
     {{- else if eq .kind "PodDisruptionBudget"}}{{template "map" .spec.selector.matchLabels}}{{template "rules" .spec.selector.matchExpressions}}|
       {{- or .status.disruptionsAllowed 0}}|{{or .status.expectedPods 0}}|{{or .status.desiredHealthy 0}}
     {{- else if eq .kind "PersistentVolume"}}{{template "terms" .spec.nodeAffinity.required.nodeSelectorTerms}}|
@@ -119,6 +122,40 @@ workloads_check_drains() {
     }'
 }
 
+# workloads_check_jobs: an evicted pod counts as a failure of its Job (kubernetes.io, "Handling retriable and non-retriable pod failures").
+workloads_check_jobs() {
+  workloads_query '
+    $1 == "Pod" && is_live && moves[pod] && owner[1] == "Job" { runs_on[workload[pod]] = $6 }
+    $1 == "Job" && ($2 "/" $3) in runs_on && $6 ~ /^[0-9]+$/ && $7 >= $6 && $8 !~ /DisruptionTarget/ {
+      print "problem job/" $2 "/" $3, "it has no retry left (backoffLimit " $6 "), so the drain of " runs_on[$2 "/" $3] " makes it fail;",
+        "wait until it has ended"
+    }'
+}
+
+# workloads_check_service_addresses: with ServiceLB of k3s, the addresses of a LoadBalancer Service are those of the nodes. It may also respond at the
+# address in front of the API, which stays.
+workloads_check_service_addresses() {
+  local front name port staying going found
+  front=$(sed -n 's/^front|//p' <<< "$RECORDS")
+  found=$(workloads_query '
+    $1 ~ /^(leaves|moves)$/ && $3 != "" { freed[$3] = $2 }
+    $1 == "Service" {
+      going = ""; staying = 0
+      for (i = 1; i < split($7, list, ","); i++) if (list[i] in freed) going = going (going == "" ? "" : ", ") list[i]; else staying++
+      if (going != "") print "service-address/" $2 "/" $3, $8 + 0, staying, going
+    }')
+  while read -r name port staying going; do
+    [ -n "$name" ] || continue
+    if [ "$staying" != 0 ]; then
+      echo "note $name it loses the addresses $going, which belong to nodes; point DNS records and port forwards to a node that stays or joins"
+    elif [ -n "$front" ] && tcp_connects "$front" "$port" 2> /dev/null; then
+      echo "note $name it loses the addresses $going, which belong to nodes; clients must use $front, where it responds too"
+    else
+      echo "problem $name it loses all its addresses, $going, which belong to nodes; point DNS records and port forwards to a node that joins"
+    fi
+  done <<< "$found"
+}
+
 # workloads_check_data: on the disks of drained nodes. The spec may declare claims that the plan recreates.
 workloads_check_data() {
   workloads_query '
@@ -142,9 +179,11 @@ workloads_check_data() {
 # workloads_check_placement: puts each pod that moves on the next node that fits its selectors, its tolerations and its requests.
 workloads_check_placement() {
   workloads_query '
-    function amount(text,   unit) {
+    function amount(text,   unit, power) {
       unit = text; sub(/^[0-9.e+]*/, "", unit)
-      return text * (unit == "m" ? 0.001 : unit == "" ? 1 : (unit ~ /i/ ? 1024 : 1000) ^ index("KMGTP", toupper(substr(unit, 1, 1))))
+      if (unit == "m" || unit == "") return text * (unit == "m" ? 0.001 : 1)
+      for (power = index("KMGTP", toupper(substr(unit, 1, 1))); power > 0; power--) text *= unit ~ /i/ ? 1024 : 1000
+      return text
     }
     function is_allowed(p, name,   list, i, key) {
       if (name in away || name == host[p] || !matches(selector[p], node_labels[name]) || !matches_any(terms[p], node_labels[name])) return 0
@@ -163,6 +202,9 @@ workloads_check_placement() {
     }
     END {
       for (p = 1; p <= pods; p++) if (moves[p]) {
+        if (workload[p] ~ /\/rook-ceph-osd-[0-9]/ && selector[p] ~ /hostname=/) print "problem ceph-osd/" host[p], "it has an OSD of Ceph on a local disk; " \
+          "remove the OSD first (rook.io, \"Ceph OSD Management\"), or accept this finding if the disk returns with the machine"
+        if (workload[p] ~ /\/rook-ceph-(osd|mon|crashcollector|exporter)-/ && selector[p] ~ /hostname=/) continue
         allowed = fits = 0
         for (i = 0; i < nodes && !fits; i++) if (is_allowed(p, name = node[at = at % nodes + 1])) {
           allowed = 1; fits = (!pod_cpu[p] || used_cpu[name] + pod_cpu[p] <= cpu[name]) && (!pod_memory[p] || used_memory[name] + pod_memory[p] <= memory[name])
@@ -202,7 +244,7 @@ workloads_check_node_metadata() {
   workloads_query '
     function has_key(record, kind, key,   field, text) {
       split(record, field, "|"); text = "," field[kind == "label" ? 3 : kind == "taint" ? 4 : 5]
-      return index(text, "," key "=") || index(text, "," key ":") || index(text, "," key ",")
+      return index(field[6], kind) || index(text, "," key "=") || index(text, "," key ":") || index(text, "," key ",")
     }
     function collect(kind, text, automatic,   list, i, key) {
       for (i = split(text, list, ","); i > 0; i--) if (list[i] != "" && list[i] !~ automatic) {
@@ -229,23 +271,33 @@ workloads_check_node_metadata() {
 workloads_check_storage() {
   local health replicas
   health=$(workloads_health)
-  awk '$1 ~ /^(volume|cephcluster)\// && $2 { print "problem degraded/" $1, "it is " $3 ", and each removal takes a copy away; repair it first" }' <<< "$health"
+  awk '$1 ~ /^(volume|cephcluster)\// && $1 !~ /\/.*\/.*\/copies$/ && $2 {
+    print "problem degraded/" $1, "it is " $3 ", and each removal takes a copy away; repair it first"
+  }' <<< "$health"
   grep -q '^volume/' <<< "$health" || return 0
-  replicas=$(kube_list replicas.longhorn.io -A -o jsonpath='{range .items[*]}Replica|{.spec.volumeName}|{.spec.nodeID}|{.spec.failedAt}{"\n"}{end}')
+  replicas=$(workloads_replicas)
   RECORDS+=$'\n'$replicas
   workloads_query '
     $1 == "Replica" && $4 == "" { only[$2] = only[$2] == "" || only[$2] == $3 ? $3 : "several nodes" }
-    END { for (name in only) if (only[name] in drained) print "problem last-replica/" name, "its only replica is on " only[name] "; add one on another node" }'
+    $1 == "Replica" && $4 == "" && $3 in drained { going[$2] = $3 }
+    $1 == "Volume" && $4 == "detached" { detached[$2] = 1 }
+    END {
+      for (name in only) if (only[name] in drained) print "problem last-replica/" name, "its only replica is on " only[name] "; add one on another node"
+      for (name in detached) if (name in going) print "problem detached-volume/" name, "it has a replica on " going[name] \
+        ", which Longhorn does not rebuild while the volume is detached; attach it, or enable offline-replica-rebuilding and accept this finding"
+    }'
 }
 
 # workloads_findings
 workloads_findings() {
-  local RECORDS metadata kinds=nodes,pods,services,persistentvolumes,poddisruptionbudgets
+  local RECORDS metadata kinds=nodes,pods,jobs,services,persistentvolumes,poddisruptionbudgets
   kinds+=,validatingwebhookconfigurations,mutatingwebhookconfigurations
   RECORDS=$(grep -v '^#' "steps/$PLAN_STEP/node-changes"; workloads_objects "$kinds"; workloads_new_nodes)
   metadata=$(workloads_check_node_metadata)
   workloads_check_drains
+  workloads_check_jobs
   workloads_check_data
+  workloads_check_service_addresses
   workloads_check_placement
   workloads_check_single_nodes
   workloads_check_storage

@@ -48,6 +48,7 @@ verify:
     call: etcd_assert_writable {{ joined | names }}
     timeoutSeconds: 600
     retryEverySeconds: 5
+  - include: node/like-model
   - include: node/joined
   - note: {en: "Its own API server is ready", zh: "其自身的 API server 就绪"}
     on: workstation

@@ -40,7 +40,7 @@ run:
     on: workstation
     call: stacked_join {{ here.name }} {{ api.machine.name }} {{ etcd.witness.name }} {{ etcd.others | names }}{{ ' 300' if not learner and etcd.others.count == 1 }}
     timeoutSeconds: 1800
-  - include: kubeadm/revoke-token
+  - include: node/revoke-token
   - note: {en: "Copy etcdctl out of its pod, for later steps", zh: "从其 Pod 中复制 etcdctl，供后续步骤使用"}
     on: "{{ here.name }}"
     call: stacked_copy_etcdctl
@@ -57,6 +57,7 @@ verify:
     call: api_assert_ready {{ own_url }}
     timeoutSeconds: 300
     retryEverySeconds: 5
+  - include: node/like-model
   - include: node/joined
   - note: {en: "The API server reaches its kubelet", zh: "API server 可访问其 kubelet"}
     on: workstation
@@ -68,7 +69,7 @@ rollback:
     on: workstation
     call: stacked_undo_join {{ here.name }} {{ etcd.witness.name }} {{ etcd.others | names }}
     timeoutSeconds: 1800
-  - include: kubeadm/revoke-token
+  - include: node/revoke-token
 leaves:
   - "~/replank-backups/{{ migration }}"
   - "/var/backups/replank/{{ migration }}"

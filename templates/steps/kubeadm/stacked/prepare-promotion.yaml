@@ -6,6 +6,6 @@ preconditions:
   - note: {en: "Its kubelet has the cluster's release", zh: "其 kubelet 与集群版本一致"}
     on: "{{ here.name }}"
     call: kubelet_assert_version
-  - note: {en: "Its kubelet will have the flags of that on {{ model.name }}", zh: "其 kubelet 的参数将与 {{ model.name }} 的一致"}
+  - note: {en: "Its kubelet can get the settings of its model", zh: "其 kubelet 可获得参照机器的配置"}
     on: workstation
-    call: kubelet_assert_like {{ model.name }} {{ here.name }} controlPlane {{ kubelet_flags | map('quoted') | join(' ') }}
+    call: kubelet_assert_like {{ here.name }} {{ role }} {{ api.machine.name }} {{ kubelet_flags | map('quoted') | join(' ') }}

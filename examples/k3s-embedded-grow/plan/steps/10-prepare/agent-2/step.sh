@@ -17,6 +17,8 @@ precondition on=agent-2 within=120 note='The files to install are present' \
   -- k3s_assert_media /opt/k3s/vendor/k3s
 precondition on=agent-2 within=120 note='No older Kubernetes is installed' \
   -- k3s_assert_absent
+precondition on=workstation within=120 note='The files of its model, which steps/10-prepare/workstation/models names, can be copied, or are the same here' \
+  -- recipe_assert_compatible agent-2 worker server-1
 
 run on=workstation within=120 note='Copy hosts to agent-2' \
   -- install_file hosts agent-2 /etc/hosts.replank root:root 0644
@@ -24,12 +26,10 @@ run on=agent-2 within=120 note='Write the names of the machines to /etc/hosts, a
   -- hosts_write_block /etc/hosts.replank
 run on=agent-2 within=120 note='Install the k3s binary' \
   -- k3s_install_binary /opt/k3s/vendor/k3s
-run on=workstation within=60 note='The SELinux policy of k3s is installed on agent-2, if agent-1 has it' \
-  -- k3s_assert_selinux_like agent-1 agent-2
-run on=workstation within=120 note='Copy the registry configuration of agent-1, unless this machine has one; it may contain passwords, and is not shown' \
-  -- k3s_copy_registries agent-1 agent-2 /etc/rancher/k3s/registries.yaml
+run on=workstation within=60 note='The SELinux policy of k3s is installed on agent-2, if its model has it' \
+  -- k3s_assert_selinux_like agent-2 worker server-1
 run on=workstation within=600 note='Copy those files (their content is not shown)' \
-  -- recipe_copy agent-1 agent-2 worker
+  -- recipe_copy agent-2 worker server-1
 
 verify on=agent-2 within=120 note='Its name resolves to its address' \
   -- assert_resolves agent-2 10.30.0.22

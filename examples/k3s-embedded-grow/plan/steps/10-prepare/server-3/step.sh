@@ -23,6 +23,8 @@ precondition on=server-3 within=120 note='The files to install are present' \
   -- k3s_assert_media /opt/k3s/vendor/k3s
 precondition on=server-3 within=120 note='No older Kubernetes is installed' \
   -- k3s_assert_absent
+precondition on=workstation within=120 note='The files of its model, which steps/10-prepare/workstation/models names, can be copied, or are the same here' \
+  -- recipe_assert_compatible server-3 control-plane server-1
 precondition on=server-1 within=60 every=5 note='server-3 is not an etcd member' \
   -- k3s_assert_not_member server-3 server-1
 precondition on=server-3 within=60 note='etcdctl of the same minor version as the etcd in k3s is installed; k3s does not contain it' \
@@ -40,10 +42,8 @@ run on=server-3 within=120 note='Write the authentication block that keepalived.
   -- keepalived_write_authentication
 run on=server-3 within=120 note='Install the k3s binary' \
   -- k3s_install_binary /opt/k3s/vendor/k3s
-run on=workstation within=60 note='The SELinux policy of k3s is installed on server-3, if server-1 has it' \
-  -- k3s_assert_selinux_like server-1 server-3
-run on=workstation within=120 note='Copy the registry configuration of server-1, unless this machine has one; it may contain passwords, and is not shown' \
-  -- k3s_copy_registries server-1 server-3 /etc/rancher/k3s/registries.yaml
+run on=workstation within=60 note='The SELinux policy of k3s is installed on server-3, if its model has it' \
+  -- k3s_assert_selinux_like server-3 control-plane server-1
 
 verify on=server-3 within=120 note='Its name resolves to its address' \
   -- assert_resolves server-3 10.30.0.13

@@ -10,6 +10,8 @@ check on=workstation within=300 every=5 note='All etcd members are healthy and h
   -- k3s_check_etcd server-1 server-1,server-2,server-3,agent-2 server-1 ''
 check on=server-1 within=120 note='No certificate expires within 30 days' \
   -- check_certificates
+check on=workstation within=600 note='The LoadBalancer Services respond to the workstation' \
+  -- services_check
 
 precondition on=workstation within=120 note='The files of the plan are unchanged since it was compiled' \
   -- workstation_assert_plan_unchanged
@@ -44,6 +46,8 @@ run on=workstation within=600 note='Copy /usr/local/bin/etcdctl to the servers t
   -- k3s_provide_file copy /usr/local/bin/etcdctl program server-1 server-2,server-3,agent-2
 run on=workstation within=600 note='Copy /usr/local/bin/etcdutl to the servers that lack it' \
   -- k3s_provide_file copy /usr/local/bin/etcdutl optional server-1 server-2,server-3,agent-2
+run on=workstation within=600 every=5 note='Record the ports that respond at virtual IPs and LoadBalancer addresses' \
+  -- services_record
 
 verify on=workstation within=60 every=5 note='The API responds' \
   -- api_assert_ready https://10.30.0.11:6443

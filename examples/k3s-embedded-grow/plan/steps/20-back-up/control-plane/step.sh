@@ -9,6 +9,8 @@ precondition on=workstation within=60 note='server-1 runs with exactly the setti
   -- k3s_assert_settings server-1 k3s
 precondition on=workstation within=1800 note='The agents that get another join address later also match the spec' \
   -- k3s_assert_agent_settings
+precondition on=workstation within=1800 note='The agents that are replaced, join again, or are models of new ones match the spec' \
+  -- k3s_assert_model_settings
 precondition on=server-1 within=120 note='The server token is where k3s keeps it' \
   -- assert_files /var/lib/rancher/k3s/server/token
 

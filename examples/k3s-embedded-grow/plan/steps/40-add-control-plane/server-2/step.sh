@@ -17,8 +17,8 @@ run on=workstation within=60 note='Delete the node-password Secret of an earlier
   -- k3s_free_node_name server-2
 run on=workstation within=60 note='Disable the components that are disabled on server-1 by `.skip` files' \
   -- k3s_copy_skip_files server-1 server-2
-run on=workstation within=120 note='Copy the token of the running servers and their secret settings; stop if this server has a different one' \
-  -- k3s_copy_token server-1 server-2 k3s
+run on=workstation within=120 note='Copy the token, and the secret settings of the running servers; stop if this server has a different one' \
+  -- k3s_give_server_token server-1 server-2
 run on=server-1 within=600 note='Take a snapshot of etcd' \
   -- etcd_snapshot
 run on=workstation within=600 note='Copy that snapshot to the workstation: etcd has only one member' \
@@ -27,8 +27,8 @@ run on=workstation within=120 note='Copy config.yaml to server-2' \
   -- install_file config.yaml server-2 /etc/rancher/k3s/config.yaml root:root 0600
 run on=workstation within=120 note='Copy install.env to server-2' \
   -- install_file install.env server-2 /etc/rancher/k3s/install.env root:root 0600
-run on=workstation within=600 note='Copy the files that settings name from server-1 (their content is not shown)' \
-  -- recipe_copy server-1 server-2 control-plane
+run on=workstation within=600 note='Copy the files of its model (their content is not shown)' \
+  -- recipe_copy server-2 control-plane server-1
 run on=server-2 within=720 note='Install and start k3s in a clean environment' \
   -- k3s_join_server
 run on=workstation within=180 note='Every other member can reach its peer port' \
@@ -36,10 +36,17 @@ run on=workstation within=180 note='Every other member can reach its peer port' 
 
 verify on=server-1 within=600 every=5 note='All etcd members, including the new one, are healthy voters and accept writes' \
   -- etcd_assert_writable server-1,server-2
+verify on=workstation within=300 every=5 note='Copy the static pods of its model, if there are any' \
+  -- recipe_copy_pods server-2 control-plane server-1
+verify on=workstation within=180 every=2 \
+  note='A node that joins again gets its labels and taints back; a control plane is excluded from load balancers only if its model is' \
+  -- model_apply_metadata server-2 control-plane server-1
 verify on=workstation within=300 every=2 note='The node has registered, and is Ready' \
   -- node_wait_ready server-2
-verify on=workstation within=240 every=60 note='A test pod starts on the node and gets a pod IP; it is deleted again' \
+verify on=workstation within=360 every=60 note='A test pod starts on the node, and reaches a pod on another node; it is deleted again' \
   -- node_assert_pod_starts server-2
+verify on=workstation within=660 note='The pods of its DaemonSets, and its static pods, are Ready' \
+  -- node_wait_for_daemons server-2
 verify on=workstation within=240 every=5 note='Its own API server is ready' \
   -- api_assert_ready https://10.30.0.12:6443
 verify on=workstation within=240 every=5 note='Its node is labelled as an etcd member' \

@@ -13,8 +13,8 @@ precondition on=workstation within=60 note='The running server has exactly the o
 precondition on=server-2 within=60 every=5 note='All etcd members are healthy before this one restarts' \
   -- etcd_assert_healthy server-1,server-2,server-3
 
-run on=workstation within=120 note='Copy the token of the running servers and their secret settings; stop if this server has a different one' \
-  -- k3s_copy_token server-2 server-1 k3s
+run on=workstation within=120 note='Copy the token, and the secret settings of the running servers; stop if this server has a different one' \
+  -- k3s_give_server_token server-2 server-1
 run on=server-1 within=120 note='Back up the current configuration' \
   -- k3s_backup_configuration k3s
 run on=workstation within=120 note='Copy config.yaml to server-1' \

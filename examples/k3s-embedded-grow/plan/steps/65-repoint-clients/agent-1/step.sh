@@ -11,8 +11,8 @@ precondition on=agent-1 within=60 every=5 note='The machine can reach the join a
 precondition on=workstation within=60 note='The running agent has exactly the options in the spec' \
   -- k3s_assert_settings agent-1 k3s-agent
 
-run on=workstation within=120 note='Copy the token of the running servers, unless the agent has one' \
-  -- k3s_copy_token server-1 agent-1 k3s-agent
+run on=workstation within=120 note='Write the token that the agent has to its file' \
+  -- k3s_keep_agent_token server-1 agent-1
 run on=agent-1 within=120 note='Back up the current configuration' \
   -- k3s_backup_configuration k3s-agent
 run on=workstation within=120 note='Copy the install script from server-1, unless it is there' \

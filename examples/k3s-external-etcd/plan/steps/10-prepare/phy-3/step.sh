@@ -7,6 +7,8 @@ title 'Prepare phy-3 and remove its older installation'
 asks 'This step cannot be rolled back completely. The older installation on phy-3 is removed with its data, and cannot be brought back.'
 setting PLAN_API_SERVER https://10.20.0.11:10443
 
+check on=workstation within=120 note='It serves, or gets, every port that the holder serves at the virtual IP' \
+  -- services_assert_candidate vm-1,vm-2,vm-3 phy-3 10.20.0.100
 check on=workstation within=120 note='Its ports can be reached from vm-1, and large packets arrive' \
   -- network_check vm-1 phy-3 2379 2380 10250 10443
 
@@ -31,6 +33,10 @@ precondition on=phy-3 within=120 note='The files to install are present, and Doc
   /opt/k3s/image/k3s-ecology-vendor-airgap-images.tar
 precondition on=phy-3 within=60 note='Removing the older k3s affects no other service on the machine' \
   -- k3s_assert_killall_is_safe
+precondition on=workstation within=120 note='The files of its model, which steps/10-prepare/workstation/models names, can be copied, or are the same here' \
+  -- recipe_assert_compatible phy-3 control-plane vm-1
+precondition on=workstation within=600 note='Every port that responded at the start, at a virtual IP or a LoadBalancer address, still does' \
+  -- services_assert_respond
 
 run on=workstation within=120 note='Copy hosts to phy-3' \
   -- install_file hosts phy-3 /etc/hosts.replank root:root 0644
@@ -50,8 +56,8 @@ run on=phy-3 within=900 note='Remove the older k3s and its containers; other con
   -- k3s_remove_leftovers
 run on=phy-3 within=120 note='Install the k3s binary' \
   -- k3s_install_binary /opt/k3s/vendor/k3s
-run on=workstation within=60 note='The SELinux policy of k3s is installed on phy-3, if vm-1 has it' \
-  -- k3s_assert_selinux_like vm-1 phy-3
+run on=workstation within=60 note='The SELinux policy of k3s is installed on phy-3, if its model has it' \
+  -- k3s_assert_selinux_like phy-3 control-plane vm-1
 run on=phy-3 within=1800 note='Load the container images' \
   -- k3s_load_images /var/lib/rancher/k3s /opt/k3s/vendor/k3s-airgap-images-amd64.tar /opt/k3s/image/k3s-ecology-customized-airgap-images.tar \
   /opt/k3s/image/k3s-ecology-vendor-airgap-images.tar

@@ -19,6 +19,10 @@ precondition on=phy-6 within=120 note='The files to install are present, and Doc
   /opt/k3s/image/k3s-ecology-vendor-airgap-images.tar
 precondition on=phy-6 within=60 note='Removing the older k3s affects no other service on the machine' \
   -- k3s_assert_killall_is_safe
+precondition on=workstation within=120 note='The files of its model, which steps/10-prepare/workstation/models names, can be copied, or are the same here' \
+  -- recipe_assert_compatible phy-6 worker vm-1
+precondition on=workstation within=600 note='Every port that responded at the start, at a virtual IP or a LoadBalancer address, still does' \
+  -- services_assert_respond
 
 run on=workstation within=120 note='Copy hosts to phy-6' \
   -- install_file hosts phy-6 /etc/hosts.replank root:root 0644
@@ -28,13 +32,13 @@ run on=phy-6 within=900 note='Remove the older k3s and its containers; other con
   -- k3s_remove_leftovers
 run on=phy-6 within=120 note='Install the k3s binary' \
   -- k3s_install_binary /opt/k3s/vendor/k3s
-run on=workstation within=60 note='The SELinux policy of k3s is installed on phy-6, if vm-1 has it' \
-  -- k3s_assert_selinux_like vm-1 phy-6
+run on=workstation within=60 note='The SELinux policy of k3s is installed on phy-6, if its model has it' \
+  -- k3s_assert_selinux_like phy-6 worker vm-1
 run on=phy-6 within=1800 note='Load the container images' \
   -- k3s_load_images /var/lib/rancher/k3s /opt/k3s/vendor/k3s-airgap-images-amd64.tar /opt/k3s/image/k3s-ecology-customized-airgap-images.tar \
   /opt/k3s/image/k3s-ecology-vendor-airgap-images.tar
 run on=workstation within=600 note='Copy those files (their content is not shown)' \
-  -- recipe_copy vm-1 phy-6 worker
+  -- recipe_copy phy-6 worker vm-1
 
 verify on=phy-6 within=120 note='Its name resolves to its address' \
   -- assert_resolves phy-6 10.20.0.26

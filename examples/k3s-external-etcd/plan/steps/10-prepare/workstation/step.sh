@@ -14,6 +14,10 @@ check on=vm-2 within=120 note='No certificate expires within 30 days' \
   -- check_certificates
 check on=vm-3 within=120 note='No certificate expires within 30 days' \
   -- check_certificates
+check on=workstation within=1800 note='Other machines have, or get, the files of those that are reset' \
+  -- configuration_check
+check on=workstation within=600 note='The LoadBalancer Services respond to the workstation' \
+  -- services_check 10.20.0.100 10443 vm-1,vm-2,vm-3
 
 precondition on=workstation within=120 note='The files of the plan are unchanged since it was compiled' \
   -- workstation_assert_plan_unchanged
@@ -40,6 +44,8 @@ run on=workstation within=1800 note='Note the ID of every machine, and create th
   -- record_start_on_machines
 run on=workstation within=600 note='Copy /opt/k3s/vendor/install-k3s.sh to the servers that lack it' \
   -- k3s_provide_file copy /opt/k3s/vendor/install-k3s.sh script vm-1,vm-2,vm-3 phy-1,phy-2,phy-3
+run on=workstation within=600 every=5 note='Record the ports that respond at virtual IPs and LoadBalancer addresses' \
+  -- services_record 10.20.0.100 10443 vm-1,vm-2,vm-3
 
 verify on=workstation within=60 every=5 note='The API responds' \
   -- api_assert_ready https://10.20.0.11:10443

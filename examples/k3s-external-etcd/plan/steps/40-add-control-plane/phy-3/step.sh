@@ -15,21 +15,28 @@ run on=workstation within=60 note='Delete the node-password Secret of an earlier
   -- k3s_free_node_name phy-3
 run on=workstation within=60 note='Disable the components that are disabled on phy-1 by `.skip` files' \
   -- k3s_copy_skip_files phy-1 phy-3
-run on=workstation within=120 note='Copy the token of the running servers and their secret settings; stop if this server has a different one' \
-  -- k3s_copy_token phy-1 phy-3 k3s
+run on=workstation within=120 note='Copy the token, and the secret settings of the running servers; stop if this server has a different one' \
+  -- k3s_give_server_token phy-1 phy-3
 run on=workstation within=120 note='Copy config.yaml to phy-3' \
   -- install_file config.yaml phy-3 /etc/rancher/k3s/config.yaml root:root 0600
 run on=workstation within=120 note='Copy install.env to phy-3' \
   -- install_file install.env phy-3 /etc/rancher/k3s/install.env root:root 0600
-run on=workstation within=600 note='Copy the files that settings name from phy-1 (their content is not shown)' \
-  -- recipe_copy phy-1 phy-3 control-plane
+run on=workstation within=600 note='Copy the files of its model (their content is not shown)' \
+  -- recipe_copy phy-3 control-plane phy-1
 run on=phy-3 within=420 note='Install and start k3s in a clean environment' \
   -- k3s_start k3s 300
 
+verify on=workstation within=300 every=5 note='Copy the static pods of its model, if there are any' \
+  -- recipe_copy_pods phy-3 control-plane phy-1
+verify on=workstation within=180 every=2 \
+  note='A node that joins again gets its labels and taints back; a control plane is excluded from load balancers only if its model is' \
+  -- model_apply_metadata phy-3 control-plane phy-1
 verify on=workstation within=300 every=2 note='The node has registered, and is Ready' \
   -- node_wait_ready phy-3
-verify on=workstation within=240 every=60 note='A test pod starts on the node and gets a pod IP; it is deleted again' \
+verify on=workstation within=360 every=60 note='A test pod starts on the node, and reaches a pod on another node; it is deleted again' \
   -- node_assert_pod_starts phy-3
+verify on=workstation within=660 note='The pods of its DaemonSets, and its static pods, are Ready' \
+  -- node_wait_for_daemons phy-3
 verify on=workstation within=120 every=5 note='Its own API server is ready' \
   -- api_assert_ready https://10.20.0.23:10443
 verify on=phy-3 within=60 every=5 note='Its certificate includes the virtual IP' \

@@ -11,8 +11,8 @@ precondition on=phy-5 within=60 every=5 note='The machine can reach the join add
 
 run on=workstation within=60 note='Delete the node-password Secret of an earlier node with this name' \
   -- k3s_free_node_name phy-5
-run on=workstation within=120 note='Copy the token of the running servers, unless the agent has one' \
-  -- k3s_copy_token phy-1 phy-5 k3s-agent
+run on=workstation within=120 note='Give it a token of the kind that its model has; a bootstrap token is valid for one hour' \
+  -- k3s_give_agent_token phy-1 phy-5
 run on=workstation within=120 note='Copy config.yaml to phy-5' \
   -- install_file config.yaml phy-5 /etc/rancher/k3s/config.yaml root:root 0600
 run on=workstation within=120 note='Copy install.env to phy-5' \
@@ -20,15 +20,26 @@ run on=workstation within=120 note='Copy install.env to phy-5' \
 run on=phy-5 within=300 note='Install and start the agent in a clean environment' \
   -- k3s_start k3s-agent 180
 
+verify on=workstation within=300 every=5 note='Copy the static pods of its model, if there are any' \
+  -- recipe_copy_pods phy-5 worker phy-1
+verify on=workstation within=180 every=2 \
+  note='A node that joins again gets its labels and taints back; a control plane is excluded from load balancers only if its model is' \
+  -- model_apply_metadata phy-5 worker phy-1
 verify on=workstation within=300 every=2 note='The node has registered, and is Ready' \
   -- node_wait_ready phy-5
-verify on=workstation within=240 every=60 note='A test pod starts on the node and gets a pod IP; it is deleted again' \
+verify on=workstation within=360 every=60 note='A test pod starts on the node, and reaches a pod on another node; it is deleted again' \
   -- node_assert_pod_starts phy-5
+verify on=workstation within=660 note='The pods of its DaemonSets, and its static pods, are Ready' \
+  -- node_wait_for_daemons phy-5
+verify on=workstation within=60 every=5 note='Delete the bootstrap token of the join' \
+  -- bootstrap_revoke_token phy-5
 
 rollback on=phy-5 within=300 note='Stop and uninstall the agent' \
   -- k3s_undo_start k3s-agent
 rollback on=workstation within=120 every=5 note='Delete the Node object' \
   -- node_delete phy-5
+rollback on=workstation within=60 every=5 note='Delete the bootstrap token of the join' \
+  -- bootstrap_revoke_token phy-5
 }
 # shellcheck source=/dev/null
 source "$(dirname "$0")/../../../lib/load.sh" || ! echo 'expected the plan around this file; elsewhere, use: bash step.sh standalone > FILE' >&2

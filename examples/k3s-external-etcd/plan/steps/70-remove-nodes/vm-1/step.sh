@@ -7,6 +7,8 @@ title 'Drain and remove vm-1'
 asks 'This step removes a member, a node or data. It can be rolled back until the next step begins.'
 setting PLAN_API_SERVER https://10.20.0.21:10443
 
+precondition on=workstation within=120 note='No workload is configured with the address of this API server' \
+  -- references_assert_api_unused vm-1
 precondition on=workstation within=60 every=5 note='The API is available without vm-1' \
   -- api_assert_ready https://10.20.0.21:10443
 precondition on=workstation within=60 every=5 note='The other nodes have room for its pods' \
@@ -16,6 +18,10 @@ precondition on=workstation within=60 every=5 note='No local PersistentVolume is
 precondition on=vm-1 within=60 note='Stopping the containers of k3s affects no other service on the machine' \
   -- k3s_assert_killall_is_safe
 
+run on=workstation within=900 note='Archive the configuration of the machine on the workstation' \
+  -- configuration_save vm-1 control-plane
+run on=workstation within=300 note='If kube-vip holds addresses there, move them to another node' \
+  -- kube_vip_move vm-1 phy-1
 run on=workstation within=300 every=5 note='Cordon the nodes that will be removed' \
   -- node_cordon vm-1,vm-2,vm-3
 run on=workstation within=1900 every=5 note='No workload and no replicated storage is worse than before the first removal' \
@@ -30,6 +36,8 @@ run on=vm-1 within=300 note='Stop and disable k3s there' \
   -- k3s_stop k3s
 run on=workstation within=120 every=5 note='Delete the Node object' \
   -- node_delete vm-1
+run on=workstation within=120 every=5 note='Delete any address of the cluster that kube-vip has left there' \
+  -- services_release_addresses vm-1
 
 verify on=workstation within=60 every=5 note='The Node object is gone, and the node has not registered again' \
   -- node_assert_stays_absent vm-1
@@ -42,6 +50,8 @@ rollback on=vm-1 within=120 note='Start k3s again; the node registers itself' \
   -- k3s_undo_stop k3s
 rollback on=workstation within=300 note='Uncordon the nodes that this step cordoned, and no others' \
   -- k3s_restore_cordons vm-1
+rollback on=workstation within=120 note='Put its archive aside: the next attempt makes a new one' \
+  -- configuration_forget vm-1
 }
 # shellcheck source=/dev/null
 source "$(dirname "$0")/../../../lib/load.sh" || ! echo 'expected the plan around this file; elsewhere, use: bash step.sh standalone > FILE' >&2

@@ -6,9 +6,12 @@ step 80-swap-etcd/vm-2
 title 'Remove vm-2 from etcd'
 asks 'This step cannot be rolled back. A removed member cannot come back with its old ID and data. To get vm-2 back, add it as a new member: swap source '\
 'and target in the spec, and compile a new plan.'
+setting PLAN_API_SERVER https://10.20.0.21:10443
 
 precondition on=phy-1 within=60 every=5 note='All other members are voters and healthy' \
   -- etcd_assert_healthy vm-3,phy-1,phy-2,phy-3 vm-2
+precondition on=workstation within=600 note='Every port that responded at the start, at a virtual IP or a LoadBalancer address, still does' \
+  -- services_assert_respond
 
 run on=phy-1 within=600 note='Take a snapshot before the change' \
   -- etcd_snapshot

@@ -13,8 +13,8 @@ precondition on=phy-3 within=60 note='It runs v1.24.17+k3s1, and has the install
 precondition on=workstation within=60 note='The running server has exactly the options in the spec' \
   -- k3s_assert_settings phy-3 k3s
 
-run on=workstation within=120 note='Copy the token of the running servers and their secret settings; stop if this server has a different one' \
-  -- k3s_copy_token phy-1 phy-3 k3s
+run on=workstation within=120 note='Copy the token, and the secret settings of the running servers; stop if this server has a different one' \
+  -- k3s_give_server_token phy-1 phy-3
 run on=phy-3 within=120 note='Back up the current configuration' \
   -- k3s_backup_configuration k3s
 run on=workstation within=120 note='Copy config.yaml to phy-3' \

@@ -13,6 +13,8 @@ precondition on=vm-1 within=60 note='Uninstalling k3s affects no other service o
   -- k3s_assert_killall_is_safe
 precondition on=workstation within=60 every=5 note='No PersistentVolume has its data on the machine' \
   -- node_assert_no_volumes vm-1
+precondition on=workstation within=600 note='Every port that responded at the start, at a virtual IP or a LoadBalancer address, still does' \
+  -- services_assert_respond
 
 run on=vm-1 within=900 note='Uninstall k3s and delete its data' \
   -- k3s_clean_up

@@ -14,6 +14,8 @@ check on=lzx-ha-env-2 within=120 note='No certificate expires within 30 days' \
   -- check_certificates
 check on=lzx-ha-env-3 within=120 note='No certificate expires within 30 days' \
   -- check_certificates
+check on=workstation within=600 note='The LoadBalancer Services respond to the workstation' \
+  -- services_check 192.168.0.66 6443 lzx-ha-env-2,lzx-ha-env-3
 
 precondition on=workstation within=120 note='The files of the plan are unchanged since it was compiled' \
   -- workstation_assert_plan_unchanged
@@ -44,6 +46,8 @@ run on=workstation within=600 note='Copy /usr/local/bin/etcdctl to the servers t
   -- k3s_provide_file copy /usr/local/bin/etcdctl program lzx-ha-env-2,lzx-ha-env-3 lzx-test-add-node
 run on=workstation within=600 note='Copy /usr/local/bin/etcdutl to the servers that lack it' \
   -- k3s_provide_file copy /usr/local/bin/etcdutl optional lzx-ha-env-2,lzx-ha-env-3 lzx-test-add-node
+run on=workstation within=600 every=5 note='Record the ports that respond at virtual IPs and LoadBalancer addresses' \
+  -- services_record 192.168.0.66 6443 lzx-ha-env-2,lzx-ha-env-3
 
 verify on=workstation within=60 every=5 note='The API responds' \
   -- api_assert_ready https://192.168.0.244:6443

@@ -16,6 +16,8 @@ precondition on=lzx-ha-env-2 within=60 every=5 note='The members that respond ar
   -- etcd_assert_healthy lzx-ha-env-2,lzx-ha-env-3 lzx-ha-env
 precondition on=workstation within=60 every=5 note='Every volume on it is declared in the spec and is recreated later' \
   -- node_assert_no_volumes lzx-ha-env onecloud-minio/export-minio-1,onecloud-monitoring/export-monitor-minio-1,onecloud/default-victoria-metrics
+precondition on=workstation within=600 note='Every port that responded at the start, at a virtual IP or a LoadBalancer address, still does' \
+  -- services_assert_respond
 
 run on=lzx-ha-env-2 within=600 note='Take a snapshot of etcd' \
   -- etcd_snapshot

@@ -66,8 +66,10 @@ run on=lzx-ha-env-2 within=5520 note='Run ocboot, then delete every copy of the 
 
 verify on=workstation within=300 every=2 note='The node has registered, and is Ready' \
   -- node_wait_ready lzx-test-add-node
-verify on=workstation within=240 every=60 note='A test pod starts on the node and gets a pod IP; it is deleted again' \
+verify on=workstation within=360 every=60 note='A test pod starts on the node, and reaches a pod on another node; it is deleted again' \
   -- node_assert_pod_starts lzx-test-add-node
+verify on=workstation within=660 note='The pods of its DaemonSets, and its static pods, are Ready' \
+  -- node_wait_for_daemons lzx-test-add-node
 verify on=workstation within=300 every=5 note='Its own API server is ready' \
   -- api_assert_ready https://192.168.0.239:6443
 verify on=workstation within=300 every=5 note='The cluster has exactly the 3 control planes, and all are Ready' \

@@ -9,6 +9,8 @@ setting PLAN_API_SERVER https://192.168.0.244:6443
 
 precondition on=workstation within=60 every=5 note='The Node object is gone' \
   -- node_assert_absent lzx-ha-env
+precondition on=workstation within=600 note='Every port that responded at the start, at a virtual IP or a LoadBalancer address, still does' \
+  -- services_assert_respond
 
 run on=workstation within=120 note='The machine is still off; wipe its disk before it is used again' \
   -- fence_assert_silent lzx-ha-env

@@ -6,6 +6,8 @@ step 10-prepare/node-4
 title 'Prepare node-4'
 setting PLAN_API_SERVER https://192.168.40.11:6443
 
+check on=workstation within=120 note='It serves, or gets, every port that the holder serves at the virtual IP' \
+  -- services_assert_candidate node-1,node-2,node-3 node-4 192.168.40.10
 check on=workstation within=120 note='Its ports can be reached from node-1, and large packets arrive' \
   -- network_check node-1 node-4 2379 2380 6443 10250
 
@@ -33,6 +35,8 @@ precondition on=node-4 within=120 note='The files to install are present' \
   -- k3s_assert_media /opt/k3s/vendor/k3s /opt/k3s/vendor/k3s-airgap-images-amd64.tar.zst
 precondition on=node-4 within=120 note='No older Kubernetes is installed' \
   -- k3s_assert_absent
+precondition on=workstation within=120 note='The files of its model, which steps/10-prepare/workstation/models names, can be copied, or are the same here' \
+  -- recipe_assert_compatible node-4 control-plane node-1
 
 run on=workstation within=120 note='Copy hosts to node-4' \
   -- install_file hosts node-4 /etc/hosts.replank root:root 0644
@@ -52,12 +56,10 @@ run on=node-4 within=120 note='Write the authentication block that keepalived.co
   -- keepalived_write_authentication
 run on=node-4 within=120 note='Install the k3s binary' \
   -- k3s_install_binary /opt/k3s/vendor/k3s
-run on=workstation within=60 note='The SELinux policy of k3s is installed on node-4, if node-1 has it' \
-  -- k3s_assert_selinux_like node-1 node-4
+run on=workstation within=60 note='The SELinux policy of k3s is installed on node-4, if its model has it' \
+  -- k3s_assert_selinux_like node-4 control-plane node-1
 run on=node-4 within=1800 note='Load the container images' \
   -- k3s_load_images /var/lib/rancher/k3s /opt/k3s/vendor/k3s-airgap-images-amd64.tar.zst
-run on=workstation within=120 note='Copy the registry configuration of node-1, unless this machine has one; it may contain passwords, and is not shown' \
-  -- k3s_copy_registries node-1 node-4 /etc/rancher/k3s/registries.yaml
 
 verify on=node-4 within=120 note='Its name resolves to its address' \
   -- assert_resolves node-4 192.168.40.14

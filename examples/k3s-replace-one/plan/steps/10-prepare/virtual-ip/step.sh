@@ -5,6 +5,13 @@ commands() {
 step 10-prepare/virtual-ip
 title 'Check the current holder of the virtual IP 192.168.40.10'
 
+check on=node-1 within=120 note='The file of the plan has the health checks and settings of keepalived on node-1' \
+  -- keepalived_check_scripts
+check on=node-2 within=120 note='The file of the plan has the health checks and settings of keepalived on node-2' \
+  -- keepalived_check_scripts
+check on=node-3 within=120 note='The file of the plan has the health checks and settings of keepalived on node-3' \
+  -- keepalived_check_scripts
+
 precondition on=node-1 within=120 note='keepalived on node-1 is configured as expected, and serves nothing else' \
   -- keepalived_assert_settings stays =100
 precondition on=node-2 within=120 note='keepalived on node-2 is configured as expected, and serves nothing else' \

@@ -15,21 +15,29 @@ run on=workstation within=60 note='Delete the node-password Secret of an earlier
   -- k3s_free_node_name node-4
 run on=workstation within=60 note='Disable the components that are disabled on node-1 by `.skip` files' \
   -- k3s_copy_skip_files node-1 node-4
-run on=workstation within=120 note='Copy the token from the environment of the workstation, and the secret settings of the running servers' \
-  -- k3s_send_token K3S_JOIN_TOKEN node-4 k3s node-1
+run on=workstation within=120 \
+  note='Copy the token from the environment of the workstation, and the secret settings of the running servers; stop if this server has a different one' \
+  -- k3s_give_server_token node-1 node-4 K3S_JOIN_TOKEN
 run on=workstation within=120 note='Copy config.yaml to node-4' \
   -- install_file config.yaml node-4 /etc/rancher/k3s/config.yaml root:root 0600
 run on=workstation within=120 note='Copy install.env to node-4' \
   -- install_file install.env node-4 /etc/rancher/k3s/install.env root:root 0600
-run on=workstation within=600 note='Copy the files that settings name from node-1 (their content is not shown)' \
-  -- recipe_copy node-1 node-4 control-plane
+run on=workstation within=600 note='Copy the files of its model (their content is not shown)' \
+  -- recipe_copy node-4 control-plane node-1
 run on=node-4 within=420 note='Install and start k3s in a clean environment' \
   -- k3s_start k3s 300
 
+verify on=workstation within=300 every=5 note='Copy the static pods of its model, if there are any' \
+  -- recipe_copy_pods node-4 control-plane node-1
+verify on=workstation within=180 every=2 \
+  note='A node that joins again gets its labels and taints back; a control plane is excluded from load balancers only if its model is' \
+  -- model_apply_metadata node-4 control-plane node-1
 verify on=workstation within=300 every=2 note='The node has registered, and is Ready' \
   -- node_wait_ready node-4
-verify on=workstation within=240 every=60 note='A test pod starts on the node and gets a pod IP; it is deleted again' \
+verify on=workstation within=360 every=60 note='A test pod starts on the node, and reaches a pod on another node; it is deleted again' \
   -- node_assert_pod_starts node-4
+verify on=workstation within=660 note='The pods of its DaemonSets, and its static pods, are Ready' \
+  -- node_wait_for_daemons node-4
 verify on=workstation within=120 every=5 note='Its own API server is ready' \
   -- api_assert_ready https://192.168.40.14:6443
 verify on=node-4 within=60 every=5 note='Its certificate includes the virtual IP' \

@@ -13,8 +13,9 @@ precondition on=node-2 within=60 note='It runs v1.30.6+k3s1, and has the install
 precondition on=workstation within=60 note='The running server has exactly the options in the spec' \
   -- k3s_assert_settings node-2 k3s
 
-run on=workstation within=120 note='Copy the token from the environment of the workstation, and the secret settings of the running servers' \
-  -- k3s_send_token K3S_JOIN_TOKEN node-2 k3s node-1
+run on=workstation within=120 \
+  note='Copy the token from the environment of the workstation, and the secret settings of the running servers; stop if this server has a different one' \
+  -- k3s_give_server_token node-1 node-2 K3S_JOIN_TOKEN
 run on=node-2 within=120 note='Back up the current configuration' \
   -- k3s_backup_configuration k3s
 run on=workstation within=120 note='Copy config.yaml to node-2' \

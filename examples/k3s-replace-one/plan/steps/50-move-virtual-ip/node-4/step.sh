@@ -10,6 +10,8 @@ check on=workstation within=120 note='keepalived accepts the configuration of th
 
 precondition on=node-4 within=60 every=5 note='The API responds on this machine' \
   -- api_assert_responds https://127.0.0.1:6443
+precondition on=workstation within=120 note='It serves every port that the holder serves at the virtual IP' \
+  -- services_assert_candidate node-1,node-2,node-3 node-4 192.168.40.10
 
 run on=node-4 within=120 note='Create /etc/keepalived, and back up the files that are already in it' \
   -- keepalived_backup

@@ -6,9 +6,12 @@ step 80-swap-etcd/node-3
 title 'Remove node-3 from etcd'
 asks 'This step cannot be rolled back. A removed member cannot come back with its old ID and data. To get node-3 back, add it as a new member: swap source '\
 'and target in the spec, and compile a new plan.'
+setting PLAN_API_SERVER https://192.168.40.11:6443
 
 precondition on=node-1 within=60 every=5 note='All other members are voters and healthy' \
   -- etcd_assert_healthy node-1,node-2,node-4 node-3
+precondition on=workstation within=600 note='Every port that responded at the start, at a virtual IP or a LoadBalancer address, still does' \
+  -- services_assert_respond
 
 run on=node-1 within=600 note='Take a snapshot before the change' \
   -- etcd_snapshot

@@ -19,8 +19,8 @@ precondition on=control-2 within=60 note='kubelet, kubeadm and the container run
   -- kubeadm_assert_can_be_node
 precondition on=control-2 within=120 note='The preflight checks of `kubeadm join` pass' \
   -- kubeadm_assert_preflight
-precondition on=workstation within=120 note='Its kubelet will have the flags of that on control-1' \
-  -- kubelet_assert_like control-1 control-2 controlPlane
+precondition on=workstation within=120 note='Its kubelet can get the settings of its model' \
+  -- kubelet_assert_like control-2 control-plane control-1
 precondition on=control-2 within=60 note='kubeadm has the cluster'\''s release, the ports are free, and the machine has no certificates of another one' \
   -- control_plane_assert_possible
 precondition on=control-2 within=60 note='/etc/fstab is valid, and the file system for the data of etcd is mounted again after a reboot' \
@@ -29,11 +29,15 @@ precondition on=control-2 within=120 note='The machine has no etcd data, its etc
   -- stacked_assert_possible control-1
 precondition on=control-1 within=60 note='No firewall blocks connections from control-1 to the etcd ports of control-2' \
   -- network_assert_open control-2 2379 2380
+precondition on=workstation within=120 note='The files of its model, which steps/10-prepare/workstation/models names, can be copied, or are the same here' \
+  -- recipe_assert_compatible control-2 control-plane control-1
 
 run on=workstation within=120 note='Copy hosts to control-2' \
   -- install_file hosts control-2 /etc/hosts.replank root:root 0644
 run on=control-2 within=120 note='Write the names of the machines to /etc/hosts, as one block that can be replaced' \
   -- hosts_write_block /etc/hosts.replank
+run on=workstation within=120 note='Save the flags of its model'\''s kubelet that the spec lacks, for the join' \
+  -- kubelet_copy_flags control-2 control-plane control-1
 run on=control-2 within=1800 note='Pull the images of the control plane' \
   -- control_plane_pull_images '' '' ''
 

@@ -12,6 +12,10 @@ check on=workstation within=900 note='Every drain can end, and nothing depends o
   -- workloads_check
 check on=control-1 within=120 note='No certificate expires within 30 days' \
   -- check_certificates
+check on=workstation within=1800 note='Other machines have, or get, the files of those that are reset' \
+  -- configuration_check
+check on=workstation within=600 note='The LoadBalancer Services respond to the workstation' \
+  -- services_check
 
 precondition on=workstation within=120 note='The files of the plan are unchanged since it was compiled' \
   -- workstation_assert_plan_unchanged
@@ -31,14 +35,14 @@ precondition on=workstation within=300 note='The etcd members that take snapshot
   -- etcd_check_snapshot_space control-1 control-1,control-2
 precondition on=workstation within=60 every=5 note='The cluster'\''s configuration is the one in the spec' \
   -- kubeadm_assert_configuration
-precondition on=workstation within=60 every=5 note='All nodes run v1.34.4' \
+precondition on=workstation within=60 every=5 note='All kubelets are of v1.34.4, or at most two minor releases older' \
   -- kubeadm_assert_node_versions
 precondition on=workstation within=60 note='The control plane of control-1 runs with the flags of the spec, and no others' \
   -- control_plane_assert_flags control-1
 precondition on=workstation within=60 every=5 note='The DaemonSet kube-proxy, which the plan restarts, has the update strategy RollingUpdate' \
   -- daemonset_assert_rolling kube-system kube-proxy
 precondition on=control-1 within=120 note='The spec describes the patches of control-1' \
-  -- kubeadm_assert_recipe_is_known
+  -- kubeadm_assert_patches_are_known
 precondition on=control-1 within=60 note='etcd on control-1 runs with the data directory and the flags of the cluster'\''s configuration' \
   -- stacked_assert_member_flags
 
@@ -48,6 +52,8 @@ run on=workstation within=1800 note='Note the ID of every machine, and create th
   -- record_start_on_machines
 run on=control-1 within=120 note='control-1: copy etcdctl out of the pod, unless it is in /opt/replank/bin' \
   -- stacked_copy_etcdctl
+run on=workstation within=600 every=5 note='Record the ports that respond at virtual IPs and LoadBalancer addresses' \
+  -- services_record
 
 verify on=workstation within=60 every=5 note='The API responds' \
   -- api_assert_ready https://10.40.0.11:6443

@@ -4,7 +4,10 @@
 commands() {
 step 10-prepare/master-3
 title 'Prepare master-3'
+setting PLAN_API_SERVER https://10.200.20.11:6443
 
+check on=workstation within=120 note='It serves, or gets, every port that the holder serves at the virtual IP' \
+  -- services_assert_candidate oldmaster-1,oldmaster-2,oldmaster-3 master-3 10.200.20.241 443
 check on=workstation within=120 note='Its ports can be reached from oldmaster-1, and large packets arrive' \
   -- network_check oldmaster-1 master-3 443 2379 2380 6443 10250
 
@@ -30,6 +33,8 @@ precondition on=master-3 within=60 note='kubeadm has the cluster'\''s release, t
   -- control_plane_assert_possible
 precondition on=master-3 within=60 note='/etc/fstab is valid, and the file system for the data of etcd is mounted again after a reboot' \
   -- control_plane_assert_mounts
+precondition on=workstation within=120 note='The files of its model, which steps/10-prepare/workstation/models names, can be copied, or are the same here' \
+  -- recipe_assert_compatible master-3 control-plane oldmaster-1
 
 run on=workstation within=120 note='Copy hosts to master-3' \
   -- install_file hosts master-3 /etc/hosts.replank root:root 0644

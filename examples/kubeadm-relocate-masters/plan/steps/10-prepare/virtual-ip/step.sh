@@ -5,6 +5,13 @@ commands() {
 step 10-prepare/virtual-ip
 title 'Check the current holder of the virtual IP 10.200.20.241'
 
+check on=oldmaster-1 within=120 note='The file of the plan has the health checks and settings of keepalived on oldmaster-1' \
+  -- keepalived_check_scripts
+check on=oldmaster-2 within=120 note='The file of the plan has the health checks and settings of keepalived on oldmaster-2' \
+  -- keepalived_check_scripts
+check on=oldmaster-3 within=120 note='The file of the plan has the health checks and settings of keepalived on oldmaster-3' \
+  -- keepalived_check_scripts
+
 precondition on=oldmaster-1 within=120 note='keepalived on oldmaster-1 is configured as expected, and serves nothing else' \
   -- keepalived_assert_settings stops =100
 precondition on=oldmaster-2 within=120 note='keepalived on oldmaster-2 is configured as expected, and serves nothing else' \

@@ -14,6 +14,8 @@ check on=oldmaster-2 within=120 note='No certificate expires within 30 days' \
   -- check_certificates
 check on=oldmaster-3 within=120 note='No certificate expires within 30 days' \
   -- check_certificates
+check on=workstation within=600 note='The LoadBalancer Services respond to the workstation' \
+  -- services_check 10.200.20.241 443 oldmaster-1,oldmaster-2,oldmaster-3
 
 precondition on=workstation within=120 note='The files of the plan are unchanged since it was compiled' \
   -- workstation_assert_plan_unchanged
@@ -33,7 +35,7 @@ precondition on=workstation within=300 note='The etcd members that take snapshot
   -- etcd_check_snapshot_space oldmaster-1 oldmaster-1,master-1
 precondition on=workstation within=60 every=5 note='The cluster'\''s configuration is the one in the spec' \
   -- kubeadm_assert_configuration
-precondition on=workstation within=60 every=5 note='All nodes run v1.27.16' \
+precondition on=workstation within=60 every=5 note='All kubelets are of v1.27.16, or at most two minor releases older' \
   -- kubeadm_assert_node_versions
 precondition on=workstation within=60 note='The control plane of oldmaster-1 runs with the flags of the spec, and no others' \
   -- control_plane_assert_flags oldmaster-1
@@ -48,12 +50,14 @@ precondition on=workstation within=60 every=5 note='The DaemonSet kube-proxy, wh
 precondition on=workstation within=60 every=5 note='The DaemonSet calico-node, which the plan restarts, has the update strategy RollingUpdate' \
   -- daemonset_assert_rolling kube-system calico-node
 precondition on=oldmaster-1 within=120 note='The spec describes the patches of oldmaster-1' \
-  -- kubeadm_assert_recipe_is_known
+  -- kubeadm_assert_patches_are_known
 
 run on=workstation within=120 note='Start the record of this run: backups, notes and confirmations from here on belong to this run only' \
   -- record_start
 run on=workstation within=1800 note='Note the ID of every machine, and create the backup directory of this run there' \
   -- record_start_on_machines
+run on=workstation within=600 every=5 note='Record the ports that respond at virtual IPs and LoadBalancer addresses' \
+  -- services_record 10.200.20.241 443 oldmaster-1,oldmaster-2,oldmaster-3
 
 verify on=workstation within=60 every=5 note='The API responds' \
   -- api_assert_ready https://10.200.20.11:6443

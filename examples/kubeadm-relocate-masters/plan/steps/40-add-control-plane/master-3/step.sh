@@ -17,6 +17,8 @@ precondition on=workstation within=60 every=5 note='The other nodes have room fo
 precondition on=workstation within=60 every=5 note='No local PersistentVolume is bound to the node' \
   -- node_assert_no_volumes master-3
 
+run on=workstation within=900 note='Archive the configuration of the machine on the workstation' \
+  -- configuration_save master-3 worker
 run on=workstation within=120 every=5 note='Save the labels and taints of the node' \
   -- control_plane_save_marks master-3
 run on=workstation within=300 every=5 note='Cordon the nodes that become control planes or will be removed' \
@@ -31,6 +33,8 @@ run on=workstation within=700 note='Wait until the evicted workloads are as read
   -- node_wait_for_workloads master-3
 run on=workstation within=120 note='Copy kubeadm.yaml to master-3' \
   -- install_file kubeadm.yaml master-3 /etc/kubernetes/replank/kubeadm.yaml root:root 0600
+run on=workstation within=600 note='Copy the files of its model (their content is not shown)' \
+  -- recipe_copy master-3 control-plane master-1
 run on=workstation within=120 note='Copy the CA certificates and keys and the service account key (their content is not shown)' \
   -- control_plane_copy_keys master-1 master-3
 run on=master-3 within=420 note='Issue its certificates and kubeconfigs, and start its static pods' \
@@ -41,6 +45,11 @@ run on=workstation within=60 note='Set the labels and taints of this Kubernetes 
   -- control_plane_mark master-3 label node-role.kubernetes.io/control-plane= label node.kubernetes.io/exclude-from-external-load-balancers= taint \
   node-role.kubernetes.io/control-plane=:NoSchedule
 
+verify on=workstation within=300 every=5 note='Copy the static pods of its model, if there are any' \
+  -- recipe_copy_pods master-3 control-plane master-1
+verify on=workstation within=180 every=2 \
+  note='A node that joins again gets its labels and taints back; a control plane is excluded from load balancers only if its model is' \
+  -- model_apply_metadata master-3 control-plane master-1
 verify on=workstation within=360 every=5 note='The kubelet has reported, and the node is Ready' \
   -- node_wait_reported master-3
 verify on=workstation within=120 every=5 note='Its own API server is ready' \

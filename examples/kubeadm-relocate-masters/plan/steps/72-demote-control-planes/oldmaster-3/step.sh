@@ -7,6 +7,8 @@ title 'Demote oldmaster-3 to worker'
 asks 'This step removes a member, a node or data. It can be rolled back until the next step begins.'
 setting PLAN_API_SERVER https://10.200.20.101:6443
 
+precondition on=workstation within=120 note='No workload is configured with the address of this API server' \
+  -- references_assert_api_unused oldmaster-3
 precondition on=workstation within=60 every=5 note='The API is available without oldmaster-3' \
   -- api_assert_ready https://10.200.20.101:6443
 precondition on=oldmaster-3 within=60 every=5 note='keepalived does not run on it' \
@@ -14,6 +16,8 @@ precondition on=oldmaster-3 within=60 every=5 note='keepalived does not run on i
 precondition on=oldmaster-3 within=60 every=5 note='The machine reaches the API at its endpoint' \
   -- api_assert_responds https://10.200.20.241:443 /etc/kubernetes/pki/ca.crt
 
+run on=workstation within=900 note='Archive the configuration of the machine on the workstation' \
+  -- configuration_save oldmaster-3 control-plane
 run on=workstation within=120 note='Back up its configuration to the workstation; the machine itself must not keep the keys' \
   -- control_plane_backup_for_demotion oldmaster-3
 run on=oldmaster-3 within=180 note='Point its kubelet at the API endpoint' \

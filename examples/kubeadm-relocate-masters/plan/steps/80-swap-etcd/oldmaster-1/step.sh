@@ -6,9 +6,12 @@ step 80-swap-etcd/oldmaster-1
 title 'Remove oldmaster-1 from etcd'
 asks 'This step cannot be rolled back. A removed member cannot come back with its old ID and data. To get oldmaster-1 back, add it as a new member: swap '\
 'source and target in the spec, and compile a new plan.'
+setting PLAN_API_SERVER https://10.200.20.101:6443
 
 precondition on=master-1 within=60 every=5 note='All other members are voters and healthy' \
   -- etcd_assert_healthy oldmaster-2,oldmaster-3,master-1,master-2,master-3 oldmaster-1
+precondition on=workstation within=600 note='Every port that responded at the start, at a virtual IP or a LoadBalancer address, still does' \
+  -- services_assert_respond
 
 run on=master-1 within=600 note='Take a snapshot before the change' \
   -- etcd_snapshot

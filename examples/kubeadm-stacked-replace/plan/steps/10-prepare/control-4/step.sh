@@ -6,6 +6,8 @@ step 10-prepare/control-4
 title 'Prepare control-4'
 setting PLAN_API_SERVER https://10.40.0.12:6443
 
+check on=workstation within=120 note='It serves, or gets, every port that the holder serves at the virtual IP' \
+  -- services_assert_candidate control-1,control-2,control-3 control-4 10.40.0.100 8443
 check on=control-4 within=120 note='No proxy is in the way to the API' \
   -- network_check_proxy api.shop.example 10.40.0.11 10.40.0.12 10.40.0.13
 check on=workstation within=120 note='Its ports can be reached from control-2, and large packets arrive' \
@@ -29,8 +31,8 @@ precondition on=control-4 within=60 note='The host name of the API resolves to t
   -- assert_resolves api.shop.example 10.40.0.100
 precondition on=control-4 within=120 note='The preflight checks of `kubeadm join` pass' \
   -- kubeadm_assert_preflight
-precondition on=workstation within=120 note='Its kubelet will have the flags of that on control-2' \
-  -- kubelet_assert_like control-2 control-4 controlPlane
+precondition on=workstation within=120 note='Its kubelet can get the settings of its model' \
+  -- kubelet_assert_like control-4 control-plane control-2
 precondition on=control-4 within=60 note='kubeadm has the cluster'\''s release, the ports are free, and the machine has no certificates of another one' \
   -- control_plane_assert_possible
 precondition on=control-4 within=60 note='/etc/fstab is valid, and the file system for the data of etcd is mounted again after a reboot' \
@@ -43,6 +45,8 @@ precondition on=control-2 within=60 note='No firewall blocks connections from co
   -- network_assert_open control-4 2379 2380
 precondition on=control-3 within=60 note='No firewall blocks connections from control-3 to the etcd ports of control-4' \
   -- network_assert_open control-4 2379 2380
+precondition on=workstation within=120 note='The files of its model, which steps/10-prepare/workstation/models names, can be copied, or are the same here' \
+  -- recipe_assert_compatible control-4 control-plane control-2
 
 run on=workstation within=120 note='Copy hosts to control-4' \
   -- install_file hosts control-4 /etc/hosts.replank root:root 0644
@@ -54,6 +58,8 @@ run on=workstation within=120 note='Copy the VRRP password from a current candid
   -- keepalived_copy_password control-1 control-4
 run on=control-4 within=120 note='Write the authentication block that keepalived.conf includes' \
   -- keepalived_write_authentication
+run on=workstation within=120 note='Save the flags of its model'\''s kubelet that the spec lacks, for the join' \
+  -- kubelet_copy_flags control-4 control-plane control-2
 run on=control-4 within=1800 note='Pull the images of the control plane' \
   -- control_plane_pull_images registry.k8s.io '' ''
 

@@ -5,6 +5,13 @@ commands() {
 step 10-prepare/virtual-ip
 title 'Check the current holder of the virtual IP 10.40.0.100'
 
+check on=control-1 within=120 note='The file of the plan has the health checks and settings of keepalived on control-1' \
+  -- keepalived_check_scripts
+check on=control-2 within=120 note='The file of the plan has the health checks and settings of keepalived on control-2' \
+  -- keepalived_check_scripts
+check on=control-3 within=120 note='The file of the plan has the health checks and settings of keepalived on control-3' \
+  -- keepalived_check_scripts
+
 precondition on=control-1 within=120 note='keepalived on control-1 is configured as expected, and serves nothing else' \
   -- keepalived_assert_settings stops '<150'
 precondition on=control-2 within=120 note='keepalived on control-2 is configured as expected, and serves nothing else' \

@@ -16,6 +16,10 @@ check on=control-2 within=120 note='No certificate expires within 30 days' \
   -- check_certificates
 check on=control-3 within=120 note='No certificate expires within 30 days' \
   -- check_certificates
+check on=workstation within=1800 note='Other machines have, or get, the files of those that are reset' \
+  -- configuration_check
+check on=workstation within=600 note='The LoadBalancer Services respond to the workstation' \
+  -- services_check 10.40.0.100 8443 control-1,control-2,control-3
 
 precondition on=workstation within=120 note='The files of the plan are unchanged since it was compiled' \
   -- workstation_assert_plan_unchanged
@@ -35,7 +39,7 @@ precondition on=workstation within=300 note='The etcd members that take snapshot
   -- etcd_check_snapshot_space control-1 control-2
 precondition on=workstation within=60 every=5 note='The cluster'\''s configuration is the one in the spec' \
   -- kubeadm_assert_configuration
-precondition on=workstation within=60 every=5 note='All nodes run v1.34.4' \
+precondition on=workstation within=60 every=5 note='All kubelets are of v1.34.4, or at most two minor releases older' \
   -- kubeadm_assert_node_versions
 precondition on=workstation within=60 note='The control plane of control-1 runs with the flags of the spec, and no others' \
   -- control_plane_assert_flags control-1
@@ -44,7 +48,7 @@ precondition on=workstation within=60 note='The control plane of control-2 runs 
 precondition on=workstation within=60 note='The control plane of control-3 runs with the flags of the spec, and no others' \
   -- control_plane_assert_flags control-3
 precondition on=control-2 within=120 note='The spec describes the patches of control-2' \
-  -- kubeadm_assert_recipe_is_known
+  -- kubeadm_assert_patches_are_known
 precondition on=workstation within=60 every=5 note='cluster-info directs new nodes to https://api.shop.example:8443' \
   -- kubeadm_assert_cluster_info https://api.shop.example:8443
 precondition on=workstation within=1800 note='Neither the workstation, kube-proxy nor a node reaches the API through a control plane that will be removed' \
@@ -66,6 +70,8 @@ run on=control-2 within=120 note='control-2: copy etcdctl out of the pod, unless
   -- stacked_copy_etcdctl
 run on=control-3 within=120 note='control-3: copy etcdctl out of the pod, unless it is in /opt/replank/bin' \
   -- stacked_copy_etcdctl
+run on=workstation within=600 every=5 note='Record the ports that respond at virtual IPs and LoadBalancer addresses' \
+  -- services_record 10.40.0.100 8443 control-1,control-2,control-3
 
 verify on=workstation within=60 every=5 note='The API responds' \
   -- api_assert_ready https://10.40.0.12:6443

@@ -17,12 +17,14 @@ run on=control-2 within=600 note='Take a snapshot of etcd' \
   -- etcd_snapshot
 run on=workstation within=120 note='Copy join.yaml to control-4' \
   -- install_file join.yaml control-4 /etc/kubernetes/replank/join.yaml root:root 0600
+run on=workstation within=600 note='Copy the files of its model (their content is not shown)' \
+  -- recipe_copy control-4 control-plane control-2
 run on=workstation within=120 note='Copy the CA certificates and keys and the service account key (their content is not shown)' \
   -- control_plane_copy_keys control-2 control-4 etcd/ca.crt etcd/ca.key
 run on=workstation within=1800 note='Join as a control plane; if that fails, remove a member that has not become a running voter' \
   -- stacked_join control-4 control-2 control-2 control-1,control-2,control-3
 run on=workstation within=60 every=5 note='Delete the bootstrap token of the join' \
-  -- kubeadm_revoke_token control-4
+  -- bootstrap_revoke_token control-4
 run on=control-4 within=120 every=5 note='Copy etcdctl out of its pod, for later steps' \
   -- stacked_copy_etcdctl
 
@@ -30,17 +32,24 @@ verify on=control-2 within=120 every=5 note='All etcd members, including the new
   -- etcd_assert_writable control-1,control-2,control-3,control-4
 verify on=workstation within=300 every=5 note='Its own API server is ready' \
   -- api_assert_ready https://10.40.0.14:6443
+verify on=workstation within=300 every=5 note='Copy the static pods of its model, if there are any' \
+  -- recipe_copy_pods control-4 control-plane control-2
+verify on=workstation within=180 every=2 \
+  note='A node that joins again gets its labels and taints back; a control plane is excluded from load balancers only if its model is' \
+  -- model_apply_metadata control-4 control-plane control-2
 verify on=workstation within=300 every=2 note='The node has registered, and is Ready' \
   -- node_wait_ready control-4
-verify on=workstation within=240 every=60 note='A test pod starts on the node and gets a pod IP; it is deleted again' \
+verify on=workstation within=360 every=60 note='A test pod starts on the node, and reaches a pod on another node; it is deleted again' \
   -- node_assert_pod_starts control-4
+verify on=workstation within=660 note='The pods of its DaemonSets, and its static pods, are Ready' \
+  -- node_wait_for_daemons control-4
 verify on=workstation within=120 every=5 note='The API server reaches its kubelet' \
   -- node_assert_kubelet_reached control-4
 
 rollback on=workstation within=1800 note='Drain the node, remove its member from etcd, reset the machine, and delete the Node object' \
   -- stacked_undo_join control-4 control-2 control-1,control-2,control-3
 rollback on=workstation within=60 every=5 note='Delete the bootstrap token of the join' \
-  -- kubeadm_revoke_token control-4
+  -- bootstrap_revoke_token control-4
 }
 # shellcheck source=/dev/null
 source "$(dirname "$0")/../../../lib/load.sh" || ! echo 'expected the plan around this file; elsewhere, use: bash step.sh standalone > FILE' >&2

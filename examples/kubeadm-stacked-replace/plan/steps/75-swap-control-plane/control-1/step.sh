@@ -8,6 +8,8 @@ asks 'This step cannot be rolled back. A removed member cannot come back with it
 'target lists it.'
 setting PLAN_API_SERVER https://10.40.0.12:6443
 
+precondition on=workstation within=120 note='No workload is configured with the address of this API server' \
+  -- references_assert_api_unused control-1
 precondition on=control-2 within=60 every=5 note='All other members are voters and healthy' \
   -- etcd_assert_healthy control-2,control-3,control-4 control-1
 precondition on=workstation within=60 every=5 note='The API is available without control-1' \
@@ -20,7 +22,13 @@ precondition on=control-1 within=60 note='No directory that kubeadm deletes cont
   -- kubeadm_assert_can_reset
 precondition on=workstation within=1800 note='No remaining node reaches the API through control-1' \
   -- kubeadm_assert_unused control-1 control-1 control-1
+precondition on=workstation within=600 note='Every port that responded at the start, at a virtual IP or a LoadBalancer address, still does' \
+  -- services_assert_respond
 
+run on=workstation within=900 note='Archive the configuration of the machine on the workstation' \
+  -- configuration_save control-1 control-plane
+run on=workstation within=300 note='If kube-vip holds addresses there, move them to another node' \
+  -- kube_vip_move control-1 control-2
 run on=workstation within=300 every=5 note='Cordon the nodes that will be removed' \
   -- node_cordon control-1
 run on=workstation within=1900 every=5 note='No workload and no replicated storage is worse than before the first removal' \
@@ -49,6 +57,8 @@ run on=workstation within=900 note='Reset the machine with kubeadm, and delete i
   -- stacked_reset control-1 control-2
 run on=workstation within=120 every=5 note='Delete the Node object' \
   -- node_delete control-1
+run on=workstation within=120 every=5 note='Delete any address of the cluster that kube-vip has left there' \
+  -- services_release_addresses control-1
 
 verify on=workstation within=60 every=5 note='The Node object is gone and does not come back' \
   -- node_assert_stays_absent control-1

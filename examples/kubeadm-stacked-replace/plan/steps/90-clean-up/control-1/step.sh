@@ -10,6 +10,8 @@ setting PLAN_API_SERVER https://10.40.0.12:6443
 
 precondition on=workstation within=60 every=5 note='The Node object is gone' \
   -- node_assert_unknown control-1
+precondition on=workstation within=600 note='Every port that responded at the start, at a virtual IP or a LoadBalancer address, still does' \
+  -- services_assert_respond
 
 run on=control-1 within=120 note='Delete the keys and the configuration that the cluster left' \
   -- kubeadm_clean_up ca.crt ca.key sa.key sa.pub front-proxy-ca.crt front-proxy-ca.key apiserver.crt apiserver.key apiserver-kubelet-client.crt \

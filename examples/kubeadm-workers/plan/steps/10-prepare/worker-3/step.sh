@@ -19,15 +19,21 @@ precondition on=worker-3 within=60 note='kubelet, kubeadm and the container runt
   -- kubeadm_assert_can_be_node
 precondition on=worker-3 within=120 note='The preflight checks of `kubeadm join` pass' \
   -- kubeadm_assert_preflight
-precondition on=workstation within=120 note='Its kubelet will have the flags of that on worker-1' \
-  -- kubelet_assert_like worker-1 worker-3 workers
+precondition on=workstation within=120 note='Its kubelet can get the settings of its model' \
+  -- kubelet_assert_like worker-3 worker control-1
 precondition on=worker-3 within=30 every=5 note='The machine reaches the API at https://api.shop.example:6443' \
   -- api_assert_responds https://api.shop.example:6443
+precondition on=workstation within=120 note='The files of its model, which steps/10-prepare/workstation/models names, can be copied, or are the same here' \
+  -- recipe_assert_compatible worker-3 worker control-1
 
 run on=workstation within=120 note='Copy hosts to worker-3' \
   -- install_file hosts worker-3 /etc/hosts.replank root:root 0644
 run on=worker-3 within=120 note='Write the names of the machines to /etc/hosts, as one block that can be replaced' \
   -- hosts_write_block /etc/hosts.replank
+run on=workstation within=120 note='Save the flags of its model'\''s kubelet that the spec lacks, for the join' \
+  -- kubelet_copy_flags worker-3 worker control-1
+run on=workstation within=600 note='Copy those files (their content is not shown)' \
+  -- recipe_copy worker-3 worker control-1
 
 verify on=worker-3 within=120 note='Its name resolves to its address' \
   -- assert_resolves worker-3 10.40.0.23

@@ -14,12 +14,19 @@ run on=workstation within=120 note='Copy join.yaml to worker-3' \
 run on=workstation within=600 note='Join the cluster' \
   -- kubeadm_join worker-3 control-1
 run on=workstation within=60 every=5 note='Delete the bootstrap token of the join' \
-  -- kubeadm_revoke_token worker-3
+  -- bootstrap_revoke_token worker-3
 
+verify on=workstation within=300 every=5 note='Copy the static pods of its model, if there are any' \
+  -- recipe_copy_pods worker-3 worker control-1
+verify on=workstation within=180 every=2 \
+  note='A node that joins again gets its labels and taints back; a control plane is excluded from load balancers only if its model is' \
+  -- model_apply_metadata worker-3 worker control-1
 verify on=workstation within=300 every=2 note='The node has registered, and is Ready' \
   -- node_wait_ready worker-3
-verify on=workstation within=240 every=60 note='A test pod starts on the node and gets a pod IP; it is deleted again' \
+verify on=workstation within=360 every=60 note='A test pod starts on the node, and reaches a pod on another node; it is deleted again' \
   -- node_assert_pod_starts worker-3
+verify on=workstation within=660 note='The pods of its DaemonSets, and its static pods, are Ready' \
+  -- node_wait_for_daemons worker-3
 verify on=workstation within=120 every=5 note='The API server reaches its kubelet' \
   -- node_assert_kubelet_reached worker-3
 
@@ -28,7 +35,7 @@ rollback on=worker-3 within=300 note='Reset the machine' \
 rollback on=workstation within=120 every=5 note='Delete the Node object' \
   -- node_delete worker-3
 rollback on=workstation within=60 every=5 note='Delete the bootstrap token of the join' \
-  -- kubeadm_revoke_token worker-3
+  -- bootstrap_revoke_token worker-3
 }
 # shellcheck source=/dev/null
 source "$(dirname "$0")/../../../lib/load.sh" || ! echo 'expected the plan around this file; elsewhere, use: bash step.sh standalone > FILE' >&2

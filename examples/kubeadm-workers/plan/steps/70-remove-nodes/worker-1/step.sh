@@ -18,7 +18,13 @@ precondition on=worker-1 within=60 note='No directory that kubeadm deletes conta
   -- kubeadm_assert_can_reset
 precondition on=worker-1 within=60 note='The machine runs no part of the control plane, and does not have the address of the API' \
   -- kubeadm_assert_only_worker api.shop.example
+precondition on=workstation within=600 note='Every port that responded at the start, at a virtual IP or a LoadBalancer address, still does' \
+  -- services_assert_respond
 
+run on=workstation within=900 note='Archive the configuration of the machine on the workstation' \
+  -- configuration_save worker-1 worker
+run on=workstation within=300 note='If kube-vip holds addresses there, move them to another node' \
+  -- kube_vip_move worker-1 control-1
 run on=workstation within=300 every=5 note='Cordon the nodes that will be removed' \
   -- node_cordon worker-1
 run on=workstation within=1900 every=5 note='No workload and no replicated storage is worse than before the first removal' \
@@ -33,6 +39,8 @@ run on=worker-1 within=600 note='Reset the machine with kubeadm; this cannot be 
   -- kubeadm_leave
 run on=workstation within=120 every=5 note='Delete the Node object' \
   -- node_delete worker-1
+run on=workstation within=120 every=5 note='Delete any address of the cluster that kube-vip has left there' \
+  -- services_release_addresses worker-1
 
 verify on=workstation within=60 every=5 note='The Node object is gone and does not come back' \
   -- node_assert_stays_absent worker-1

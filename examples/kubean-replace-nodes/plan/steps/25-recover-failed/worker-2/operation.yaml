@@ -9,4 +9,4 @@ spec:
   image: ghcr.io/kubean-io/spray-job:v0.34.0
   actionType: playbook
   action: remove-node.yml
-  extraArgs: -e node=worker-2 -e reset_nodes=false -e allow_ungraceful_removal=true -e drain_timeout=20s
+  extraArgs: '-e node=worker-2 -e reset_nodes=false -e ''{"allow_ungraceful_removal": true}'' -e drain_timeout=20s'

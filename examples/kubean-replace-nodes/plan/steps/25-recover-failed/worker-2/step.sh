@@ -23,6 +23,8 @@ precondition on=workstation within=120 every=5 note='The machine is off: nothing
   -- kubespray_assert_off worker-2
 precondition on=workstation within=60 every=5 note='No local PersistentVolume is bound to the node' \
   -- node_assert_no_volumes worker-2
+precondition on=workstation within=600 note='Every port that responded at the start, at a virtual IP or a LoadBalancer address, still does' \
+  -- services_assert_respond
 
 run on=master-1 within=120 every=5 note='Point the kubeconfigs on master-1 at its own API server, if they name another machine' \
   -- kubespray_use_own_api_server https://10.8.0.11:6443 https://10.8.0.12:6443 https://10.8.0.13:6443 https://10.8.0.14:6443 https://10.8.0.15:6443

@@ -18,6 +18,8 @@ precondition on=workstation within=60 every=5 note='The API is available' \
   -- api_assert_ready https://10.8.0.13:6443
 precondition on=etcd-5 within=60 note='The machine responds, has the address from the spec, and has Python' \
   -- kubespray_assert_python
+precondition on=workstation within=600 note='Every port that responded at the start, at a virtual IP or a LoadBalancer address, still does' \
+  -- services_assert_respond
 
 run on=etcd-3 within=600 every=10 note='Take a snapshot of etcd before the change' \
   -- etcd_snapshot

@@ -18,6 +18,8 @@ precondition on=workstation within=60 every=5 note='The API is available' \
   -- api_assert_ready https://10.8.0.13:6443
 precondition on=master-5 within=60 note='The machine responds, has the address from the spec, and has Python' \
   -- kubespray_assert_python
+precondition on=workstation within=600 note='Every port that responded at the start, at a virtual IP or a LoadBalancer address, still does' \
+  -- services_assert_respond
 
 run on=workstation within=600 note='Remove the leftovers of a failed join: because of them, kubespray would treat the machine as joined' \
   -- kubespray_clear_failed_join new-racks-40-master-5 master-5 https://10.8.0.15:6443
@@ -30,12 +32,12 @@ run on=master-5 within=120 every=5 note='Point the kubeconfigs on master-5 at it
 
 verify on=workstation within=300 every=5 note='The node is Ready and schedulable, and runs the cluster'\''s Kubernetes release' \
   -- kubespray_assert_node master-5 v1.33.8
-verify on=workstation within=900 every=15 note='The node'\''s pods of DaemonSets in kube-system are ready' \
-  -- kubespray_assert_daemonsets master-5
 verify on=workstation within=300 every=2 note='The node has registered, and is Ready' \
   -- node_wait_ready master-5
-verify on=workstation within=240 every=60 note='A test pod starts on the node and gets a pod IP; it is deleted again' \
+verify on=workstation within=360 every=60 note='A test pod starts on the node, and reaches a pod on another node; it is deleted again' \
   -- node_assert_pod_starts master-5
+verify on=workstation within=660 note='The pods of its DaemonSets, and its static pods, are Ready' \
+  -- node_wait_for_daemons master-5
 verify on=workstation within=180 every=5 note='Its own API server is available' \
   -- api_assert_ready https://10.8.0.15:6443
 }

@@ -14,6 +14,8 @@ precondition on=workstation within=60 every=5 note='The API is available' \
   -- api_assert_ready https://10.8.0.13:6443
 precondition on=etcd-3 within=60 every=5 note='All etcd members are healthy voters' \
   -- etcd_assert_healthy etcd-1,etcd-2,etcd-3,etcd-4,etcd-5
+precondition on=workstation within=600 note='Every port that responded at the start, at a virtual IP or a LoadBalancer address, still does' \
+  -- services_assert_respond
 
 run on=workstation within=8040 note='Run the operation, and wait until it finishes' \
   -- kubean_operate new-racks-45-inventory 7920

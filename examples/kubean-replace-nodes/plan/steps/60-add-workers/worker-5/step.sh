@@ -18,6 +18,8 @@ precondition on=workstation within=60 every=5 note='The API is available' \
   -- api_assert_ready https://10.8.0.13:6443
 precondition on=worker-5 within=60 note='The machine responds, has the address from the spec, and has Python' \
   -- kubespray_assert_python
+precondition on=workstation within=600 note='Every port that responded at the start, at a virtual IP or a LoadBalancer address, still does' \
+  -- services_assert_respond
 
 run on=workstation within=600 note='Remove the leftovers of a failed join: because of them, kubespray would treat the machine as joined' \
   -- kubespray_clear_failed_join new-racks-60-worker-5 worker-5
@@ -28,12 +30,12 @@ run on=workstation within=5520 note='Run the operation that adds it, and wait un
 
 verify on=workstation within=300 every=5 note='The node is Ready and schedulable, and runs the cluster'\''s Kubernetes release' \
   -- kubespray_assert_node worker-5 v1.33.8
-verify on=workstation within=900 every=15 note='The node'\''s pods of DaemonSets in kube-system are ready' \
-  -- kubespray_assert_daemonsets worker-5
 verify on=workstation within=300 every=2 note='The node has registered, and is Ready' \
   -- node_wait_ready worker-5
-verify on=workstation within=240 every=60 note='A test pod starts on the node and gets a pod IP; it is deleted again' \
+verify on=workstation within=360 every=60 note='A test pod starts on the node, and reaches a pod on another node; it is deleted again' \
   -- node_assert_pod_starts worker-5
+verify on=workstation within=660 note='The pods of its DaemonSets, and its static pods, are Ready' \
+  -- node_wait_for_daemons worker-5
 }
 # shellcheck source=/dev/null
 source "$(dirname "$0")/../../../lib/load.sh" || ! echo 'expected the plan around this file; elsewhere, use: bash step.sh standalone > FILE' >&2

@@ -27,7 +27,13 @@ precondition on=workstation within=60 every=5 note='No local PersistentVolume is
   -- node_assert_no_volumes worker-1
 precondition on=worker-1 within=60 note='The machine runs no containers outside Kubernetes and no nginx service: the reset would delete them' \
   -- kubespray_assert_can_reset
+precondition on=workstation within=600 note='Every port that responded at the start, at a virtual IP or a LoadBalancer address, still does' \
+  -- services_assert_respond
 
+run on=workstation within=900 note='Archive the configuration of the machine on the workstation' \
+  -- configuration_save worker-1 worker
+run on=workstation within=300 note='If kube-vip holds addresses there, move them to another node' \
+  -- kube_vip_move worker-1 master-3
 run on=workstation within=60 note='Record which pods are Pending before the first removal' \
   -- kubespray_save_pending_pods
 run on=workstation within=1900 every=5 note='No workload and no replicated storage is worse than before the first removal' \
@@ -42,6 +48,8 @@ run on=workstation within=5520 note='Run the operation that removes it, and wait
   -- kubean_operate new-racks-70-worker-1 5400
 run on=workstation within=120 note='Remove worker-1 from the inventory' \
   -- kubean_apply_inventory
+run on=workstation within=120 every=5 note='Delete any address of the cluster that kube-vip has left there' \
+  -- services_release_addresses worker-1
 
 verify on=workstation within=60 every=5 note='The Node object is gone and does not come back' \
   -- node_assert_stays_absent worker-1

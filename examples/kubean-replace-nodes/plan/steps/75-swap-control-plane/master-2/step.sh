@@ -7,6 +7,8 @@ title 'Remove master-2 from the cluster'
 asks 'This step cannot be rolled back. To bring master-2 back, add it as a new machine: compile a plan whose target lists it.'
 setting PLAN_API_SERVER https://10.8.0.13:6443
 
+precondition on=workstation within=120 note='No workload is configured with the address of this API server' \
+  -- references_assert_api_unused master-2
 precondition on=workstation within=60 every=5 note='No other operation is running, and the inventory is unchanged since the plan wrote it' \
   -- kubean_assert_idle new-racks-75-master-2 own
 precondition on=workstation within=60 every=5 note='The API is available without master-2' \
@@ -27,7 +29,13 @@ precondition on=workstation within=60 every=5 note='No local PersistentVolume is
   -- node_assert_no_volumes master-2
 precondition on=master-2 within=60 note='The machine runs no containers outside Kubernetes and no nginx service: the reset would delete them' \
   -- kubespray_assert_can_reset
+precondition on=workstation within=600 note='Every port that responded at the start, at a virtual IP or a LoadBalancer address, still does' \
+  -- services_assert_respond
 
+run on=workstation within=900 note='Archive the configuration of the machine on the workstation' \
+  -- configuration_save master-2 control-plane
+run on=workstation within=300 note='If kube-vip holds addresses there, move them to another node' \
+  -- kube_vip_move master-2 master-3
 run on=master-1 within=120 every=5 note='Point the kubeconfigs on master-1 at its own API server, if they name another machine' \
   -- kubespray_use_own_api_server https://10.8.0.11:6443 https://10.8.0.12:6443 https://10.8.0.13:6443 https://10.8.0.14:6443 https://10.8.0.15:6443
 run on=master-3 within=120 every=5 note='Point the kubeconfigs on master-3 at its own API server, if they name another machine' \
@@ -50,6 +58,8 @@ run on=workstation within=7320 note='Run the operation that removes it, and wait
   -- kubean_operate new-racks-75-master-2 7200
 run on=workstation within=120 note='Remove master-2 from the inventory' \
   -- kubean_apply_inventory
+run on=workstation within=120 every=5 note='Delete any address of the cluster that kube-vip has left there' \
+  -- services_release_addresses master-2
 
 verify on=workstation within=60 every=5 note='The Node object is gone and does not come back' \
   -- node_assert_stays_absent master-2

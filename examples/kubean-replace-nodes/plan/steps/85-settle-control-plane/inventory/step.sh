@@ -14,6 +14,8 @@ precondition on=workstation within=60 every=5 note='The API is available' \
   -- api_assert_ready https://10.8.0.13:6443
 precondition on=etcd-3 within=60 every=5 note='All etcd members are healthy voters' \
   -- etcd_assert_healthy etcd-3,etcd-4,etcd-5
+precondition on=workstation within=600 note='Every port that responded at the start, at a virtual IP or a LoadBalancer address, still does' \
+  -- services_assert_respond
 
 run on=workstation within=120 every=5 note='Record which control planes are schedulable; after a failed attempt, uncordon them' \
   -- kubespray_undo_cordons new-racks-85-inventory etcd-3,etcd-4,etcd-5,master-3,master-4,master-5

@@ -9,7 +9,11 @@ setting PLAN_API_SERVER https://10.8.0.13:6443
 
 precondition on=workstation within=60 every=5 note='The Node object is gone' \
   -- node_assert_unknown etcd-2
+precondition on=workstation within=600 note='Every port that responded at the start, at a virtual IP or a LoadBalancer address, still does' \
+  -- services_assert_respond
 
+run on=workstation within=900 note='Archive the configuration of the machine on the workstation' \
+  -- configuration_save etcd-2 worker
 run on=etcd-2 within=120 note='Stop the services and processes that were left running' \
   -- kubespray_stop_leftovers
 run on=etcd-2 within=120 note='Delete the snapshots that kubespray has taken of this etcd member: they contain all Secrets' \

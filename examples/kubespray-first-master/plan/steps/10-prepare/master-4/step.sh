@@ -6,6 +6,9 @@ step 10-prepare/master-4
 title 'Check master-4'
 setting PLAN_API_SERVER https://10.40.0.12:6443
 
+check on=workstation within=120 note='It has host_vars, if its model has some' \
+  -- kubespray_check_host_variables master-4
+
 precondition on=master-4 within=120 note='The machine has the address from the spec' \
   -- assert_host master-4
 

@@ -18,6 +18,8 @@ precondition on=workstation within=60 every=5 note='The API is available' \
   -- api_assert_ready https://10.40.0.12:6443
 precondition on=master-4 within=60 note='The machine responds, has the address from the spec, and has Python' \
   -- kubespray_assert_python
+precondition on=workstation within=600 note='Every port that responded at the start, at a virtual IP or a LoadBalancer address, still does' \
+  -- services_assert_respond
 
 run on=master-2 within=600 every=10 note='Take a snapshot of etcd before the change' \
   -- etcd_snapshot
@@ -36,12 +38,12 @@ run on=master-4 within=120 every=5 note='Point the kubeconfigs on master-4 at it
 
 verify on=workstation within=300 every=5 note='The node is Ready and schedulable, and runs the cluster'\''s Kubernetes release' \
   -- kubespray_assert_node master-4 v1.34.3
-verify on=workstation within=900 every=15 note='The node'\''s pods of DaemonSets in kube-system are ready' \
-  -- kubespray_assert_daemonsets master-4
 verify on=workstation within=300 every=2 note='The node has registered, and is Ready' \
   -- node_wait_ready master-4
-verify on=workstation within=240 every=60 note='A test pod starts on the node and gets a pod IP; it is deleted again' \
+verify on=workstation within=360 every=60 note='A test pod starts on the node, and reaches a pod on another node; it is deleted again' \
   -- node_assert_pod_starts master-4
+verify on=workstation within=660 note='The pods of its DaemonSets, and its static pods, are Ready' \
+  -- node_wait_for_daemons master-4
 verify on=master-2 within=180 every=5 note='All etcd members, including the new one, are healthy voters and accept writes' \
   -- etcd_assert_writable master-1,master-2,master-3,master-4
 verify on=master-4 within=60 note='The data of its etcd member is on disk, so the member can restart' \

@@ -14,6 +14,8 @@ precondition on=workstation within=60 every=5 note='The API is available' \
   -- api_assert_ready https://10.40.0.12:6443
 precondition on=master-2 within=60 every=5 note='All etcd members are healthy voters' \
   -- etcd_assert_healthy master-1,master-2,master-3,master-4
+precondition on=workstation within=600 note='Every port that responded at the start, at a virtual IP or a LoadBalancer address, still does' \
+  -- services_assert_respond
 
 run on=workstation within=7680 note='Run the operation, and wait until it finishes' \
   -- kubespray_operate 45-repoint-control-plane.inventory.f64708aa 7560

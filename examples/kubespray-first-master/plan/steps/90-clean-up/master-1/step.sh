@@ -9,6 +9,8 @@ setting PLAN_API_SERVER https://10.40.0.12:6443
 
 precondition on=workstation within=60 every=5 note='The Node object is gone' \
   -- node_assert_unknown master-1
+precondition on=workstation within=600 note='Every port that responded at the start, at a virtual IP or a LoadBalancer address, still does' \
+  -- services_assert_respond
 
 run on=master-1 within=120 note='Stop the services and processes that were left running' \
   -- kubespray_stop_leftovers

@@ -14,6 +14,8 @@ check on=node2 within=120 note='No certificate expires within 30 days' \
   -- check_certificates
 check on=node3 within=120 note='No certificate expires within 30 days' \
   -- check_certificates
+check on=workstation within=600 note='The LoadBalancer Services respond to the workstation' \
+  -- services_check
 
 precondition on=workstation within=120 note='The files of the plan are unchanged since it was compiled' \
   -- workstation_assert_plan_unchanged
@@ -44,6 +46,8 @@ run on=workstation within=120 note='Start the record of this run: backups, notes
   -- record_start
 run on=workstation within=1800 note='Note the ID of every machine, and create the backup directory of this run there' \
   -- record_start_on_machines
+run on=workstation within=600 every=5 note='Record the ports that respond at virtual IPs and LoadBalancer addresses' \
+  -- services_record
 
 verify on=workstation within=60 every=5 note='The API responds' \
   -- api_assert_ready https://10.50.0.11:6443

@@ -82,7 +82,7 @@ undo() {
   rm -rf -- "$kept.undone" && mv "$kept" "$kept.undone"
 }
 
-get() { curl --globoff --silent --show-error --fail --max-time 20 "$1"; }
+get() { curl --globoff --noproxy '*' --silent --show-error --fail --max-time 20 "$1"; }
 
 subnet() { grep -hs '^FLANNEL_SUBNET=' /run/flannel/subnet.env || true; }
 

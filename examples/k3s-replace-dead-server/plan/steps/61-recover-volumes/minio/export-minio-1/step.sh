@@ -18,6 +18,8 @@ precondition on=workstation within=120 every=5 note='No other PVC binds the pod 
   -- volume_assert_movable onecloud-minio export-minio-1 lzx-ha-env lzx-test-add-node
 precondition on=workstation within=300 every=10 note='The other volumes are in use by pods that are Ready' \
   -- volume_assert_in_use onecloud-minio export-minio-0 export-minio-2 export-minio-3
+precondition on=workstation within=600 note='Every port that responded at the start, at a virtual IP or a LoadBalancer address, still does' \
+  -- services_assert_respond
 
 run on=workstation within=120 note='Back up the objects of the PVC and its volume' \
   -- volume_back_up onecloud-minio export-minio-1

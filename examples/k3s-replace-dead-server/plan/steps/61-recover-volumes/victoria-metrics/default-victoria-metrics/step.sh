@@ -16,6 +16,8 @@ precondition on=workstation within=120 every=10 note='The node that gets the vol
   -- volume_assert_schedulable lzx-test-add-node
 precondition on=workstation within=120 every=5 note='No other PVC binds the pod to another machine' \
   -- volume_assert_movable onecloud default-victoria-metrics lzx-ha-env lzx-test-add-node
+precondition on=workstation within=600 note='Every port that responded at the start, at a virtual IP or a LoadBalancer address, still does' \
+  -- services_assert_respond
 
 run on=workstation within=120 note='Back up the objects of the PVC and its volume' \
   -- volume_back_up onecloud default-victoria-metrics

@@ -7,6 +7,8 @@ title 'Point HAProxy on control-1 to control-1, control-2, control-3, control-4'
 
 check on=workstation within=120 note='HAProxy accepts the configuration of the plan' \
   -- balancer_check_step_file haproxy.cfg control-1
+check on=workstation within=120 note='The file of the plan has the statements of the running one' \
+  -- balancer_check_replaced_file haproxy.cfg control-1
 
 precondition on=control-1 within=60 every=5 note='The machine reaches all API servers of the new list' \
   -- api_assert_servers_respond control-1,control-2,control-3,control-4

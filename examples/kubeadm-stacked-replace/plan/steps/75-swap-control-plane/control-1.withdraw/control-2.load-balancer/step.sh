@@ -7,6 +7,8 @@ title 'Point HAProxy on control-2 to control-2, control-3, control-4'
 
 check on=workstation within=120 note='HAProxy accepts the configuration of the plan' \
   -- balancer_check_step_file haproxy.cfg control-2
+check on=workstation within=120 note='The file of the plan has the statements of the running one' \
+  -- balancer_check_replaced_file haproxy.cfg control-2
 
 precondition on=control-2 within=60 every=5 note='The machine reaches all API servers of the new list' \
   -- api_assert_servers_respond control-2,control-3,control-4

@@ -29,7 +29,13 @@ precondition on=workstation within=60 every=5 note='No local PersistentVolume is
   -- node_assert_no_volumes centos-worker1
 precondition on=centos-worker1 within=60 note='The machine runs no containers outside Kubernetes and no nginx service: the reset would delete them' \
   -- kubespray_assert_can_reset
+precondition on=workstation within=600 note='Every port that responded at the start, at a virtual IP or a LoadBalancer address, still does' \
+  -- services_assert_respond
 
+run on=workstation within=900 note='Archive the configuration of the machine on the workstation' \
+  -- configuration_save centos-worker1 worker
+run on=workstation within=300 note='If kube-vip holds addresses there, move them to another node' \
+  -- kube_vip_move centos-worker1 centos-master1
 run on=workstation within=60 note='Record which pods are Pending before the first removal' \
   -- kubespray_save_pending_pods
 run on=workstation within=60 note='Save its labels and taints (annotations are not saved: write down those that you need)' \
@@ -44,6 +50,8 @@ run on=workstation within=700 note='Wait until the evicted workloads are as read
   -- node_wait_for_workloads centos-worker1
 run on=workstation within=5520 note='Run the operation that removes it, and wait until it finishes' \
   -- kubean_operate centos-to-ubuntu-62-centos-worker1-remove 5400 gather-services.yaml
+run on=workstation within=120 every=5 note='Delete any address of the cluster that kube-vip has left there' \
+  -- services_release_addresses centos-worker1
 
 verify on=workstation within=60 every=5 note='The Node object is gone and does not come back' \
   -- node_assert_stays_absent centos-worker1

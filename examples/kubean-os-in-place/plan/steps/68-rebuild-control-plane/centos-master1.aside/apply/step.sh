@@ -14,6 +14,8 @@ precondition on=workstation within=60 every=5 note='The API is available' \
   -- api_assert_ready https://10.6.1.11:6443
 precondition on=centos-master1 within=60 every=5 note='All etcd members are healthy voters' \
   -- etcd_assert_healthy centos-master1,centos-master2,centos-master3
+precondition on=workstation within=600 note='Every port that responded at the start, at a virtual IP or a LoadBalancer address, still does' \
+  -- services_assert_respond
 
 run on=workstation within=7620 note='Run the operation, and wait until it finishes' \
   -- kubean_operate centos-to-ubuntu-68-centos-master1-aside-apply 7500

@@ -37,12 +37,12 @@ verify on=workstation within=300 every=5 note='The node is Ready and schedulable
   -- kubespray_assert_node centos-master1 v1.27.5
 verify on=workstation within=120 every=5 note='The machine has all the labels and taints that it had before' \
   -- kubespray_assert_labels centos-master1
-verify on=workstation within=900 every=15 note='The node'\''s pods of DaemonSets in kube-system are ready' \
-  -- kubespray_assert_daemonsets centos-master1
 verify on=workstation within=300 every=2 note='The node has registered, and is Ready' \
   -- node_wait_ready centos-master1
-verify on=workstation within=240 every=60 note='A test pod starts on the node and gets a pod IP; it is deleted again' \
+verify on=workstation within=360 every=60 note='A test pod starts on the node, and reaches a pod on another node; it is deleted again' \
   -- node_assert_pod_starts centos-master1
+verify on=workstation within=660 note='The pods of its DaemonSets, and its static pods, are Ready' \
+  -- node_wait_for_daemons centos-master1
 verify on=centos-master2 within=180 every=5 note='All etcd members, including the new one, are healthy voters and accept writes' \
   -- etcd_assert_writable centos-master2,centos-master3,centos-master1
 verify on=centos-master1 within=60 note='The data of its etcd member is on disk, so the member can restart' \

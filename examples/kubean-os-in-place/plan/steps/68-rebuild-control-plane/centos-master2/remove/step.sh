@@ -8,6 +8,8 @@ asks 'This step cannot be rolled back. The identity and the data of a removed et
 'steps, as a new machine.'
 setting PLAN_API_SERVER https://10.6.1.11:6443
 
+precondition on=workstation within=120 note='No workload is configured with the address of this API server' \
+  -- references_assert_api_unused centos-master2
 precondition on=workstation within=60 every=5 note='No other operation is running, and the inventory is unchanged since the plan wrote it' \
   -- kubean_assert_idle centos-to-ubuntu-68-centos-master2-remove
 precondition on=workstation within=60 every=5 note='The API is available without centos-master2' \
@@ -30,7 +32,13 @@ precondition on=workstation within=60 every=5 note='No local PersistentVolume is
   -- node_assert_no_volumes centos-master2
 precondition on=centos-master2 within=60 note='The machine runs no containers outside Kubernetes and no nginx service: the reset would delete them' \
   -- kubespray_assert_can_reset
+precondition on=workstation within=600 note='Every port that responded at the start, at a virtual IP or a LoadBalancer address, still does' \
+  -- services_assert_respond
 
+run on=workstation within=900 note='Archive the configuration of the machine on the workstation' \
+  -- configuration_save centos-master2 control-plane
+run on=workstation within=300 note='If kube-vip holds addresses there, move them to another node' \
+  -- kube_vip_move centos-master2 centos-master1
 run on=centos-master1 within=120 every=5 note='Point the kubeconfigs on centos-master1 at its own API server, if they name another machine' \
   -- kubespray_use_own_api_server https://10.6.1.11:6443 https://10.6.1.12:6443 https://10.6.1.13:6443
 run on=centos-master3 within=120 every=5 note='Point the kubeconfigs on centos-master3 at its own API server, if they name another machine' \
@@ -53,6 +61,8 @@ run on=centos-master1 within=240 note='If it is the etcd leader, move the leader
   -- etcd_move_leader centos-master2 centos-master1,centos-master3 centos-master3
 run on=workstation within=7320 note='Run the operation that removes it, and wait until it finishes' \
   -- kubean_operate centos-to-ubuntu-68-centos-master2-remove 7200 gather-services.yaml clean-kube-apiserver.yaml
+run on=workstation within=120 every=5 note='Delete any address of the cluster that kube-vip has left there' \
+  -- services_release_addresses centos-master2
 
 verify on=workstation within=60 every=5 note='The Node object is gone and does not come back' \
   -- node_assert_stays_absent centos-master2

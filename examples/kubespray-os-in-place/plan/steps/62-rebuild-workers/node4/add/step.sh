@@ -30,12 +30,12 @@ verify on=workstation within=300 every=5 note='The node is Ready and schedulable
   -- kubespray_assert_node node4 v1.28.14
 verify on=workstation within=120 every=5 note='The machine has all the labels and taints that it had before' \
   -- kubespray_assert_labels node4
-verify on=workstation within=900 every=15 note='The node'\''s pods of DaemonSets in kube-system are ready' \
-  -- kubespray_assert_daemonsets node4
 verify on=workstation within=300 every=2 note='The node has registered, and is Ready' \
   -- node_wait_ready node4
-verify on=workstation within=240 every=60 note='A test pod starts on the node and gets a pod IP; it is deleted again' \
+verify on=workstation within=360 every=60 note='A test pod starts on the node, and reaches a pod on another node; it is deleted again' \
   -- node_assert_pod_starts node4
+verify on=workstation within=660 note='The pods of its DaemonSets, and its static pods, are Ready' \
+  -- node_wait_for_daemons node4
 }
 # shellcheck source=/dev/null
 source "$(dirname "$0")/../../../../lib/load.sh" || ! echo 'expected the plan around this file; elsewhere, use: bash step.sh standalone > FILE' >&2

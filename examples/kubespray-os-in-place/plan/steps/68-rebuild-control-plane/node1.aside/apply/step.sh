@@ -14,6 +14,8 @@ precondition on=workstation within=60 every=5 note='The API is available' \
   -- api_assert_ready https://10.50.0.11:6443
 precondition on=node1 within=60 every=5 note='All etcd members are healthy voters' \
   -- etcd_assert_healthy node1,node2,node3
+precondition on=workstation within=600 note='Every port that responded at the start, at a virtual IP or a LoadBalancer address, still does' \
+  -- services_assert_respond
 
 run on=workstation within=7560 note='Run the operation, and wait until it finishes' \
   -- kubespray_operate 68-rebuild-control-plane.node1.aside.apply.b6b4d205 7440

@@ -8,6 +8,8 @@ asks 'This step cannot be rolled back. The identity and the data of a removed et
 'new machine.'
 setting PLAN_API_SERVER https://10.50.0.11:6443
 
+precondition on=workstation within=120 note='No workload is configured with the address of this API server' \
+  -- references_assert_api_unused node3
 precondition on=workstation within=60 every=5 note='No other operation is running, and the inventory is unchanged since the plan wrote it' \
   -- kubespray_assert_idle 68-rebuild-control-plane.node3.remove.b6b4d205
 precondition on=workstation within=60 every=5 note='The API is available without node3' \
@@ -30,7 +32,13 @@ precondition on=workstation within=60 every=5 note='No local PersistentVolume is
   -- node_assert_no_volumes node3
 precondition on=node3 within=60 note='The machine runs no containers outside Kubernetes and no nginx service: the reset would delete them' \
   -- kubespray_assert_can_reset
+precondition on=workstation within=600 note='Every port that responded at the start, at a virtual IP or a LoadBalancer address, still does' \
+  -- services_assert_respond
 
+run on=workstation within=900 note='Archive the configuration of the machine on the workstation' \
+  -- configuration_save node3 control-plane
+run on=workstation within=300 note='If kube-vip holds addresses there, move them to another node' \
+  -- kube_vip_move node3 node1
 run on=node1 within=120 every=5 note='Point the kubeconfigs on node1 at its own API server, if they name another machine' \
   -- kubespray_use_own_api_server https://10.50.0.11:6443 https://10.50.0.12:6443 https://10.50.0.13:6443
 run on=node2 within=120 every=5 note='Point the kubeconfigs on node2 at its own API server, if they name another machine' \
@@ -53,6 +61,8 @@ run on=node1 within=240 note='If it is the etcd leader, move the leader to a rem
   -- etcd_move_leader node3 node1,node2 node2
 run on=workstation within=7320 note='Run the operation that removes it, and wait until it finishes' \
   -- kubespray_operate 68-rebuild-control-plane.node3.remove.b6b4d205 7200
+run on=workstation within=120 every=5 note='Delete any address of the cluster that kube-vip has left there' \
+  -- services_release_addresses node3
 
 verify on=workstation within=60 every=5 note='The Node object is gone and does not come back' \
   -- node_assert_stays_absent node3

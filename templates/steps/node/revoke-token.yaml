@@ -2,6 +2,6 @@
 run:
   - note: {en: "Delete the bootstrap token of the join", zh: "删除加入集群所用的 token"}
     on: workstation
-    call: kubeadm_revoke_token {{ here.name }}
+    call: bootstrap_revoke_token {{ here.name }}
     timeoutSeconds: 60
     retryEverySeconds: 5

@@ -1,0 +1,61 @@
+//! The keys that were added to the spec after the types of `v1alpha1` were released. Those types cannot get a field or a variant
+//! (docs/library.md), so these keys are merged into their schema, and are taken out of a spec before it is deserialized.
+
+use std::collections::BTreeMap;
+
+use serde_json::{Value, json};
+
+const EDITED: &str = "edited";
+
+#[derive(Debug, Clone, Default)]
+pub(crate) struct AddedKeys {
+    /// `replaces`, by the name of the machine that has the key.
+    pub replaces: BTreeMap<String, String>,
+    /// `virtualIp.configuration: edited`.
+    pub edits_keepalived: bool,
+    /// `loadBalancer.configuration: edited`. The released type has `whole` in its place.
+    pub edits_load_balancer: bool,
+}
+
+impl AddedKeys {
+    /// `migration` has passed the schema.
+    pub(super) fn take(migration: &mut Value) -> Self {
+        let mut take = |parent: &str, key: &str| migration.pointer_mut(parent)?.as_object_mut()?.shift_remove(key);
+        let edits_keepalived = take("/spec/cluster/virtualIp", "configuration").is_some_and(|value| value == EDITED);
+        let edited = migration.pointer_mut("/spec/cluster/loadBalancer/configuration").filter(|value| *value == EDITED);
+        let edits_load_balancer = edited.map(|value| *value = json!("whole")).is_some();
+        let machines = migration.pointer_mut("/spec/machines").and_then(Value::as_object_mut).into_iter().flatten();
+        let replaced = |(name, machine): (&String, &mut Value)| {
+            Some((name.clone(), machine.as_object_mut()?.shift_remove("replaces")?.as_str()?.to_owned()))
+        };
+        Self { replaces: machines.filter_map(replaced).collect(), edits_keepalived, edits_load_balancer }
+    }
+}
+
+/// Takes the schema as schemars generates it.
+pub(super) fn extend_schema(schema: &mut Value) {
+    let word = |word: &str, description: &str| json!({ "type": "string", "const": word, "description": description });
+    let replaces = json!({
+        "description": "The machine whose place this one takes. It gets the files, kubelet flags and groups of that one, and with \
+                        `configuration: edited` its keepalived and load balancer. Default: the machines that join in a role replace those \
+                        that leave it, in the order of their lists.",
+        "$ref": "#/$defs/MachineName",
+    });
+    let keepalived = json!({
+        "description": "How much of the configuration of keepalived the plan may replace.",
+        "default": "whole",
+        "oneOf": [
+            word("whole", "All of it: the plan writes one instance, its own health check, and priorities in the order of `target.virtualIp`."),
+            word(EDITED, "Only unicast peers. A new candidate gets the files and the priority of the machine that it replaces, with its own \
+                          addresses and interfaces. It needs `sourcePriorities`, and neither `password` nor equal interface names."),
+        ],
+    });
+    for (definition, key, property) in [("Machine", "replaces", replaces), ("VirtualIp", "configuration", keepalived)] {
+        let properties = schema.pointer_mut(&format!("/$defs/{definition}/properties")).and_then(Value::as_object_mut);
+        properties.into_iter().for_each(|properties| drop(properties.insert(key.to_owned(), property.clone())));
+    }
+    let edited =
+        word(EDITED, "Only the servers of the API in `file`. A new machine gets the whole configuration, and the files that it names.");
+    let choices = schema.pointer_mut("/$defs/BalancerConfiguration/oneOf").and_then(Value::as_array_mut);
+    choices.into_iter().for_each(|choices| choices.push(edited.clone()));
+}
