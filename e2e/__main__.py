@@ -41,6 +41,7 @@ def run(name: str, scenario: Scenario) -> tuple[str, str]:
         return "failed", f"plans, output and logs are in {lab.results}"
     else:
         summary = f"{figures.steps} steps in {figures.minutes:.1f} min, longest API gap {figures.longest_gap:.1f} s"
+        summary += "".join(f", of the ingress at {address} {gap:.1f} s" for address, gap in figures.ingress_gaps.items())
         outcome = "passed", f"{summary}, {figures.failed} writes failed, 0 of {figures.acknowledged} acknowledged writes lost"
     finally:
         if not os.environ.get("REPLANK_E2E_KEEP"):

@@ -16,7 +16,7 @@ from typing import Any
 
 import yaml
 
-from . import checks, writes
+from . import checks, visits, writes
 from .clusters.cluster import Cluster
 from .lab.machines import Failure, Machine, eventually, execute, in_parallel, require, require_equal
 from .lab.programs import REPOSITORY
@@ -43,6 +43,8 @@ class Figures:
     longest_gap: float
     acknowledged: int
     failed: int
+    # By the address of each ingress that a client has used.
+    ingress_gaps: dict[str, float]
 
 
 @dataclass
@@ -103,10 +105,12 @@ class Migration:
         acknowledged = sum(attempt.is_acknowledged for attempt in attempts)
         steps = int(self.workstation.run("grep -Hs '^done ' replank-backups/*/steps-* | cut -d ' ' -f 1,2 | sort -u | wc -l || true"))
         minutes = sum(end - begin for begin, end in self.periods) / 60
-        return Figures(steps, minutes, writes.longest_gap(attempts, self.periods), acknowledged, len(attempts) - acknowledged)
+        gap, ingress_gaps = writes.longest_gap(attempts, self.periods), visits.longest_gaps(lab, self.periods)
+        return Figures(steps, minutes, gap, acknowledged, len(attempts) - acknowledged, ingress_gaps)
 
     def _check(self, target: checks.Topology, removed: list[str], started_after: float) -> None:
         checks.check_cluster(self.cluster, target, started_after)
+        eventually(lambda: visits.check_addresses(self.cluster.lab, target.nodes), seconds=60)
         for name in removed:
             checks.check_removed(self.cluster, self.cluster.lab[name])
         writes.check_none_is_lost(self.cluster.lab)

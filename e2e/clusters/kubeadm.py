@@ -29,7 +29,7 @@ def boot(lab: Lab, release: Release, *names: str) -> list[Machine]:
 def single(lab: Lab, release: Release, workers: Sequence[str], configuration: dict[str, Any]) -> Cluster:
     """One control plane with its etcd."""
     server, *nodes = boot(lab, release, "control-1", *workers)
-    return _install(release, [server], nodes, {"etcd": {"local": {"imageTag": release.etcd_tag}}, **configuration}, STACKED_ETCDCTL)
+    return install(release, [server], nodes, {"etcd": {"local": {"imageTag": release.etcd_tag}}, **configuration}, STACKED_ETCDCTL)
 
 
 def stacked(lab: Lab, release: Release, workers: Sequence[str] = ("worker-1",)) -> Cluster:
@@ -39,7 +39,7 @@ def stacked(lab: Lab, release: Release, workers: Sequence[str] = ("worker-1",)) 
     endpoint.haproxy(servers, 8443)
     endpoint.keepalived(servers, VIRTUAL_IP, 8443)
     configuration = {"controlPlaneEndpoint": f"{API_NAME}:8443", "etcd": {"local": {"imageTag": release.etcd_tag}}}
-    return _install(release, servers, nodes, configuration, STACKED_ETCDCTL)
+    return install(release, servers, nodes, configuration, STACKED_ETCDCTL)
 
 
 def behind_load_balancer(lab: Lab, release: Release, workers: Sequence[str]) -> Cluster:
@@ -47,7 +47,7 @@ def behind_load_balancer(lab: Lab, release: Release, workers: Sequence[str]) -> 
     machines = boot(lab, release, "control-1", "control-2", "control-3", *workers)
     endpoint.haproxy(machines[:3], 8443, on=[lab.workstation])
     configuration = {"controlPlaneEndpoint": f"{lab.workstation.address}:8443", "etcd": {"local": {"imageTag": release.etcd_tag}}}
-    return _install(release, machines[:3], machines[3:], configuration, STACKED_ETCDCTL)
+    return install(release, machines[:3], machines[3:], configuration, STACKED_ETCDCTL)
 
 
 def hardened(lab: Lab, release: Release) -> Cluster:
@@ -63,7 +63,7 @@ def hardened(lab: Lab, release: Release) -> Cluster:
     volumes = [{"name": path.rsplit("/")[-1], "mountPath": inside, "hostPath": path, "pathType": "DirectoryOrCreate"} for inside, path in mounts.items()]
     api_server = {"extraArgs": [{"name": name, "value": value} for name, value in flags.items()], "extraVolumes": volumes}
     configuration = {"controlPlaneEndpoint": f"{API_NAME}:8443", "etcd": {"local": {"imageTag": release.etcd_tag}}, "apiServer": api_server}
-    cluster = _install(release, servers, [worker], configuration, STACKED_ETCDCTL, "/etc/kubernetes/patches")
+    cluster = install(release, servers, [worker], configuration, STACKED_ETCDCTL, "/etc/kubernetes/patches")
     for node in [*servers, worker]:
         node.run("sed -i 's/ARGS=\"/&--max-pods=50 /' /var/lib/kubelet/kubeadm-flags.env; systemctl restart kubelet")
     return cluster
@@ -81,20 +81,23 @@ def external(lab: Lab, release: Release) -> Cluster:
     endpoint.keepalived(servers, VIRTUAL_IP, 8443)
     files = {"caFile": f"{etcd.PKI}/ca.crt", "certFile": f"{etcd.PKI}/member.crt", "keyFile": f"{etcd.PKI}/member.key"}
     configuration = {"controlPlaneEndpoint": f"{VIRTUAL_IP}:8443", "etcd": {"external": {"endpoints": datastore.client_urls, **files}}}
-    cluster = _install(release, servers, [worker], configuration, datastore.etcdctl_options)
+    cluster = install(release, servers, [worker], configuration, datastore.etcdctl_options)
     endpoint.nginx(servers, 8443, behind=servers)
     return cluster
 
 
 def _documents(release: Release, configuration: dict[str, Any]) -> str:
+    """`configuration` has fields of the ClusterConfiguration, and under `kubelet` those of the KubeletConfiguration."""
     api = "v1beta4" if release.minor >= 31 else "v1beta3" if release.minor >= 22 else "v1beta2"
-    cluster = {"apiVersion": f"kubeadm.k8s.io/{api}", "kind": "ClusterConfiguration", "kubernetesVersion": f"v{release.version}"}
+    cluster: dict[str, Any] = {"apiVersion": f"kubeadm.k8s.io/{api}", "kind": "ClusterConfiguration", "kubernetesVersion": f"v{release.version}"}
     # The size of the connection table is a setting of the whole kernel.
     proxy = {"apiVersion": "kubeproxy.config.k8s.io/v1alpha1", "kind": "KubeProxyConfiguration", "conntrack": {"maxPerCore": 0}}
     # The disk is shared, and may be nearly full.
     kubelet = {"apiVersion": "kubelet.config.k8s.io/v1beta1", "kind": "KubeletConfiguration", "cgroupDriver": "systemd"}
     disk = {"imageGCHighThresholdPercent": 100, "evictionHard": {"nodefs.available": "0%", "imagefs.available": "0%"}}
-    return yaml.safe_dump_all([{**cluster, "networking": {"podSubnet": "10.244.0.0/16"}, **configuration}, proxy, {**kubelet, **disk}])
+    cluster = {**cluster, "networking": {"podSubnet": "10.244.0.0/16"}, **configuration}
+    of_kubelet = cluster.pop("kubelet", {})
+    return yaml.safe_dump_all([cluster, proxy, {**kubelet, **disk, **of_kubelet}])
 
 
 def _copy_authorities(first: Machine, server: Machine) -> None:
@@ -115,7 +118,7 @@ def init(release: Release, machine: Machine, configuration: dict[str, Any], opti
     machine.run("install -D -m 0600 /etc/kubernetes/admin.conf /root/.kube/config")
 
 
-def _install(
+def install(
     release: Release, servers: Sequence[Machine], workers: Sequence[Machine], configuration: dict[str, Any], etcdctl_options: str, patches: str = ""
 ) -> Cluster:
     first, lab = servers[0], servers[0].lab
@@ -123,7 +126,7 @@ def _install(
     lab.workstation.write("/root/.kube/config", first.run("cat /etc/kubernetes/admin.conf"), "0600")
     # The virtual IP moves when the first health check passes, which ends the open connections.
     join = eventually(lambda: first.run("kubeadm token create --print-join-command")).strip()
-    eventually(lambda: lab.kubectl("apply -f /opt/lab/network.yaml"))
+    eventually(lambda: lab.kubectl(f"apply -f /opt/lab/{release.network}"))
     # CoreDNS 1.8 does not know `disable`, and there is no name server to forward to.
     eventually(lambda: lab.kubectl("-n kube-system get configmap coredns -o yaml | sed '/disable /d; /forward /,/}/d' | kubectl replace -f -"))
     if release.minor < 22:

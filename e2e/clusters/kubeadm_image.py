@@ -2,12 +2,11 @@
 
 from __future__ import annotations
 
-import os
 from dataclasses import dataclass
 from pathlib import Path
 
 from ..lab import containers, programs
-from ..lab.containers import MULTIARCH, Image, Layer
+from ..lab.containers import Image, Layer
 from ..lab.machines import GUEST, execute
 
 # kubernetes/release, cmd/krel/templates/latest: the unit of the kubelet, and the drop-in of kubeadm.
@@ -52,8 +51,10 @@ class Release:
     version: str
     image: Path
     registry: Path
-    # Debian's etcd, whichever release kubeadm would choose. kubeadm chooses etcd's flags by this tag.
+    # kubeadm chooses the flags of etcd by this tag.
     etcd_tag: str
+    # The manifest of the pod network, in guest/.
+    network: str = "network.yaml"
 
     @property
     def minor(self) -> int:
@@ -67,20 +68,36 @@ def release(version: str) -> Release:
     etcd_tag = execute("chroot", base, "/opt/etcd/etcd", "--version").split()[2] + "-0"
     wanted["etcd"] = f"{wanted['etcd'].rsplit(':', 1)[0]}:{etcd_tag}"
     image = programs.derived(f"kubeadm-{version}", lambda root: _install(root, binaries, wanted["pause"]))
-    programs.install(image, "/usr/bin/crictl", Path(os.environ.get("REPLANK_E2E_CRICTL") or GUEST / "crictl.py"))
+    programs.install(image, "/usr/bin/crictl", programs.current("crictl") if programs.has_current() else GUEST / "crictl.py")
     registry = programs.cached(f"registries/kubeadm-{version}", lambda registry: _push(registry, base, binaries, wanted))
     return Release(version, image, registry, etcd_tag)
 
 
-def addons() -> Path:
-    return programs.conda("cni-plugins=1.3.0", "coredns=1.8.4")
+def newest() -> Release:
+    """With etcd 3.6, as kubeadm chooses it, and flannel. Without REPLANK_E2E_PROGRAMS, with Debian's etcd and a pod network of routes."""
+    version, root = release("1.34.3"), programs.debian()
+    if not programs.has_current():
+        return version
+    version.etcd_tag, version.network = execute(programs.current("etcd"), "--version").split()[2] + "-0", "flannel.yaml"
+    _etcd(root, f"registry.k8s.io/etcd:{version.etcd_tag}", programs.current("etcd").parent).push(version.registry)
+    flannel = Layer(root).with_busybox().with_iptables().with_go_program(programs.current("flanneld"), "/flanneld")
+    Image("lab.test/flannel:1", flannel.with_go_program(programs.current("flannel"), "/flannel")).push(version.registry)
+    return version
+
+
+def _etcd(root: Path, name: str, directory: Path) -> Image:
+    """As the real image: the three programs in /usr/local/bin, and no shell."""
+    layer = Layer(root)
+    for program in ("etcd", "etcdctl", "etcdutl"):
+        layer.with_go_program(directory / program, f"/usr/local/bin/{program}")
+    return Image(name, layer)
 
 
 def _install(root: Path, binaries: Path, pause: str) -> None:
     for name in ("kubeadm", "kubelet", "kubectl"):
         programs.install(root, f"/usr/bin/{name}", binaries / name)
     for name in ("bridge", "host-local", "loopback", "portmap"):
-        programs.install(root, f"/opt/cni/bin/{name}", addons() / "lib/cni" / name)
+        programs.install(root, f"/opt/cni/bin/{name}", programs.addons() / "lib/cni" / name)
     (root / "etc/kubernetes/manifests").mkdir(parents=True)
     programs.write(root, "/etc/sysctl.d/k8s.conf", "net.ipv4.ip_forward = 1\n")
     programs.write(root, "/usr/lib/systemd/system/kubelet.service", KUBELET_UNIT)
@@ -96,15 +113,8 @@ def _push(registry: Path, root: Path, binaries: Path, wanted: dict[str, str]) ->
 
     for name in ("kube-apiserver", "kube-controller-manager", "kube-scheduler"):
         Image(wanted[name], server(name)).push(registry)
-    proxy = server("kube-proxy").with_files("/usr/sbin/xtables-nft-multi", "/usr/sbin/conntrack", "/usr/sbin/nft", "/etc/protocols")
-    proxy.with_files(f"/usr/lib/{MULTIARCH}/xtables")
-    proxy.links |= {f"/usr/sbin/{family}{action}": "xtables-nft-multi" for family in ("iptables", "ip6tables") for action in ("", "-save", "-restore")}
-    Image(wanted["kube-proxy"], proxy).push(registry)
-    # As in the real image: the three programs in /usr/local/bin, and no shell.
-    etcd = Layer(root)
-    for name in ("etcd", "etcdctl", "etcdutl"):
-        etcd.with_go_program(root / "opt/etcd" / name, f"/usr/local/bin/{name}")
-    Image(wanted["etcd"], etcd).push(registry)
-    Image(wanted["coredns"], Layer(root).with_go_program(addons() / "bin/coredns", "/coredns"), ["/coredns"]).push(registry)
+    Image(wanted["kube-proxy"], server("kube-proxy").with_iptables().with_files("/usr/sbin/conntrack", "/usr/sbin/nft")).push(registry)
+    _etcd(root, wanted["etcd"], root / "opt/etcd").push(registry)
+    containers.program(root, wanted["coredns"], programs.addons() / "bin/coredns", "/coredns").push(registry)
     containers.pause(root, wanted["pause"]).push(registry)
     containers.tools(root).push(registry)

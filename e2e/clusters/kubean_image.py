@@ -40,7 +40,7 @@ class Release:
 
 def site() -> tuple[kubeadm_image.Release, dict[str, Any]]:
     """A registry with the images and files that kubespray downloads, and the variables with which it finds them."""
-    kubeadm, crictl = kubeadm_image.release(KUBERNETES), programs.given("REPLANK_E2E_CRICTL")
+    kubeadm, crictl = kubeadm_image.release(KUBERNETES), programs.current("crictl")
     etcd = kubeadm.etcd_tag.removesuffix("-0")
 
     def build(registry: Path) -> None:
@@ -135,7 +135,7 @@ def _pack_files(registry: Path, etcd: str, crictl: Path) -> None:
     """Each archive has the layout of the official one."""
     root, binaries = programs.debian(), programs.kubernetes(KUBERNETES)
     archives = {
-        "cni": {name: kubeadm_image.addons() / "lib/cni" / name for name in ("bridge", "host-local", "loopback", "portmap")},
+        "cni": {name: programs.addons() / "lib/cni" / name for name in ("bridge", "host-local", "loopback", "portmap")},
         "containerd": {f"bin/{name}": root / "usr/bin" / name for name in ("containerd", "containerd-shim-runc-v2", "ctr")},
         "crictl": {"crictl": crictl},
         "etcd": {f"etcd-v{etcd}-linux-{ARCHITECTURE}/{name}": root / "opt/etcd" / name for name in ("etcd", "etcdctl", "etcdutl")},

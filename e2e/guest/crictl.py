@@ -1,5 +1,5 @@
 #!/usr/bin/python3
-"""The subcommands of crictl that kubeadm and plans call. Neither Debian nor conda-forge has the real one; REPLANK_E2E_CRICTL names it.
+"""The subcommands of crictl that kubeadm and plans call. Neither Debian nor conda-forge has the real one; REPLANK_E2E_PROGRAMS names its directory.
 
 It calls the real containerd through the CRI. Field numbers are those of kubernetes/cri-api, pkg/apis/runtime/v1/api.proto.
 """
@@ -85,7 +85,7 @@ def main(words: list[str]) -> None:
     elif command in ("stopp", "rmp"):
         call("RuntimeService/StopPodSandbox" if command == "stopp" else "RuntimeService/RemovePodSandbox", encode(1, last))
     else:
-        sys.exit(f"crictl {' '.join(words)}: the crictl of the end-to-end tests lacks this; set REPLANK_E2E_CRICTL to the real one")
+        sys.exit(f"crictl {' '.join(words)}: the crictl of the end-to-end tests lacks this; put the real one into REPLANK_E2E_PROGRAMS")
 
 
 if __name__ == "__main__":

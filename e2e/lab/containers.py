@@ -58,6 +58,10 @@ class Layer:
         self.links |= {f"/bin/{name}": "/usr/bin/busybox" for name in self._in_root("busybox", "--list").split()}
         return self.with_files("/usr/bin/busybox")
 
+    def with_iptables(self) -> Layer:
+        self.links |= {f"/usr/sbin/{family}{action}": "xtables-nft-multi" for family in ("iptables", "ip6tables") for action in ("", "-save", "-restore")}
+        return self.with_files("/usr/sbin/xtables-nft-multi", "/etc/protocols", f"/usr/lib/{MULTIARCH}/xtables")
+
     def archive(self) -> bytes:
         directories = {"/tmp", "/etc", "/run", "/var"} | {str(parent) for path in [*self.files, *self.links] for parent in PurePosixPath(path).parents}
         data = io.BytesIO()
@@ -133,6 +137,11 @@ def saved(images: Sequence[Image]) -> bytes:
 def pause(root: Path, name: str) -> Image:
     """`kubeadm upgrade` runs it with `-v` as a Job, and waits for its end (cmd/kubeadm/app/phases/upgrade/health.go)."""
     return Image(name, Layer(root).with_busybox(), ["sh", "-c", '[ "$1" != -v ] || exit 0; trap exit TERM INT; sleep 2147483647 & wait', "pause"])
+
+
+def program(root: Path, name: str, source: Path, path: str) -> Image:
+    """An image that runs one Go program."""
+    return Image(name, Layer(root).with_go_program(source, path), [path])
 
 
 def tools(root: Path) -> Image:

@@ -27,6 +27,17 @@ def given(variable: str) -> Path:
     return path
 
 
+def has_current() -> bool:
+    return bool(os.environ.get("REPLANK_E2E_PROGRAMS"))
+
+
+def current(name: str) -> Path:
+    """A program of a current release that no package has. docs/testing.md lists them."""
+    path = given("REPLANK_E2E_PROGRAMS") / name
+    require(path.exists(), f"REPLANK_E2E_PROGRAMS names a directory without {name}: see docs/testing.md")
+    return path
+
+
 def cached(name: str, build: Callable[[Path], object]) -> Path:
     """A directory below the cache. `build` creates it; one that was interrupted is built again."""
     path = CACHE / name
@@ -75,6 +86,10 @@ def conda(*packages: str) -> Path:
 def kubernetes(version: str) -> Path:
     """The directory with kubeadm, the kubelet, kubectl and the servers of a release."""
     return conda(f"kubernetes-server={version}", f"kubernetes-client={version}") / "bin"
+
+
+def addons() -> Path:
+    return conda("cni-plugins=1.3.0", "coredns=1.8.4")
 
 
 def install(root: Path, path: str, source: Path) -> None:

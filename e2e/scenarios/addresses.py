@@ -7,10 +7,9 @@ from functools import partial
 
 from .. import checks
 from ..clusters import endpoint, kubeadm
-from ..clusters.kubeadm_image import release
+from ..clusters.kubeadm_image import newest
 from ..lab.machines import Lab, Machine, require
 from ..migration import Figures, Migration, Plan
-from .kubeadm import NEWEST
 
 
 def chores(lab: Lab, plan: Plan) -> dict[str, Callable[[], None]]:
@@ -27,7 +26,7 @@ def chores(lab: Lab, plan: Plan) -> dict[str, Callable[[], None]]:
 
 def new_subnet(lab: Lab) -> Figures:
     """All three control planes and one of two workers move to another subnet, behind a load balancer that the operator changes."""
-    migration = Migration(kubeadm.behind_load_balancer(lab, release(NEWEST), ["worker-1", "worker-2"]))
+    migration = Migration(kubeadm.behind_load_balancer(lab, newest(), ["worker-1", "worker-2"]))
     old = {name: lab[name].address for name in ["control-1", "control-2", "control-3", "worker-1"]}
     spec = migration.imported(" ".join(f"--replace {name}={name}:{address.replace('.40.', '.41.')}" for name, address in old.items()))
     spec["spec"]["accept"] = [{"risk": "etcd-no-tolerance", "at": "68-rebuild-control-plane", "reason": "There is no spare machine."}]
@@ -43,14 +42,14 @@ def new_subnet(lab: Lab) -> Figures:
 
 def _replace_at_address(lab: Lab, old: str, new: str) -> None:
     lab[old].power_off()
-    lab.add(release(NEWEST).image, {new: lab[old].address})
+    lab.add(newest().image, {new: lab[old].address})
     lab.workstation.run(f"ssh-keygen -R {lab[old].address}")
 
 
 def only_control_plane(lab: Lab) -> Figures:
     """A cluster without an endpoint moves from control-1 to control-2, and worker-3 takes over the address of worker-1. Then Ansible carries
     out a second plan, in which control-2 gets another address while control-1 stands in."""
-    version = release(NEWEST)
+    version = newest()
     migration = Migration(kubeadm.single(lab, version, ["worker-1", "worker-2"], {}))
     kubeadm.boot(lab, version, "control-2")
     spec = migration.imported("--replace control-1=control-2:10.40.0.12 --replace worker-1=worker-3:10.40.0.21")
@@ -88,10 +87,13 @@ def _change_name(lab: Lab, old: str, new: str) -> None:
 def virtual_ip_and_runtime(lab: Lab) -> Figures:
     """The control planes move to another subnet, with HAProxy and the virtual IP, whose name stays. The worker and one control plane get
     another container runtime."""
-    migration = Migration(kubeadm.stacked(lab, release(NEWEST), ["worker-1", "worker-2"]))
+    migration = Migration(kubeadm.stacked(lab, newest(), ["worker-1", "worker-2"]))
     old = {name: lab[name].address for name in ["control-1", "control-2", "control-3"]}
     spec = migration.imported(" ".join(f"--replace {name}={name}:{address.replace('.40.', '.41.')}" for name, address in old.items()))
     cluster, changed = spec["spec"]["cluster"], {"62-rebuild-workers": "worker-1", "68-rebuild-control-plane": "control-2"}
+    # A virtual IP that moves to another network gets the files of the plan.
+    del cluster["virtualIp"]["configuration"], cluster["loadBalancer"]["configuration"]
+    cluster["virtualIp"]["password"] = {"file": "/etc/keepalived/vrrp-password"}
     cluster["virtualIp"]["target"] = {"address": "10.41.0.100/24", "routerId": 52}
     cluster["distribution"]["kubeadm"]["target"] = {"controlPlaneEndpoint": f"{kubeadm.API_NAME}:8443"}
     for name in changed.values():

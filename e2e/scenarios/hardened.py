@@ -8,7 +8,7 @@ import time
 import yaml
 
 from ..clusters import k3s, kubeadm
-from ..clusters.kubeadm_image import release
+from ..clusters.kubeadm_image import newest
 from ..lab.machines import Lab, Machine, in_parallel, require, require_equal
 from ..migration import Figures, Migration, Plan, Spec
 from . import faults
@@ -42,7 +42,7 @@ def _state(lab: Lab) -> list[str]:
 
 
 def prepare_kubeadm(lab: Lab) -> tuple[Migration, Spec]:
-    version = release(kubeadm_plans.NEWEST)
+    version = newest()
     migration = Migration(kubeadm.hardened(lab, version))
     kubeadm_plans.add_control_plane_machines(lab, version, "haproxy", "control-4")
     kubeadm.boot(lab, version, "worker-2")
@@ -112,7 +112,7 @@ def prepare_k3s(lab: Lab) -> tuple[Migration, Spec]:
     for machine in (new, new_agent):
         k3s_plans.provide_media(machine, version)
         _start_firewall(migration.compile(spec), machine)
-    new.run("install /opt/etcd/etcdctl /opt/etcd/etcdutl /usr/local/bin/")
+    k3s_plans.provide_etcd_programs(new)
     return migration, spec
 
 

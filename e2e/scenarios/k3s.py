@@ -8,6 +8,7 @@ from random import Random
 from .. import checks
 from ..clusters import endpoint, etcd, k3s
 from ..interruptions import Interrupter, seed
+from ..lab import programs
 from ..lab.machines import Lab, Machine, require_equal
 from ..migration import Figures, Migration, Spec, example_spec
 
@@ -24,8 +25,14 @@ def with_risk_of_release(spec: Spec) -> Spec:
 
 def provide_media(machine: Machine, version: k3s.Release) -> None:
     """What docs/getting-started.md has a user put on a machine that joins."""
+    k3s.set_name_server(machine)
     machine.write("/opt/k3s/vendor/k3s", version.binary.read_bytes(), "0755")
     machine.write("/opt/k3s/vendor/install-k3s.sh", version.install_script.read_bytes())
+
+
+def provide_etcd_programs(machine: Machine) -> None:
+    for name in ("etcdctl", "etcdutl"):
+        machine.write(f"/usr/local/bin/{name}", programs.current(name).read_bytes(), "0755")
 
 
 def _embedded(lab: Lab, client_of: str) -> Migration:
@@ -34,7 +41,7 @@ def _embedded(lab: Lab, client_of: str) -> Migration:
     *servers, new, agent = lab.add(version.image, {**SERVERS, "agent-1": "10.0.0.21"})
     cluster = k3s.embedded(version, servers, [agent], lab[client_of])
     provide_media(new, version)
-    new.run("install /opt/etcd/etcdctl /opt/etcd/etcdutl /usr/local/bin/")
+    provide_etcd_programs(new)
     return Migration(cluster)
 
 

@@ -6,12 +6,12 @@ from random import Random
 
 from .. import checks
 from ..clusters import endpoint, kubeadm
-from ..clusters.kubeadm_image import Release, release
+from ..clusters.kubeadm_image import Release, newest, release
 from ..interruptions import Interrupter, seed
 from ..lab.machines import Lab, eventually, require, require_equal
 from ..migration import Figures, Migration, Plan, example_spec
 
-NEWEST, RECENT, OLDEST = "1.34.3", "1.31.4", "1.21.2"
+RECENT, OLDEST = "1.31.4", "1.21.2"
 REPLACE_CONTROL_1 = "--replace control-1=control-4:10.40.0.14"
 
 
@@ -22,7 +22,7 @@ def add_control_plane_machines(lab: Lab, version: Release, balancer: str, *names
 
 def stacked_replace(lab: Lab) -> Figures:
     """The three commands of the README, on the cluster of examples/kubeadm-stacked-replace."""
-    version = release(NEWEST)
+    version = newest()
     migration = Migration(kubeadm.stacked(lab, version))
     add_control_plane_machines(lab, version, "haproxy", "control-4")
     spec = migration.imported(REPLACE_CONTROL_1)
@@ -33,7 +33,7 @@ def stacked_replace(lab: Lab) -> Figures:
 
 def interrupted(lab: Lab) -> Figures:
     """A control plane and a worker are replaced, and every step is interrupted. REPLANK_E2E_SEED selects the moments."""
-    version = release(NEWEST)
+    version = newest()
     migration = Migration(kubeadm.stacked(lab, version))
     add_control_plane_machines(lab, version, "haproxy", "control-4")
     kubeadm.boot(lab, version, "worker-3")
@@ -55,7 +55,7 @@ def harden(lab: Lab) -> None:
 
 def workers(lab: Lab) -> Figures:
     """One plan removes worker-2. The next one replaces worker-1 by worker-2 and by worker-3, on which no pod can start at first."""
-    version = release(NEWEST)
+    version = newest()
     migration = Migration(kubeadm.single(lab, version, ["worker-1", "worker-2"], {"controlPlaneEndpoint": "10.40.0.11:6443"}))
     (broken,) = kubeadm.boot(lab, version, "worker-3")
     broken.run("mv /opt/cni/bin /opt/cni/elsewhere")
@@ -145,7 +145,7 @@ def external_etcd(lab: Lab) -> Figures:
 
 def rollback_and_continue(lab: Lab) -> Figures:
     """control-4 joins, is rolled back, and joins again. Then control-1 loses power, and the plan of `replank continue` removes it."""
-    version = release(NEWEST)
+    version = newest()
     migration = Migration(kubeadm.stacked(lab, version))
     add_control_plane_machines(lab, version, "haproxy", "control-4")
     plan = migration.compile(migration.imported(REPLACE_CONTROL_1))
@@ -169,7 +169,7 @@ def rollback_and_continue(lab: Lab) -> Figures:
 
 def roles_and_reinstall(lab: Lab) -> Figures:
     """worker-1 and control-1 exchange their roles. A second plan reinstalls worker-2 with the system that it has."""
-    version = release(NEWEST)
+    version = newest()
     migration = Migration(kubeadm.stacked(lab, version, ["worker-1", "worker-2"]))
     endpoint.install_packages(lab["worker-1"], "haproxy", "keepalived")
     lab.kubectl("label node worker-1 disk=fast rack=r1")

@@ -28,6 +28,7 @@ WantedBy=multi-user.target
 
 
 def _install(machine: Machine, version: k3s.Release, unit: str, command: str, flags: str, token: str) -> None:
+    k3s.set_name_server(machine)
     machine.write("/etc/rancher/k3s/registries.yaml", k3s.REGISTRIES)
     machine.write("/usr/local/bin/k3s", version.binary.read_bytes(), "0755")
     machine.write("/etc/cluster.env", f"K3S_TOKEN={token}\n", "0600")
@@ -52,7 +53,7 @@ def prepare(lab: Lab) -> tuple[Migration, Spec]:
     options = k3s.EMBEDDED_ETCDCTL.replace(k3s.TLS, f"{DATA}/server/tls")
     cluster = k3s.finish(servers[0], "https://10.0.0.12:6443", token, options, f"{DATA}/server/tls")
     k3s_plans.provide_media(new, version)
-    new.run("install /opt/etcd/etcdctl /opt/etcd/etcdutl /usr/local/bin/")
+    k3s_plans.provide_etcd_programs(new)
     migration = Migration(cluster)
     return migration, k3s_plans.with_risk_of_release(migration.imported("--replace server-1=server-4:10.0.0.14 --remove agent-2"))
 

@@ -7,7 +7,7 @@ from ..clusters import k3s
 from ..lab.machines import Lab, eventually, require_equal
 from ..migration import Figures, Migration, Plan, Spec
 from .addresses import chores
-from .k3s import provide_media, with_risk_of_release
+from .k3s import provide_etcd_programs, provide_media, with_risk_of_release
 
 SERVER, NEW_SERVER, AGENT, OLD_AGENT, NEW_AGENT = (f"{name}.home.arpa" for name in ("server-1", "server-2", "agent-1", "agent-2", "agent-3"))
 CONVERSION = f"15-convert-datastore/{SERVER}"
@@ -58,7 +58,7 @@ def to_three_servers(lab: Lab) -> Figures:
     for machine in lab.add(version.image, addresses):
         provide_media(machine, version)
     for name in (NEW_SERVER, AGENT):
-        lab[name].run("install /opt/etcd/etcdctl /opt/etcd/etcdutl /usr/local/bin/")
+        provide_etcd_programs(lab[name])
     migration = Migration(k3s.sqlite(version, lab[SERVER], [lab[AGENT], lab[OLD_AGENT]]))
     _replace_agent(migration)
     spec = _three_servers(migration)

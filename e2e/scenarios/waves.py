@@ -10,12 +10,11 @@ from collections.abc import Callable, Sequence
 
 from .. import checks
 from ..clusters import k3s, kubeadm
-from ..clusters.kubeadm_image import release
+from ..clusters.kubeadm_image import newest
 from ..lab.machines import Lab, eventually, require, require_equal
 from ..migration import Figures, Migration, Plan, Spec
 from .addresses import chores
-from .k3s import SERVERS, provide_media, with_risk_of_release
-from .kubeadm import NEWEST
+from .k3s import SERVERS, provide_etcd_programs, provide_media, with_risk_of_release
 
 WORKERS, NODES = ([f"{prefix}-{number}" for number in range(1, 7)] for prefix in ("worker", "node"))
 REPLICAS, BUDGET = 8, 6
@@ -119,7 +118,7 @@ def _check_replicas(migration: Migration) -> None:
 
 def replace_workers(lab: Lab) -> Figures:
     """Six workers are replaced in waves of three, by Ansible, with a machine that fails, and one at a time. Then without a plan, for the time."""
-    version = release(NEWEST)
+    version = newest()
     migration = Migration(kubeadm.single(lab, version, WORKERS, {"controlPlaneEndpoint": "10.40.0.11:6443"}))
     lab.add(version.image, {name: f"10.40.0.3{name[-1]}" for name in NODES})
     watch_budget(lab)
@@ -142,7 +141,7 @@ def move_agents(lab: Lab) -> Figures:
     server, *agents = lab.add(version.image, {"server-1": "10.0.0.11", **{f"agent-{number}": f"10.0.0.2{number}" for number in range(1, 5)}})
     for machine in [server, *agents]:
         provide_media(machine, version)
-    server.run("install /opt/etcd/etcdctl /opt/etcd/etcdutl /usr/local/bin/")
+    provide_etcd_programs(server)
     migration = Migration(k3s.embedded(version, [server], agents, server))
     spec = with_risk_of_release(migration.imported(" ".join(f"--replace agent-{number}=agent-{number}:10.0.1.2{number}" for number in range(1, 4))))
     spec["spec"]["policy"] = {"maxUnavailable": "50%"}
@@ -183,7 +182,7 @@ def replace_agents_and_their_server(lab: Lab) -> Figures:
     successors = {"server-1": "server-4"} | dict(zip(old, new))
     for name in successors.values():
         provide_media(lab[name], version)
-    lab["server-4"].run("install /opt/etcd/etcdctl /opt/etcd/etcdutl /usr/local/bin/")
+    provide_etcd_programs(lab["server-4"])
     spec = with_risk_of_release(migration.imported(" ".join(f"--replace {name}={by}:{addresses[by]}" for name, by in successors.items())))
     spec["spec"]["policy"] = {"maxSurge": 2, "maxUnavailable": 2}
     spec["spec"]["target"]["joinAddress"] = "server-4"
