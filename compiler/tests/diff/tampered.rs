@@ -157,6 +157,7 @@ fn a_name_of_a_file_opens_nothing_in_a_comment() {
 }
 
 #[test]
+#[ignore = "a minute: ./test release"]
 fn no_plan_however_odd_makes_a_comment_that_is_too_long() {
     let found = edited(|plan| {
         let step = plan.plan.steps[0].clone();

@@ -102,6 +102,7 @@ fn assert_leads_somewhere(files: &BTreeMap<String, String>, from: &str, link: &s
 }
 
 #[test]
+#[ignore = "a minute: ./test release"]
 fn a_fleet_of_thousands_has_an_index_with_every_step_and_parts_that_code_hosts_show() {
     let compiled = compiled(&with_workers(&fleet(2_600)));
     let files = &compiled.tree.files;

@@ -59,6 +59,7 @@ fn records_are_answered() {
 }
 
 #[test]
+#[ignore = "a minute: ./test release"]
 fn changed_specs_are_answered() {
     replay("spec_structure", spec_structure::run);
 }

@@ -152,7 +152,7 @@ fn documents(before: &Compiled, after: &Compiled, name: &str) -> Vec<Document> {
 /// The gallery of what is accepted.
 const GALLERY: &str = include_str!("../../../snapshots/injection/accepted.txt");
 
-/// One of so many cases is driven with every run of the tests; `every_case_is_refused_or_inert` drives all.
+/// One of so many cases is driven by the shorter test; `every_case_is_refused_or_inert` drives all.
 const SHARE: u64 = 960;
 
 /// Fails with the first complaints.
@@ -163,6 +163,7 @@ fn assert_inert(driven: &Driven) {
 }
 
 #[test]
+#[ignore = "a minute: ./test release"]
 fn what_is_written_into_a_field_is_refused_or_inert() {
     let driven = driven(SHARE, |_| true);
     assert_inert(&driven);

@@ -182,6 +182,7 @@ fn a_pull_request_that_removes_the_migration_passes_and_one_that_forgets_the_pla
 }
 
 #[test]
+#[ignore = "a minute: ./test release"]
 fn a_pull_request_of_something_else_gets_no_comment_but_one_that_is_there_is_updated() {
     let scratch = Scratch::new(EDIT);
     scratch.merge();

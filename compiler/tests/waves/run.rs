@@ -118,6 +118,7 @@ fn whatever_ends_run_sh_ends_the_commands_of_all_workers() {
 }
 
 #[test]
+#[ignore = "a minute: ./test release"]
 fn the_playbook_runs_a_wave_in_its_forks_and_stops_after_a_failure() {
     let site = site("forks", &[MEET, BREAKS]);
     site.run(&["until", &id("node-1/leave")]).says(0, &[]);
@@ -134,6 +135,7 @@ fn the_playbook_runs_a_wave_in_its_forks_and_stops_after_a_failure() {
 }
 
 #[test]
+#[ignore = "a minute: ./test release"]
 fn the_parts_of_a_wave_with_operations_run_one_after_the_other() {
     let site = with_operations("parts", &[BREAKS], &["node-1/leave", "node-2/leave", "node-2/join"]);
     site.run(&["until", LAST]).says(1, &["Wave 1 was a trial", "add --yes to run wave 2.1"]);

@@ -127,6 +127,7 @@ fn ansible_reads_every_inventory_in_its_order_and_every_playbook() {
 }
 
 #[test]
+#[ignore = "a minute: ./test release"]
 fn the_entrypoint_gives_ansible_what_the_review_shows() {
     let mut lines = 0;
     let mut lists = BTreeSet::new();
