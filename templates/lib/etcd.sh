@@ -16,18 +16,14 @@ etcd_file() { echo "${1//\{machine\}/$THIS_HOST}"; }
 
 # etcd_ctl NAMES ARGUMENT...: etcdctl with these members as endpoints. It refuses an option that is also in its environment.
 etcd_ctl() {
-  local status=0 options=(--command-timeout=10s "--endpoints=$(etcd_urls "$1" "$PLAN_ETCD_CLIENT_PORT")")
+  local prefix='' options=(--command-timeout=10s "--endpoints=$(etcd_urls "$1" "$PLAN_ETCD_CLIENT_PORT")")
   if [ -n "$PLAN_ETCD_CA" ]; then
     options+=("--cacert=$(etcd_file "$PLAN_ETCD_CA")" "--cert=$(etcd_file "$PLAN_ETCD_CLIENT_CERT")" "--key=$(etcd_file "$PLAN_ETCD_CLIENT_KEY")")
   fi
+  if [ ! -e "$PLAN_ETCD_BIN/etcdctl" ]; then echo "expected etcdctl in $PLAN_ETCD_BIN, found none; copy it there from the release of the cluster" >&2; fi
   # Releases before 3.4 need the variable, and 3.6 warns about it at each call. etcdutl came with 3.5.
-  if [ -e "$PLAN_ETCD_BIN/etcdutl" ]; then
-    env -i "$PLAN_ETCD_BIN/etcdctl" "${options[@]}" "${@:2}" || status=$?
-  else
-    env -i ETCDCTL_API=3 "$PLAN_ETCD_BIN/etcdctl" "${options[@]}" "${@:2}" || status=$?
-  fi
-  [ "$status" != 127 ] || fail "etcdctl in $PLAN_ETCD_BIN" 'none' 'copy it there, from the release of etcd that the cluster runs'
-  return "$status"
+  if [ -e "$PLAN_ETCD_BIN/etcdutl" ]; then prefix=UNUSED_; fi
+  env -i "${prefix}ETCDCTL_API=3" "$PLAN_ETCD_BIN/etcdctl" "${options[@]}" "${@:2}"
 }
 
 # etcd_members MEMBERS: prints the member list. PLAN_ETCD_CLIENT selects this and etcd_ctl, or their counterparts in etcd2.sh.

@@ -48,6 +48,24 @@ fn a_refused_connection_proves_the_pod_network_and_a_timeout_does_not() {
 }
 
 #[test]
+fn only_addresses_of_services_are_deleted_and_only_where_kube_vip_has_run() {
+    let shell =
+        Shell::new(&format!("{CLUSTER}\nTHIS_ADDRESS=127.0.0.1\ninto_machine() {{ \"${{@:2}}\"; }}\nip() {{ echo \"$*\" >> calls; }}"));
+    let release = "NOW=$1; : > calls; services_release_addresses a > /dev/null; cat calls";
+    let entries = "service/a/vip 1.1.1.1 80 -\nservice/a/klipper 2.2.2.1 80 a\nservice/a/own 127.0.0.1 80 -";
+    assert_eq!(shell.run_with(release, &[entries]).out, "");
+    shell.run("save_output \"$(record_file a.kube-vip)\" true").says(0, &[]);
+    assert_eq!(shell.run_with(release, &[entries]).out, "addr flush to 1.1.1.1\n");
+}
+
+#[test]
+fn only_kube_vip_is_terminated() {
+    let shell = Shell::new("");
+    let ran = shell.run("process_ids() { printf '%s\\n' '/kube-vip manager' 'vi kube-vip manager' kube-vip-cloud-provider | grep -E \"$2\"; }; kube_vip_pids");
+    assert_eq!(ran.out, "/kube-vip manager\n");
+}
+
+#[test]
 fn only_the_leases_of_kube_vip_that_the_node_holds_are_moved() {
     let shell =
         Shell::new("kube() { printf '%s\\n' 'k plndr-cp-lock a' 'k plndr-svcs-lock b' 'k kube-scheduler a' 'shop kubevip-web a'; }");

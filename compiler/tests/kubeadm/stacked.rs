@@ -88,7 +88,7 @@ fn a_machine_is_reset_only_when_another_member_says_that_it_is_none() {
         ["node_drain", "control_plane_stop", "etcd_move_leader", "etcd_remove_member", "stacked_reset control-1 control-2", "node_delete"];
     in_order(&plan.calls(id, "run"), &order);
     let reset = plan.script(id, "run", "workstation", "stacked_reset");
-    let reset = reset.replace("env -i ETCDCTL_API=3 \"$PLAN_ETCD_BIN/etcdctl\"", "etcdctl");
+    let reset = reset.replace("env -i \"${prefix}ETCDCTL_API=3\" \"$PLAN_ETCD_BIN/etcdctl\"", "etcdctl");
     for (answer, is_reset) in [
         ("echo '2, started, control-2, https://10.40.0.12:2380, , false'", true),
         ("echo '1, started, control-1, https://10.40.0.11:2380, , false'", false),

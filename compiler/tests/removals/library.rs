@@ -105,6 +105,8 @@ impl<'a> Walk<'a> {
                 self.printed_by(|walk| walk.printed = UNKNOWN.into());
                 self.status = None;
             }
+            // No role needs this process of kube-vip, which the kubelet starts again, or an address that it has left. `check::services` tests both.
+            "kube_vip_terminate" | "services_delete_addresses" => self.status = None,
             "k3s_kill_containers" => self.program(&["crictl".into(), "rmp".into()], Vec::new()),
             "k3s_mounts" => self.printed_by(|walk| walk.printed = guessed("/run/k3s/pod") + "\n"),
             "for_each_machine" => {

@@ -10,10 +10,11 @@ import urllib.parse
 GROUPS = {
     "v1": "Node! Namespace! PersistentVolume! Pod Service ConfigMap Secret Endpoints Event PersistentVolumeClaim ReplicationController",
     "apps/v1": "Deployment StatefulSet DaemonSet ReplicaSet",
+    "batch/v1": "Job",
     "policy/v1": "PodDisruptionBudget",
     "coordination.k8s.io/v1": "Lease",
     "admissionregistration.k8s.io/v1": "ValidatingWebhookConfiguration! MutatingWebhookConfiguration!",
-    "longhorn.io/v1beta2": "Volume Replica",
+    "longhorn.io/v1beta2": "Volume Replica Node",
     "kubean.io/v1alpha1": "ClusterOperation!",
 }
 SHORT = {"PersistentVolume": ["pv"], "PersistentVolumeClaim": ["pvc"]}

@@ -30,7 +30,7 @@ fn a_disk_is_looked_at_and_never_wiped_or_mounted() {
 fn a_member_is_added_in_the_words_of_etcd_three() {
     let (plan, id) = (example(), "30-grow-etcd/master-1");
     assert!(plan.calls(id, "run").contains("etcd_add_member master-1 "));
-    assert!(plan.function(id, "run", "etcd_ctl").contains("env -i ETCDCTL_API=3"));
+    assert!(plan.function(id, "run", "etcd_ctl").contains("env -i \"${prefix}ETCDCTL_API=3"));
     in_order(&plan.function(id, "run", "etcd_add_member"), &["option=--peer-urls=", r#"add "${@:3}" "$option"#]);
 }
 
