@@ -121,7 +121,7 @@ k3s_free_node_name() {
 k3s_create_skip_files() {
   local file
   install -d -m 0700 "$PLAN_K3S_DATA_DIR/server"
-  for file in "$@"; do place_file /dev/null "$file" 0600; done
+  for file in "$@"; do mkdir -p "$(dirname "$file")"; install -m 0600 /dev/null "$file"; done
 }
 
 # k3s_copy_skip_files SERVER NAME: on the workstation. Without them, the new server would deploy the disabled components.

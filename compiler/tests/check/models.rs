@@ -99,6 +99,16 @@ fn an_agent_gets_the_server_token_only_if_its_model_has_a_static_one() {
 }
 
 #[test]
+fn a_repeated_join_replaces_a_bootstrap_token_and_no_other() {
+    let shell = Shell::new(
+        "PLAN_K3S_CREATES_TOKENS=yes PLAN_K3S_TOKEN_FILE=file PLAN_K3S_DATA_DIR=none MODEL_FACTS=''\nmodel_select() { true; }
+        install_text() { echo \"$3\" > \"$2\"; }\non_machine() { \"${@:2}\"; }\nk3s_create_token() { echo new; }",
+    );
+    let after = |old: &str| shell.run_with("printf %s \"$1\" > file; k3s_give_agent_token b a; cat file", &[old]).out;
+    assert_eq!(["", "K10ab::abcdef.0123456789abcdef", "own"].map(after), ["new\n", "new\n", "own"]);
+}
+
+#[test]
 fn a_second_address_family_and_an_edited_kubelet_configuration_are_not_lost() {
     let shell = Shell::new("PLAN_ACCEPTED_FINDINGS='' THIS_ADDRESS=10.0.0.4 PLAN_KUBEADM_VERSION=v1.34.3 PLAN_KUBEADM_PATCHES='' MODEL=b");
     shell.program(

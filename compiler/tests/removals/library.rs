@@ -107,6 +107,8 @@ impl<'a> Walk<'a> {
             }
             // No role needs this process of kube-vip, which the kubelet starts again, or an address that it has left. `check::services` tests both.
             "kube_vip_terminate" | "services_delete_addresses" => self.status = None,
+            // An agent that has joined uses its certificate, and the same command writes a new token. `check::models` tests it.
+            "k3s_delete_bootstrap_token" => self.status = None,
             "k3s_kill_containers" => self.program(&["crictl".into(), "rmp".into()], Vec::new()),
             "k3s_mounts" => self.printed_by(|walk| walk.printed = guessed("/run/k3s/pod") + "\n"),
             "for_each_machine" => {

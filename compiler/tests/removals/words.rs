@@ -51,7 +51,7 @@ pub fn past_starter<'a>(program: &str, words: &'a [String]) -> Option<&'a [Strin
         _ => return None,
     };
     let mut at = 1;
-    while let Some(word) = words.get(at).filter(|word| word.starts_with('-') || (program == "env" && assignment(word).is_some())) {
+    while let Some(word) = words.get(at).filter(|word| word.starts_with('-') || (program == "env" && assignment(&plain(word)).is_some())) {
         at += if with_value.contains(&word.as_str()) { 2 } else { 1 };
     }
     words.get(at + own..).filter(|rest| !rest.is_empty())

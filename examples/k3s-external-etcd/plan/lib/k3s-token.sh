@@ -57,6 +57,11 @@ k3s_create_token() {
   echo "$token"
 }
 
+# k3s_delete_bootstrap_token: on an agent. That of an earlier attempt may have expired. Any other token in the file stays.
+k3s_delete_bootstrap_token() {
+  if [ -s "$PLAN_K3S_TOKEN_FILE" ] && k3s_is_bootstrap_token "$(cat "$PLAN_K3S_TOKEN_FILE")"; then rm -f "$PLAN_K3S_TOKEN_FILE"; fi
+}
+
 # k3s_static_token SERVER UNIT [VARIABLE]: from the environment of the workstation, if the spec names a variable.
 k3s_static_token() {
   if [ -z "${3:-}" ]; then on_machine "$1" k3s_print_token "$2"; return; fi
@@ -85,11 +90,11 @@ k3s_give_agent_token() {
   kind=$(model_fact token)
   if [ -z "$PLAN_K3S_CREATES_TOKENS" ] || [ "$kind" = static ] || { [ -z "$kind" ] && [ -n "${3:-}" ]; }; then
     token=$(k3s_static_token "$1" k3s-agent "${@:3}")
-    k3s_place_token "$2" k3s-agent "$token"
   else
     token=$(on_machine "$1" k3s_create_token "$2")
-    install_text "$2" "$PLAN_K3S_TOKEN_FILE" "$token"
+    on_machine "$2" k3s_delete_bootstrap_token
   fi
+  k3s_place_token "$2" k3s-agent "$token"
 }
 
 # k3s_keep_agent_token SERVER NAME [VARIABLE]: for an agent that is reconfigured. One without any token gets an expired one, which k3s accepts
