@@ -78,21 +78,33 @@ proptest! {
     fn a_further_worker_changes_no_other_step(spec in spec()) {
         let Some(spec) = accepting(&spec) else { return Ok(()) };
         let Some(before) = tree(&spec.text()) else { return Ok(()) };
-        let after = tree(&with_worker(&spec)).expect("a worker that stays makes nothing unsafe");
+        let Some(after) = tree(&with_worker(&spec)) else {
+            let text = with_worker(&spec);
+            panic!("a worker that stays makes nothing unsafe: {:?}\n{text}", compile(&file(&text), &[]).err());
+        };
         let before_steps = steps(&spec.text());
         let after_steps: Vec<_> = steps(&with_worker(&spec)).into_iter().filter(|id| !id.ends_with("/unrelated")).collect();
         prop_assert_eq!(before_steps, after_steps);
-        // A list of machines has a line for each.
-        let others = |text: String| text.lines().filter(|line| !line.starts_with("unrelated ")).collect::<Vec<_>>().join("\n");
         let artifacts = |tree: BTreeMap<String, String>| -> BTreeMap<_, _> {
             let steps = without_places(tree).into_iter().filter(|(path, _)| is_artifact(path) && !path.contains("/unrelated/"));
             // A list that has nobody but the further worker is not there without it.
             let says_something = |text: &str| text.lines().any(|line| !line.is_empty() && !line.starts_with('#'));
-            steps.map(|(path, text)| (path, others(text))).filter(|(_, text)| says_something(text)).collect()
+            steps.map(|(path, text)| (path, without_worker(&text))).filter(|(_, text)| says_something(text)).collect()
         };
         let difference = differing(&artifacts(before), &artifacts(after));
         prop_assert!(difference.is_none(), "{difference:?}\n{}", spec.text());
     }
+}
+
+/// A list of machines has a line for each. In the list of models, a worker that stays may be a model, or a peer of one that is reset.
+fn without_worker(text: &str) -> String {
+    let is_own = |line: &&str| line.starts_with("unrelated ") || line.starts_with("row unrelated ");
+    let is_model = |line: &&str| line.starts_with("model ") && line.ends_with(" unrelated");
+    let lines = text.lines().filter(|line| !is_own(line) && !is_model(line));
+    lines
+        .map(|line| if line.starts_with("resets ") { line.replace(" unrelated", "") } else { line.to_owned() })
+        .collect::<Vec<_>>()
+        .join("\n")
 }
 
 fn steps(text: &str) -> Vec<String> {
@@ -103,7 +115,8 @@ fn with_worker(spec: &Spec) -> String {
     let mut spec = spec.clone();
     let six = spec.machines[0].address.contains(':');
     let address = if six { "fd00:20::aa" } else { "10.20.0.170" };
-    let pods = spec.machines[0].pods;
+    // With the first worker the room for pods is checked (V402), so it has room for all.
+    let pods = spec.machines[0].pods.map(|_| (0, 5_000));
     spec.machines.push(Machine { name: "unrelated".into(), address: address.into(), user: "root", pods });
     spec.source.workers.push("unrelated".into());
     spec.target.workers.push("unrelated".into());

@@ -28,7 +28,9 @@ use replank::source::SourceFile;
 pub fn cases(usual: u32) -> Config {
     let asked = std::env::var("REPLANK_PROPERTY_CASES").ok().and_then(|asked| asked.parse().ok());
     let rng_seed = if asked.is_some() { RngSeed::Random } else { RngSeed::Fixed(1) };
-    Config { rng_seed, cases: asked.unwrap_or(usual), failure_persistence: None, fork: false, max_shrink_iters: 2_000, ..Config::default() }
+    // Each try of a smaller input compiles a plan: without a limit in milliseconds, one failure takes 20 minutes.
+    let shrinking = Config { max_shrink_iters: 2_000, max_shrink_time: 60_000, ..Config::default() };
+    Config { rng_seed, cases: asked.unwrap_or(usual), failure_persistence: None, fork: false, ..shrinking }
 }
 
 fn file(text: &str) -> SourceFile {
