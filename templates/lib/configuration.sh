@@ -17,11 +17,13 @@ configuration_archive() {
 
 # configuration_describe ROLE: on a machine. Prints what a machine that joins gets from this one, or is compared with.
 configuration_describe() {
-  local units
+  local units files
   units=$(k3s_units)
   if [ -n "$units" ] || [ -e /etc/kubernetes/kubelet.conf ]; then echo "role $1"; fi
   machine_networks
-  recipe_files "$1"
+  files=$(recipe_files "$1")
+  echo "$files"
+  sed -n 's/^[a-z]* [0-9a-f]\{64\} [0-7]* //p' <<< "$files" | private_directories
   if [ -n "$PLAN_RECIPE_FACTS" ]; then "${PLAN_RECIPE_FACTS}_facts" "$1"; fi
   if grep -rqs kube-vip /etc/kubernetes/manifests "${PLAN_CERTIFICATES%/server/tls}/agent/pod-manifests"; then return; fi
   kube_vip_describe | sed -n 's/^interface /kube-vip-interface /p'

@@ -33,7 +33,7 @@ daemon_archive() {
   files=$({ find -L "/etc/$1" "/etc/systemd/system/$1.service.d" /etc/{default,sysconfig}/"$1" ${2:+"$2"} -type f 2> /dev/null || true; })
   files+=$'\n'$(while IFS= read -r file; do daemon_named_files "$file"; done <<< "$files")
   directory=$(mktemp -d)
-  { machine_networks; grep -H 1 /proc/sys/net/ipv[46]/ip_nonlocal_bind || true; } > "$directory/replank-machine"
+  { machine_networks; grep -H 1 /proc/sys/net/ipv[46]/ip_nonlocal_bind || true; private_directories <<< "$files"; } > "$directory/replank-machine"
   sort -u <<< "$files" | sed '/^$/d; /keepalived[.]config-opts$/d; s|^/||' |
     tar -czhf - --hard-dereference --no-unquote -C "$directory" replank-machine -C / -T -
   delete_temporary "$directory"
@@ -56,6 +56,7 @@ daemon_place() {
   if grep -Iq . "$source" && [[ $4 != *.pem && $4 != *.key && $4 != *.crt ]]; then
     replace_file "$source" machine_adapt_file "$(cat "$3/replank-machine")" "$source" keep-servers
   fi
+  create_private_directories "$(cat "$3/replank-machine")" "$4"
   case $4 in
     "/etc/$1/"* | "$2" | "/etc/default/$1" | "/etc/sysconfig/$1") place_file "$source" "$4" ;;
     *) add_file "$source" "$4" ;;

@@ -49,6 +49,23 @@ add_file() {
   mv -n "$new" "$2"
 }
 
+# private_directories: reads paths, and prints `private OWNER MODE PATH` for each directory above them that other users cannot enter.
+private_directories() {
+  awk '{ while (sub(/\/[^\/]*$/, "") && $0 != "" && !seen[$0]++) print }' | LC_ALL=C sort | xargs -r -d '\n' stat -L -c 'private %U:%G %a %n' |
+    awk '$3 ~ /[0246]$/'
+}
+
+# create_private_directories FACTS PATH: those of another machine above the path. A key there may have no other protection than its directory.
+create_private_directories() {
+  local kind owner mode directory
+  while read -r kind owner mode directory; do
+    if [ "$kind" != private ] || [[ $2 != "$directory"/* ]] || [ -e "$directory" ]; then continue; fi
+    (umask 022; mkdir -p "${directory%/*}/")
+    mkdir -m "$mode" "$directory"
+    chown "$owner" "$directory" || echo "$directory belongs to $owner on the model, and to root here" >&2
+  done <<< "$1"
+}
+
 # replace_file PATH COMMAND...: with the output of the command. An existing file keeps its owner, mode and label, and a link to it stays a link.
 replace_file() {
   local path new

@@ -114,22 +114,24 @@ recipe_assert_compatible() {
 # recipe_incoming: prints where a file arrives on a machine.
 recipe_incoming() { echo "$(backup_directory)/incoming"; }
 
-# recipe_place PATH [NETWORKS]: puts the file that has arrived there, unless one exists. With the networks of the model, text is adapted.
+# recipe_place PATH [NETWORKS [PRIVATE]]: puts the file that has arrived there, unless one exists. With the networks of the model, text is adapted.
 recipe_place() {
   local file
   file=$(recipe_incoming)
   if [ -n "${2:-}" ] && grep -Iq . "$file"; then replace_file "$file" machine_adapt_file "$2" "$file"; fi
+  create_private_directories "${3:-}" "$1"
   add_file "$file" "$1"
   rm -f "$file"
 }
 
 # recipe_copy_kinds KINDS NAME ROLE SERVER: on the workstation.
 recipe_copy_kinds() {
-  local missing networks kind sum mode path
+  local missing private networks kind sum mode path
   model_select "${@:2}"
   missing=$(awk -v kinds=" $1 " 'index(kinds, " " $1 " ")' <<< "$MODEL_FACTS")
   [ -n "$missing" ] || return 0
   missing=$(into_machine "$2" recipe_missing "$MODEL" <<< "$missing")
+  private=$(sed -n '/^private /p' <<< "$MODEL_FACTS")
   while read -r kind sum mode path; do
     case $kind in
       '') continue ;;
@@ -139,7 +141,7 @@ recipe_copy_kinds() {
     esac
     echo "$2 gets $path from $MODEL"
     model_read "$path" | into_machine "$2" write_file "$(recipe_incoming)" root:root "$mode" "$sum"
-    on_machine "$2" recipe_place "$path" "$networks"
+    on_machine "$2" recipe_place "$path" "$networks" "$private"
   done <<< "$missing"
 }
 

@@ -71,6 +71,15 @@ fn a_model_that_was_reset_is_read_from_its_archive_and_no_file_is_replaced() {
 }
 
 #[test]
+fn a_key_that_only_its_directory_protects_gets_that_directory() {
+    let shell = Shell::new("");
+    let script = r#"mkdir -p open/closed/below open/other; chmod 710 open/closed; chmod 700 open/other
+        facts=$(printf '%s\n' "$HOME"/open/{closed/below,other}/key | private_directories); rm -r open
+        create_private_directories "$facts" "$HOME/open/closed/below/key"; stat -c '%a %n' open open/*"#;
+    assert_eq!(shell.run(script).says(0, &[]).out, "755 open\n710 open/closed\n");
+}
+
+#[test]
 fn a_file_that_only_a_leaving_machine_has_is_reported() {
     let shell = Shell::new(
         "PLAN_ACCEPTED_FINDINGS=''\nmodels_entry() { echo 'control-plane common b'; }\ninto_machine() { \"${@:2}\"; }
