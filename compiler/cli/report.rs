@@ -68,7 +68,7 @@ pub fn languages(typed: &[Lang]) -> Vec<Language> {
 /// The verdict, in a line or two.
 pub fn verdict(plan: &Plan, ledger: &Ledger) -> String {
     if plan.steps.is_empty() {
-        return "nothing to do: source and target are the same\ncompared: control planes, workers, etcd members, candidates for the virtual IP, the join address, addresses and operating systems; the settings under `cluster` apply to both, and no plan changes them\nto reinstall a machine with the same operating system, give it `reinstall: true` and `os`; for another container runtime with kubeadm, `criSocket` with `source` and `target`"
+        return "nothing to do: source and target are the same\ncompared: control planes, workers, etcd members, candidates for the virtual IP, the join address, addresses and operating systems; the settings under `cluster` apply to both, and no plan changes them, nor the join address with kubean or kubespray\nto reinstall a machine with the same operating system, give it `reinstall: true` and `os`; for another container runtime with kubeadm, `criSocket` with `source` and `target`"
             .to_owned();
     }
     let survives = match ledger.survives_any_one_host {

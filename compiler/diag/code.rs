@@ -118,6 +118,7 @@ codes! {
     M220 Error "node-lacks-address" "a node lacks an address of one of the cluster's IP families",
     M221 Error "k3s-sql-datastore" "k3s with an SQL database is not supported",
     M222 Error "k3s-sqlite-server" "a cluster on SQLite needs one running server",
+    M223 Warning "k3s-key-not-checked" "a configuration key of a newer k3s release cannot be checked",
     // etcd.
     M301 Warning "etcd-plain-http" "etcd speaks plain HTTP",
     M302 Error "member-name-twice" "two etcd members have the same name",

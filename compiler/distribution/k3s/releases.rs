@@ -46,6 +46,9 @@ pub(crate) const CREATES_TOKENS: Since = Since(&[(24, 11), (25, 7), (26, 2)]);
 /// Servers do not get the label `node-role.kubernetes.io/master` (pull request 12395, merged after v1.33.1).
 pub(crate) const HAS_NO_MASTER_LABEL: Since = Since(&[(34, 0)]);
 
+/// The flags of these releases have not been read: the lists of keys end with v1.36.
+pub(crate) const HAS_UNKNOWN_KEYS: Since = Since(&[(37, 0)]);
+
 impl K3sVersion {
     /// Whether this release has a change.
     pub fn has(&self, change: Since) -> bool {

@@ -5,6 +5,7 @@ mod certificates;
 mod models;
 mod network;
 mod own_units;
+mod portability;
 mod recipe;
 mod report;
 mod requirements;

@@ -6,7 +6,7 @@ use replank::pipeline::compile;
 use replank::render::library::functions;
 use replank::source::SourceFile;
 
-use super::example;
+use super::{example, names};
 use crate::house::root;
 use crate::library::Shell;
 
@@ -88,4 +88,65 @@ fn a_ticked_runbook_and_a_missing_kubeconfig_get_the_right_response() {
     shell.run("echo x > run.sh; workstation_assert_plan_unchanged").says(97, &["compile the plan again"]);
     shell.program("kubectl", "exit 1");
     shell.run("workstation_assert_api").says(97, &["export KUBECONFIG"]);
+}
+
+#[test]
+fn a_kubelet_may_be_two_minor_releases_older_and_no_newer() {
+    let shell = Shell::new("PLAN_ACCEPTED_FINDINGS='' PLAN_KUBEADM_VERSION=v1.34.3\nnode_list() { printf '%s\\n' \"${NODES[@]}\"; }");
+    let check = |nodes: &[&str]| shell.run_with("NODES=(\"$@\"); kubeadm_assert_node_versions", nodes);
+    assert_eq!(names(&check(&["a v1.34.3", "b v1.32.0"]).says(0, &[]).err), ["note kubelet-version/b"]);
+    assert_eq!(names(&check(&["a v1.31.9", "b v1.35.0"]).says(97, &[]).err), ["problem kubelet-version/a", "problem kubelet-version/b"]);
+}
+
+/// flannel exits without the module. The file is that of the machine that runs the test, so the function gets another path.
+#[test]
+fn a_new_node_needs_br_netfilter_if_its_model_has_it() {
+    let shell = Shell::new(
+        "PLAN_ACCEPTED_FINDINGS=''\nkubelet_flags_with() { true; }\nswapon() { true; }
+        eval \"$(declare -f kubelet_compare_flags | sed 's|/proc/sys/net/bridge/||')\"",
+    );
+    let found = |facts: &str| names(&shell.run_with("kubelet_compare_flags b workers <<< \"$1\"", &[facts]).err);
+    assert_eq!(found("module br_netfilter"), ["problem module/a/br_netfilter"]);
+    assert!(found("").is_empty());
+    fs::write(shell.path("bridge-nf-call-iptables"), "1").unwrap();
+    assert!(found("module br_netfilter").is_empty());
+}
+
+#[test]
+fn the_socket_of_the_runtime_is_collected_from_the_instance_configuration() {
+    let shell =
+        Shell::new("eval \"$(declare -f collect_kubelet cri_kubelet_socket | sed 's|/var/lib/kubelet/||g')\"\nkubelet_flags() { true; }");
+    let script = "touch kubeadm-flags.env; echo 'containerRuntimeEndpoint: unix:///run/cri-dockerd.sock' > instance-config.yaml
+        touch config.yaml; collect_kubelet";
+    assert_eq!(shell.run(script).says(0, &[]).out, "== kubelet\ncontainer-runtime-endpoint=unix:///run/cri-dockerd.sock\n");
+}
+
+#[test]
+fn a_missing_etcdctl_is_named() {
+    let shell = Shell::new("PLAN_ETCD_BIN=bin PLAN_ETCD_SCHEME=http PLAN_ETCD_CLIENT_PORT=2379 PLAN_ETCD_CA=''");
+    assert!(shell.run("etcd_ctl a version").err.contains("expected etcdctl in bin, found none"));
+}
+
+#[test]
+fn the_variable_for_a_dead_node_is_a_boolean_for_ansible() {
+    let tree = example("kubean-replace-nodes", &[]);
+    let operations: Vec<_> =
+        tree.files.iter().filter(|(path, text)| path.ends_with(".yaml") && text.contains("allow_ungraceful")).collect();
+    assert!(!operations.is_empty() && operations.iter().all(|(_, text)| !text.contains("allow_ungraceful_removal=")), "{operations:?}");
+}
+
+#[test]
+fn new_servers_of_k3s_have_the_label_master_only_before_v1_34() {
+    let spec = fs::read_to_string(root().join("examples/k3s-replace-one/migration.yaml")).unwrap();
+    let old = spec.split_whitespace().find(|word| word.starts_with("v1.") && word.contains("+k3s")).unwrap();
+    let has_label = |version: &str| {
+        let tree = example("k3s-replace-one", &[(&format!("version: {old}"), &format!("version: {version}"))]);
+        tree.files["steps/10-prepare/workstation/node-changes"].contains("node-role.kubernetes.io/master=true")
+    };
+    assert_eq!(["v1.33.4+k3s1", "v1.36.3+k3s1"].map(has_label), [true, false]);
+}
+
+#[test]
+fn kubean_has_packages_for_kylin_v11() {
+    assert!(replank::model::OperatingSystem::parse("kylin-v11").unwrap().has_kubean_folder());
 }

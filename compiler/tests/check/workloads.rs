@@ -156,6 +156,7 @@ ConfigMap/a/name {"host":"vm-1.example.org"}
 ConfigMap/a/longer {"a":"10.0.0.11 110.0.0.1 my-vm-1 vm-10 fd00::12"}
 ConfigMap/kube-system/kube-proxy {"a":"10.0.0.1"}
 Endpoints/a/pods [{"ip":"10.0.0.1","targetRef":{}}]
+HostEndpoint//vm-1-auto-hep {"expectedIPs":["10.0.0.1"]}
 BGPPeer//reflectors {"nodeSelector":"has(example.org/reflector)"}
 Secret/a/kubeconfig "password https://[fd00::1]:6443""#;
     let ran = shell.run_with("OBJECTS=$1; references_objects() { echo \"$OBJECTS\"; }; references_check example.org/reflector", &[objects]);

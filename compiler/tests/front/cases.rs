@@ -170,6 +170,7 @@ fn distribution() -> Vec<Case> {
         edit("M220", &[(config, "serverConfig: {cluster-cidr: \"10.42.0.0/16,2001:db8:42::/56\"}")]),
         edit("M221", &[(config, "serverConfig: {datastore-endpoint: \"postgres://192.0.2.50:5432/k3s\"}")]),
         raw("M222", Spec::k3s("sqlite", "ab/w", "abc/w").text()),
+        edit("M223", &[("v1.31.4+k3s1", "v1.37.1+k3s1"), (config, "serverConfig: {next-feature: true}")]),
     ]
 }
 

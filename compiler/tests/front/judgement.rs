@@ -49,6 +49,13 @@ fn keys_of_later_releases_are_found() {
         ("prefer-bundled-bin: true", "v1.21.6+k3s1", "M216", "M216"),
         ("embedded-registry: true", "v1.24.17+k3s1", "M217", "M206"),
         ("no-deploy: [traefik]", "v1.31.4+k3s1", "M205", "M205"),
+        ("write-kubeconfig-name: shop", "v1.36.3+k3s1", "", "M206"),
+        ("supervisor-port: 9345", "v1.36.3+k3s1", "M207", "M207"),
+        ("next-feature: true", "v1.36.3+k3s1", "M205", "M205"),
+        ("next-feature: true", "v1.37.1+k3s1", "M223", "M223"),
+        ("next-feature: \"a\\0\"", "v1.37.1+k3s1", "M223 M503", "M223 M503"),
+        ("--next-feature: true", "v1.37.1+k3s1", "M205", "M205"),
+        ("no-deploy: [traefik]", "v1.37.1+k3s1", "M205", "M205"),
     ] {
         let version = ("v1.31.4+k3s1", version);
         let on_server = edited(&[version, ("serverConfig: {tls-san: [api.example.org]}", &format!("serverConfig: {{{key}}}"))]);

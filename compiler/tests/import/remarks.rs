@@ -78,3 +78,23 @@ fn the_arguments_of_agents_are_read_from_the_variables_of_their_group() {
     let files = Files::of(&["other/k3s-ansible.yaml"]).with("other/group_vars/agent.yml", "extra_agent_args: --flannel-iface=eth1\n");
     assert_eq!(files.spec()["cluster"]["distribution"]["k3s"]["agentConfig"]["flannel-iface"], "eth1");
 }
+
+#[test]
+fn a_load_balancer_that_no_step_waits_for_has_a_remark_or_a_question() {
+    let haproxy =
+        |network: &str| format!("frontend api\n bind *:8443\n default_backend api\nbackend api\n server one 10.{network}.0.11:6443\n");
+    let draft = Files::of(&["kubespray/"]).with("haproxy.cfg", &haproxy("4")).draft(&[]);
+    assert_remarks(&draft.remarks, &["no step changes this load balancer or waits for it"]);
+    let spec = Files::of(&["k3s/"]).with("haproxy.cfg", &haproxy("2")).spec();
+    assert_asks(&spec["cluster"]["distribution"]["k3s"]["loadBalancer"]["address"], &["Write the address that its clients use"]);
+}
+
+#[test]
+fn the_priority_255_and_a_delay_for_inspection_are_ordinary() {
+    let files = Files::of(&["kubeadm/"]).edited("kubeadm/cp-1/keepalived.conf", "priority 90", "priority 255").edited(
+        "kubeadm/haproxy.cfg",
+        "\nlisten stats",
+        "\ndefaults\n  tcp-request inspect-delay 5s\nlisten stats",
+    );
+    assert_has_plan(&files.draft(&[replace("cp-2", "cp-4", "10.1.0.14")]).text);
+}

@@ -170,6 +170,19 @@ fn a_machine_that_leaves_is_asked_for_what_others_take_over() {
     assert!(compare(&node, "k3s leaves").unwrap_err().contains("disable=traefik"));
 }
 
+/// `machineConfig` has the new address, and the running server the old one.
+#[test]
+fn the_own_address_of_a_machine_that_moves_is_not_compared() {
+    let shell = crate::library::Shell::new("THIS_ADDRESS=192.0.2.13 PLAN_K3S_COPIES_SECRETS=''");
+    let canonical = |mode: &str, address: &str| {
+        let settings = format!("advertise-address={address}\nnode-external-ip={address}\ndisable=traefik");
+        shell.run_with("k3s_canonical \"$1\" <<< \"$2\"", &[mode, &settings]).says(0, &[]).out.clone()
+    };
+    assert_eq!(canonical("moves", "192.0.2.13"), canonical("moves", "198.51.100.13"));
+    assert!(canonical("moves", "192.0.2.13").contains("disable=traefik"));
+    assert_ne!(canonical("rejoins", "192.0.2.13"), canonical("rejoins", "198.51.100.13"));
+}
+
 #[test]
 fn agents_are_compared_with_what_the_spec_says_of_agents() {
     let node = Node::new();

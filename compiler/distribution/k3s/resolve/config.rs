@@ -11,9 +11,9 @@ use super::keys::{
 };
 use super::{K3S, addresses, embedded, node_ports};
 use crate::diag::render::is_hidden;
-use crate::diag::{Code, Diagnostic, suggest};
+use crate::diag::{Code, Diagnostic, Severity, suggest};
 use crate::distribution::k3s::model::{ConfigKeys, K3sVersion};
-use crate::distribution::k3s::releases::SERVERS_PASS_OVER_KEYS;
+use crate::distribution::k3s::releases::{HAS_UNKNOWN_KEYS, SERVERS_PASS_OVER_KEYS};
 use crate::model::resolve::context::{Context, Machines, escape};
 use crate::model::{Machine, MachineName};
 use crate::spec::v1alpha1 as spec;
@@ -77,11 +77,14 @@ pub(super) fn sorted(keys: &spec::ConfigKeys) -> ConfigKeys {
 fn check(context: &mut Context<'_>, keys: &Keys<'_>, version: Option<&K3sVersion>) {
     for (key, value) in keys.keys {
         let pointer = keys.pointer(key);
-        if let Some(diagnostic) = unsupported(context, keys, key, value).or_else(|| wrong_key(context, keys, key)) {
-            context.find(diagnostic);
-        } else if let Some(diagnostic) = version.and_then(|version| too_new(context, keys, key, version)) {
-            context.find(diagnostic);
-        } else if let Some(bad) = control_character(value) {
+        let of_release = || version.and_then(|version| too_new(context, keys, key, version));
+        let of_key = unsupported(context, keys, key, value).or_else(|| wrong_key(context, keys, key, version)).or_else(of_release);
+        let is_refused = of_key.as_ref().is_some_and(|diagnostic| diagnostic.severity() == Severity::Error);
+        of_key.into_iter().for_each(|diagnostic| context.find(diagnostic));
+        if is_refused {
+            continue;
+        }
+        if let Some(bad) = control_character(value) {
             let label = format!("expected text without control characters, found U+{:04X}", u32::from(bad));
             context.find(Diagnostic::at(Code::M503, &context.place(&pointer), label));
         } else if let Some(flag) = embedded::managed_flag(key, value) {
@@ -112,7 +115,7 @@ fn unsupported(context: &Context<'_>, keys: &Keys<'_>, key: &str, value: &serde_
     Some(diagnostic.help("servers with split roles are not supported: run all components on every server first, then remove the key"))
 }
 
-fn wrong_key(context: &Context<'_>, keys: &Keys<'_>, key: &str) -> Option<Diagnostic> {
+fn wrong_key(context: &Context<'_>, keys: &Keys<'_>, key: &str, version: Option<&K3sVersion>) -> Option<Diagnostic> {
     let place = context.key(&keys.pointer(key));
     let is_external = !embedded::is_written(context);
     let is_free = keys.machine.is_some() && key == "node-ip";
@@ -134,18 +137,26 @@ fn wrong_key(context: &Context<'_>, keys: &Keys<'_>, key: &str) -> Option<Diagno
             Some(_) => diagnostic.help("remove the key"),
         });
     }
-    if BOTH.contains(&key) || SERVER.contains(&key) {
-        return None;
-    }
-    let diagnostic =
-        Diagnostic::at(Code::M205, &place, format!("expected a long flag of k3s without its dashes, found `{}`", key.escape_debug()))
-            .why("k3s does not start with an unknown key, or ignores it.");
+    (!BOTH.contains(&key) && !SERVER.contains(&key)).then(|| unknown_key(context, keys, key, version))
+}
+
+fn unknown_key(context: &Context<'_>, keys: &Keys<'_>, key: &str, version: Option<&K3sVersion>) -> Diagnostic {
+    let is_flag = key.starts_with(|first: char| first.is_ascii_lowercase())
+        && key.chars().all(|letter| letter.is_ascii_lowercase() || letter.is_ascii_digit() || letter == '-');
+    let may_be_new = is_flag && renamed(key).is_none() && version.is_some_and(|version| version.has(HAS_UNKNOWN_KEYS));
+    let (code, expected, advice) = if may_be_new {
+        (Code::M223, "a flag that k3s had up to v1.36", "compare it with `k3s server --help` or `k3s agent --help` of the cluster")
+    } else {
+        (Code::M205, "a long flag of k3s without its dashes", "remove the key")
+    };
+    let diagnostic = Diagnostic::at(code, &context.key(&keys.pointer(key)), format!("expected {expected}, found `{}`", key.escape_debug()))
+        .why("k3s does not start with an unknown key, or ignores it.");
     let known = BOTH.iter().chain(SERVER.iter().filter(|_| !keys.is_agent)).copied();
-    Some(match (renamed(key), suggest::nearest(key, known)) {
+    match (renamed(key), suggest::nearest(key, known)) {
         (Some(name), _) => diagnostic.help_copy("use its current name", format!("{name}:")),
         (None, Some(near)) => diagnostic.help_copy("did you mean", format!("{near}:")),
-        (None, None) => diagnostic.help("remove the key"),
-    })
+        (None, None) => diagnostic.help(advice),
+    }
 }
 
 /// A key of a later release: an agent does not start with it, and most servers do as if it were not there.
