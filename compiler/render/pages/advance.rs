@@ -127,9 +127,21 @@ impl Gathering<'_> {
         }
     }
 
+    /// The last machine that a call names, or the first of `NAME ROLE SERVER` (`lib/models.sh`): the server is only the model of a first worker.
+    fn subject_of<'c>(&self, call: &'c [String]) -> Option<&'c String> {
+        let is_machine = |word: &&String| self.plan.machines.contains_key(*word);
+        match call {
+            [_, name, role, server, ..]
+                if ["control-plane", "worker"].contains(&role.as_str()) && is_machine(&name) && is_machine(&server) =>
+            {
+                Some(name)
+            }
+            _ => call.iter().skip(1).rev().find(is_machine),
+        }
+    }
+
     fn add_check(&mut self, step: &StepDocument, command: String, Call { on, call, .. }: Call, uses_api: bool) {
-        let named = || call.iter().skip(1).rev().find(|word| self.plan.machines.contains_key(*word));
-        let subject = if on == WORKSTATION { named().unwrap_or(&on) } else { &on }.clone();
+        let subject = if on == WORKSTATION { self.subject_of(&call).unwrap_or(&on) } else { &on }.clone();
         let is_moved = |name: &str| step.settings.contains_key(&library::row_setting(name));
         if library::names_in(&on, &call).any(is_moved) {
             return;
