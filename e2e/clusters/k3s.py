@@ -86,6 +86,14 @@ def wait_until_ready(server: Machine, node: Machine) -> None:
     eventually(lambda: server.run(f"k3s kubectl wait --for=condition=Ready node/{node.name} --timeout=10s"))
 
 
+def join_with_bootstrap_token(version: Release, server: Machine, agent: Machine, address: str) -> None:
+    """The token is deleted afterwards, as when it has expired."""
+    token = server.run("k3s token create").strip()
+    install(agent, version, f"K3S_URL=https://{address}:6443 K3S_TOKEN={token}", "")
+    wait_until_ready(server, agent)
+    server.run(f"k3s token delete {token.split('::')[-1]}")
+
+
 def finish(first: Machine, url: str, token: str, etcdctl_options: str, tls: str = TLS) -> Cluster:
     lab = first.lab
     lab.workstation.write("/root/.kube/config", re.sub(r"https://127\.0\.0\.1:\d+", url, first.run("cat /etc/rancher/k3s/k3s.yaml")), "0600")

@@ -16,8 +16,7 @@ DROP_IN = f"{K3S}/agent/etc/kubelet.conf.d/10-team.conf"
 def _join_agent(version: k3s.Release, server: Machine, agent: Machine, address: str) -> None:
     """With a bootstrap token, and a drop-in for its kubelet."""
     agent.write(DROP_IN, "apiVersion: kubelet.config.k8s.io/v1beta1\nkind: KubeletConfiguration\nmaxPods: 250\n")
-    k3s.install(agent, version, f"K3S_URL=https://{address}:6443 K3S_TOKEN={server.run('k3s token create').strip()}", "")
-    k3s.wait_until_ready(server, agent)
+    k3s.join_with_bootstrap_token(version, server, agent, address)
 
 
 def prepare_k3s(lab: Lab) -> tuple[Migration, Spec]:

@@ -135,14 +135,16 @@ def replace_workers(lab: Lab) -> Figures:
 
 
 def move_agents(lab: Lab) -> Figures:
-    """Three of four agents move to another subnet: one, then two in parallel. The removals of those two are first rolled back one by one."""
+    """Three of four agents move to another subnet: one, then two in parallel. The removals of those two are first rolled back one by one.
+    One of them has joined with a bootstrap token that does not exist any more."""
     version = k3s.release()
     k3s.add_workstation(lab, version, "10.0.0.2")
     server, *agents = lab.add(version.image, {"server-1": "10.0.0.11", **{f"agent-{number}": f"10.0.0.2{number}" for number in range(1, 5)}})
     for machine in [server, *agents]:
         provide_media(machine, version)
     provide_etcd_programs(server)
-    migration = Migration(k3s.embedded(version, [server], agents, server))
+    migration = Migration(k3s.embedded(version, [server], [agent for agent in agents if agent.name != "agent-3"], server))
+    k3s.join_with_bootstrap_token(version, server, lab["agent-3"], server.address)
     spec = with_risk_of_release(migration.imported(" ".join(f"--replace agent-{number}=agent-{number}:10.0.1.2{number}" for number in range(1, 4))))
     spec["spec"]["policy"] = {"maxUnavailable": "50%"}
     plan, removals = migration.compile(spec), [f"62-rebuild-workers/agent-{number}/remove" for number in (2, 3)]

@@ -107,17 +107,29 @@ k3s_keep_agent_token() {
   k3s_place_token "$2" k3s-agent "$token"
 }
 
+# k3s_delete_refused_certificate: on a stopped agent. k3s v1.36.3 repeats a refused request with its token, but without the body, so it never
+# succeeds (pkg/agent/config/config.go, "retrying without client certificate authentication").
+k3s_delete_refused_certificate() {
+  local directory
+  directory=$(k3s_running_setting k3s-agent 'data-dir\|d')
+  rm -f "${directory:-/var/lib/rancher/k3s}/agent/client-kubelet.crt"
+}
+
 # k3s_renew_token SERVER NAME: for the rollback of a removal. The certificate of a deleted node is refused, so its bootstrap token is made valid for
 # one more hour (k3s, pkg/kubeadm/token.go).
 k3s_renew_token() {
   local token found expiration
   token=$(on_machine "$2" k3s_own_token)
   k3s_is_bootstrap_token "$token" || return 0
+  found=$(kube get node "$2" --ignore-not-found -o jsonpath='{.metadata.name}{.metadata.deletionTimestamp}')
+  if [ "$found" = "$2" ]; then return; fi
+  on_machine "$2" k3s_delete_refused_certificate
   token=${token##*:}
   found=$(kube -n kube-system get secret "bootstrap-token-${token%.*}" --ignore-not-found -o name)
   [ -z "$found" ] || return 0
   expiration=$(on_machine "$1" date -u -d '+1 hour' +%Y-%m-%dT%H:%M:%SZ)
   printf '%s\n' "token-id=${token%.*}" "token-secret=${token#*.}" "expiration=$expiration" usage-bootstrap-{authentication,signing}=true \
     auth-extra-groups=system:bootstrappers:k3s:default-node-token "description=replank $PLAN_MIGRATION $2" |
-    kube -n kube-system create secret generic "bootstrap-token-${token%.*}" --type bootstrap.kubernetes.io/token --from-env-file /dev/stdin
+    kube -n kube-system create secret generic "bootstrap-token-${token%.*}" --type bootstrap.kubernetes.io/token --from-env-file /dev/stdin \
+      --dry-run=client -o json | kube create -f -
 }

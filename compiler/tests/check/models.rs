@@ -33,6 +33,17 @@ fn the_archive_precedes_the_drain_and_the_addresses_are_deleted_after_the_reset(
     assert!(calls("preconditions").contains("services_assert_respond"));
 }
 
+#[test]
+fn the_comparison_with_a_model_is_reported_under_the_new_machine() {
+    let tree = example("kubeadm-stacked-replace", &[]);
+    let step = tree.document().unwrap().steps.into_iter().find(|step| step.id == "10-prepare/control-4").unwrap();
+    for function in ["recipe_assert_compatible", "kubelet_assert_like"] {
+        let index = step.preconditions.iter().position(|command| command.call.as_ref().unwrap()[0] == function).unwrap();
+        let line = format!("control-4 10-prepare/control-4 preconditions.{} api", index + 1);
+        assert!(tree.files["steps/checks"].lines().any(|found| found == line), "{line}");
+    }
+}
+
 /// The machine `b` has been reset. Its files were below `old`, and are copied to the same paths.
 fn saved_model(files: &[(&str, &str)], entries: &str) -> Shell {
     let shell = Shell::new(
@@ -115,6 +126,17 @@ fn a_repeated_join_replaces_a_bootstrap_token_and_no_other() {
     );
     let after = |old: &str| shell.run_with("printf %s \"$1\" > file; k3s_give_agent_token b a; cat file", &[old]).out;
     assert_eq!(["", "K10ab::abcdef.0123456789abcdef", "own"].map(after), ["new\n", "new\n", "own"]);
+}
+
+#[test]
+fn only_an_agent_whose_node_is_deleted_loses_its_certificate_and_gets_its_token_back() {
+    let shell = Shell::new(
+        "on_machine() { \"${@:2}\"; }\nk3s_own_token() { echo K10ab::abcdef.0123456789abcdef; }\nk3s_running_setting() { echo \"$HOME\"; }
+        kube() { case $* in 'get node'*) echo \"$NODE\" ;; *'create secret'*) cat ;; 'create -f -') grep -o 'token-id=.*' ;; esac; }",
+    );
+    let script = "NODE=$1; mkdir -p agent; touch agent/client-kubelet.crt; k3s_renew_token b a; ls agent";
+    let after = |node: &str| shell.run_with(script, &[node]).says(0, &[]).out.clone();
+    assert_eq!(["a", "", "a2026-01-02T03:04:05Z"].map(after), ["client-kubelet.crt\n", "token-id=abcdef\n", "token-id=abcdef\n"]);
 }
 
 #[test]

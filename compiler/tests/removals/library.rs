@@ -109,6 +109,8 @@ impl<'a> Walk<'a> {
             "kube_vip_terminate" | "services_delete_addresses" => self.status = None,
             // An agent that has joined uses its certificate, and the same command writes a new token. `check::models` tests it.
             "k3s_delete_bootstrap_token" => self.status = None,
+            // Only that of a deleted node, which gets a new one at its start. `check::models` tests it.
+            "k3s_delete_refused_certificate" => self.status = None,
             "k3s_kill_containers" => self.program(&["crictl".into(), "rmp".into()], Vec::new()),
             "k3s_mounts" => self.printed_by(|walk| walk.printed = guessed("/run/k3s/pod") + "\n"),
             "for_each_machine" => {
