@@ -25,7 +25,9 @@ pub fn steps() -> (Vec<Step>, Vec<Call>) {
         for step in alike::steps(name, &tree, &mut seen) {
             let before = missing.len();
             missing.retain(|call| !call.is_in(&step));
-            if missing.len() < before {
+            // The examples call `node_set` only for the labels of a model, and the small cluster has none.
+            let sets_labels = step.commands.iter().any(|command| command.shell.lines().any(|line| line.starts_with("node_set ")));
+            if missing.len() < before || sets_labels {
                 steps.push(step);
             }
         }

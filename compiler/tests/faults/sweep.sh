@@ -7,6 +7,7 @@ plan kubeadm-stacked-replace; at 20-back-up/etcd
   grep -E '^PLAN_(KUBEAN_|RUNNER)' /checkout/examples/kubean-os-in-place/plan/settings.sh | grep -v '\\$'; } >> settings.sh
 cat >> settings.sh << SETTINGS
 PLAN_ETCD_BIN=/lab/bin PLAN_ETCD_RUNNER=etcd_service PLAN_ETCD_MANIFEST='' PLAN_ETCD_USER=root PLAN_K3S_VERSION=$PLAN_KUBEADM_VERSION PLAN_KUBEAN_CLUSTER=shop
+PLAN_BALANCER_SERVERS='control-1=10.40.0.11 control-2=10.40.0.12 control-3=10.40.0.13'
 PLAN_KUBEAN_NAMESPACE=shop PLAN_KUBEAN_HOSTS_CONF=hosts PLAN_KEEPALIVED_MANIFEST=/none PLAN_K3S_INSTALL_SCRIPT=/etc/hostname PLAN_MACHINES[off]='192.0.2.1 root@192.0.2.1 22'
 SETTINGS
 export STEP=10-prepare/workstation WITH='wait_until() { until "${@:3}"; do return 1; done; }'

@@ -50,6 +50,7 @@ def nodes() -> list[Entry]:
         *(node(number, {}, []) for number in range(4, 13)),
     ]
     leases = [made("Lease", "kube-node-lease", f"node-{number}", spec={"renewTime": "2026-01-02T03:04:05.000000Z"}) for number in range(1, 13)]
+    leases.append(made("Lease", "default", "kubevip-web", spec={"holderIdentity": "node-1", "renewTime": "2026-01-02T03:04:05.000000Z"}))
     return [*shown, *leases, made("Namespace", None, "kube-system"), made("Namespace", None, "default")]
 
 
