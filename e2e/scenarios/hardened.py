@@ -52,7 +52,7 @@ def prepare_kubeadm(lab: Lab) -> tuple[Migration, Spec]:
     spec = migration.imported(f"{kubeadm_plans.REPLACE_CONTROL_1} --replace worker-1=worker-2:{lab['worker-2'].address}", "--user ops")
     plan = migration.compile(spec)
     for name in ("control-4", "worker-2"):
-        _start_firewall(plan, lab[name])
+        _start_firewall(plan, lab[name], "8472/udp")
     faults.plant(lab)
     return migration, spec
 
