@@ -101,7 +101,9 @@ pub fn differences(stage: &Stage<'_>, row: Option<&VirtualIpFrameDocument>) -> R
     let is_known =
         |each: &Candidate| row.candidates.iter().any(|candidate| candidate.machine == each.machine && candidate.priority.is_some());
     let known: Vec<Candidate> = seen.into_iter().filter(is_known).collect();
-    found.extend(equal_priorities(&known).filter(|_| stage.ocboot().is_none()));
+    // With `configuration: edited`, a new candidate has the priority of the one that it replaces. Only those plans list the peers.
+    let is_edited = stage.plan.setting("PLAN_KEEPALIVED_PEERS").is_some_and(|peers| !peers.is_empty());
+    found.extend(equal_priorities(&known).filter(|_| stage.ocboot().is_none() && !is_edited));
     Ok(found)
 }
 

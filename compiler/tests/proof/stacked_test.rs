@@ -55,6 +55,17 @@ fn as_root_one_of_three_is_replaced_behind_haproxy() {
     plays_as_promised("kubeadm-stacked-replace", &SAMPLED);
 }
 
+/// As `import` drafts it. The new candidate has the priority of the one that it replaces.
+#[test]
+#[ignore = "four minutes: ./test release"]
+fn as_root_one_of_three_is_replaced_behind_haproxy_and_keepalived_that_are_edited() {
+    let priorities = "sourcePriorities: {control-1: 120, control-2: 110, control-3: 100}";
+    let spec = include_str!("../../../examples/kubeadm-stacked-replace/migration.yaml")
+        .replace("{program: haproxy, port: 8443}", "{program: haproxy, port: 8443, configuration: edited}")
+        .replace("password: {file: /etc/keepalived/vrrp-password}", &format!("configuration: edited\n      {priorities}"));
+    whole(&Plan::of_text(&spec), &QUICK);
+}
+
 #[test]
 #[ignore = "six minutes: ./test release"]
 fn as_root_a_control_plane_moves_behind_haproxy_and_keepalived_as_static_pods() {
