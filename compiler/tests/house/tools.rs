@@ -23,6 +23,7 @@ fn the_scripts_are_accepted_by_shellcheck() {
         &[
             "test",
             ".ci/run",
+            ".ci/optimize-library",
             "release/build",
             "release/check",
             "benches/run",
