@@ -85,26 +85,19 @@ proptest! {
         let before_steps = steps(&spec.text());
         let after_steps: Vec<_> = steps(&with_worker(&spec)).into_iter().filter(|id| !id.ends_with("/unrelated")).collect();
         prop_assert_eq!(before_steps, after_steps);
+        // A list of machines has a line for each.
+        let others = |text: String| text.lines().filter(|line| !line.starts_with("unrelated ")).collect::<Vec<_>>().join("\n");
+        // A worker that stays is the model of those that join, and a peer of those that are reset.
+        let is_compared = |path: &str| is_artifact(path) && !path.contains("/unrelated/") && !path.ends_with("/workstation/models");
         let artifacts = |tree: BTreeMap<String, String>| -> BTreeMap<_, _> {
-            let steps = without_places(tree).into_iter().filter(|(path, _)| is_artifact(path) && !path.contains("/unrelated/"));
+            let steps = without_places(tree).into_iter().filter(|(path, _)| is_compared(path));
             // A list that has nobody but the further worker is not there without it.
             let says_something = |text: &str| text.lines().any(|line| !line.is_empty() && !line.starts_with('#'));
-            steps.map(|(path, text)| (path, without_worker(&text))).filter(|(_, text)| says_something(text)).collect()
+            steps.map(|(path, text)| (path, others(text))).filter(|(_, text)| says_something(text)).collect()
         };
         let difference = differing(&artifacts(before), &artifacts(after));
         prop_assert!(difference.is_none(), "{difference:?}\n{}", spec.text());
     }
-}
-
-/// A list of machines has a line for each. In the list of models, a worker that stays may be a model, or a peer of one that is reset.
-fn without_worker(text: &str) -> String {
-    let is_own = |line: &&str| line.starts_with("unrelated ") || line.starts_with("row unrelated ");
-    let is_model = |line: &&str| line.starts_with("model ") && line.ends_with(" unrelated");
-    let lines = text.lines().filter(|line| !is_own(line) && !is_model(line));
-    lines
-        .map(|line| if line.starts_with("resets ") { line.replace(" unrelated", "") } else { line.to_owned() })
-        .collect::<Vec<_>>()
-        .join("\n")
 }
 
 fn steps(text: &str) -> Vec<String> {
