@@ -71,8 +71,8 @@ while read -r line; do
   for key in "${keys[@]}"; do
     if [[ $on != workstation && $key == ssh* ]]; then continue; fi
     for mode in fails empty; do
-      # Every cluster has nodes, and every etcd has members.
-      if [[ $mode == empty && ( $key != *' get nodes'* && $key != *'member list' || $key == *' -l '* ) ]]; then continue; fi
+      # Every cluster has nodes, and every etcd has members. A node need not be one of Longhorn.
+      if [[ $mode == empty && ( $key != *' get nodes'* && $key != *'member list' || $key == *' -l '* || $key == *longhorn* ) ]]; then continue; fi
       injected=$((injected + 1))
       if try "$mode $key"; then echo "$name passes although this $mode: $key"; open=$((open + 1)); fi
     done
