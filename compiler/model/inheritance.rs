@@ -41,11 +41,22 @@ impl Migration {
         self.target.inheritance.edits_load_balancer
     }
 
-    /// Where keepalived is edited: the priority of the candidate itself, or of the one that it replaces, or else the lowest of today. A script
-    /// with a weight moves the address only while the priorities keep their distances. 255 is for one machine alone (RFC 5798, section 5.2.4).
+    /// Where keepalived is edited: the priority of the candidate itself, or of the one that it replaces, or else one below all others. A
+    /// script with a weight moves the address only while the priorities keep their distances. 255 is for one machine alone (RFC 5798, 5.2.4).
     pub(crate) fn inherited_priority(&self, candidate: &MachineName) -> Option<u8> {
         let declared = &self.cluster.virtual_ip.as_ref().filter(|_| self.edits_keepalived())?.source_priorities;
-        let inherited = self.replaced_by(candidate).and_then(|old| declared.get(old)).or_else(|| declared.values().min());
-        declared.get(candidate).copied().or(inherited.map(|priority| (*priority).min(254)))
+        let (mut lowest, mut unclaimed) = (*declared.values().min()?, declared.clone());
+        let mut next = |name: &MachineName| match self.replaced_by(name).and_then(|old| unclaimed.shift_remove(old)) {
+            Some(priority) => priority.min(254),
+            None => {
+                lowest = lowest.saturating_sub(1).max(1);
+                lowest
+            }
+        };
+        let joining = self.target.virtual_ip.iter().map(|role| &role.value).filter(|name| !declared.contains_key(*name));
+        for earlier in joining.take_while(|name| *name != candidate) {
+            next(earlier);
+        }
+        Some(declared.get(candidate).copied().unwrap_or_else(|| next(candidate)))
     }
 }
