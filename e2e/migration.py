@@ -110,7 +110,7 @@ class Migration:
 
     def _check(self, target: checks.Topology, removed: list[str], started_after: float) -> None:
         checks.check_cluster(self.cluster, target, started_after)
-        eventually(lambda: visits.check_addresses(self.cluster.lab, target.nodes), seconds=60)
+        eventually(lambda: visits.check_addresses(self.cluster.lab, target.nodes, self.cluster.announced), seconds=60)
         for name in removed:
             checks.check_removed(self.cluster, self.cluster.lab[name])
         writes.check_none_is_lost(self.cluster.lab)

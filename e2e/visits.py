@@ -21,13 +21,13 @@ def _addresses(lab: Lab) -> list[str]:
     return [log.stem.removeprefix("visits-") for log in sorted(lab.results.glob("visits-*.log"))]
 
 
-def check_addresses(lab: Lab, nodes: list[str]) -> None:
-    """Each address responds, and exactly one machine has it, which is a node."""
+def check_addresses(lab: Lab, nodes: list[str], announced: list[str]) -> None:
+    """Each address responds, and exactly one machine has it, which is a node. No machine has one that is only announced."""
     for address in _addresses(lab):
-        query = f"ip -o address show to {address.split(':')[0]}"
+        host = address.split(":")[0]
         _request(lab, address)
-        holders = [name for name, machine in lab.machines.items() if machine.is_on and machine.run(query)]
-        require(len(holders) == 1 and holders[0] in nodes, f"{address} is on {holders}; the nodes are {nodes}")
+        holders = [name for name, machine in lab.machines.items() if machine.is_on and machine.run(f"ip -o address show to {host}")]
+        require(len(holders) == (host not in announced) and set(holders) <= set(nodes), f"{address} is on {holders}; the nodes are {nodes}")
 
 
 def longest_gaps(lab: Lab, periods: list[tuple[float, float]]) -> dict[str, float]:

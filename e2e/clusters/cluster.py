@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 
 from ..lab.machines import Lab, eventually
 
@@ -19,6 +19,8 @@ class Cluster:
     etcdctl: str = "/opt/etcd/etcdctl"
     # On the workstation, for the client that writes.
     client_kubeconfig: str = "/root/.kube/config"
+    # The addresses for which a node responds to ARP without having them, as with MetalLB.
+    announced: list[str] = field(default_factory=list)
 
 
 def key_lines(*pems: str) -> list[str]:

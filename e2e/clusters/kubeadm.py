@@ -86,10 +86,13 @@ def external(lab: Lab, release: Release) -> Cluster:
     return cluster
 
 
+def _api_version(release: Release) -> str:
+    return "kubeadm.k8s.io/" + ("v1beta4" if release.minor >= 31 else "v1beta3" if release.minor >= 22 else "v1beta2")
+
+
 def _documents(release: Release, configuration: dict[str, Any]) -> str:
     """`configuration` has fields of the ClusterConfiguration, and under `kubelet` those of the KubeletConfiguration."""
-    api = "v1beta4" if release.minor >= 31 else "v1beta3" if release.minor >= 22 else "v1beta2"
-    cluster: dict[str, Any] = {"apiVersion": f"kubeadm.k8s.io/{api}", "kind": "ClusterConfiguration", "kubernetesVersion": f"v{release.version}"}
+    cluster: dict[str, Any] = {"apiVersion": _api_version(release), "kind": "ClusterConfiguration", "kubernetesVersion": f"v{release.version}"}
     # The size of the connection table is a setting of the whole kernel.
     proxy = {"apiVersion": "kubeproxy.config.k8s.io/v1alpha1", "kind": "KubeProxyConfiguration", "conntrack": {"maxPerCore": 0}}
     # The disk is shared, and may be nearly full.
@@ -112,8 +115,9 @@ def _wait_until_ready(server: Machine) -> None:
 
 
 def init(release: Release, machine: Machine, configuration: dict[str, Any], options: str = "", patches: str = "") -> None:
-    patched = {"apiVersion": "kubeadm.k8s.io/v1beta4", "kind": "InitConfiguration", "patches": {"directory": patches}}
-    machine.write("/root/kubeadm.yaml", _documents(release, configuration) + (f"---\n{yaml.safe_dump(patched)}" if patches else ""))
+    own = {"apiVersion": _api_version(release), "kind": "InitConfiguration", "localAPIEndpoint": {"advertiseAddress": machine.address}}
+    own |= {"patches": {"directory": patches}} if patches else {}
+    machine.write("/root/kubeadm.yaml", f"{_documents(release, configuration)}---\n{yaml.safe_dump(own)}")
     machine.run(f"kubeadm init --config /root/kubeadm.yaml {options}")
     machine.run("install -D -m 0600 /etc/kubernetes/admin.conf /root/.kube/config")
 
@@ -135,9 +139,11 @@ def install(
         lab.kubectl("create clusterrolebinding slices --clusterrole slices --serviceaccount kube-system:coredns")
     for server in servers[1:]:
         _copy_authorities(first, server)
-        server.run(f"{join} --control-plane" + (f" --patches {patches}" if patches else ""))
+        server.run(f"{join} --control-plane --apiserver-advertise-address {server.address}" + (f" --patches {patches}" if patches else ""))
         _wait_until_ready(server)
     in_parallel(lambda worker: worker.run(join), workers)
+    if not workers:
+        lab.kubectl("taint nodes --all node-role.kubernetes.io/control-plane-")
     deploy_workload(lab)
     # As the guide advises, to spread the pods.
     lab.kubectl("-n kube-system rollout restart deployment coredns")

@@ -6,7 +6,7 @@ from collections.abc import Callable
 
 from ..lab.machines import Lab
 from ..migration import Figures
-from . import addresses, hardened, k3s, kube_vip, kubeadm, kubean, kubespray, lived_in, own_units, sqlite, waves
+from . import addresses, hardened, k3s, kube_vip, kubeadm, kubean, kubespray, lived_in, metallb, own_units, sqlite, waves
 
 Scenario = Callable[[Lab], Figures]
 
@@ -27,6 +27,7 @@ SCENARIOS: dict[str, Scenario] = {
     "kubeadm-hardened": hardened.kubeadm_with_faults,
     "kubeadm-lived-in": lived_in.replace_all,
     "kubeadm-kube-vip": kube_vip.kubeadm_replace_holders,
+    "kubeadm-metallb": metallb.replace_announcing_node,
     "k3s-kube-vip": kube_vip.k3s_replace_all,
     "k3s-embedded-replace": k3s.embedded_replace,
     "k3s-interrupted": k3s.interrupted,

@@ -23,12 +23,31 @@ fn the_model_is_the_machine_itself_or_the_replaced_one_and_has_the_same_role() {
 }
 
 #[test]
+fn no_two_new_candidates_inherit_the_same_priority() {
+    let edited = "configuration: edited\n      sourcePriorities: {control-1: 120, control-2: 110, control-3: 100}\n      routerId:";
+    let machines = "control-4: {address: 10.40.0.14, replaces: control-1}
+    control-5: {address: 10.40.0.15, replaces: control-1}
+    control-6: {address: 10.40.0.16}";
+    let more = ("control-3, control-4]", "control-3, control-4, control-5, control-6]");
+    let tree = example("kubeadm-stacked-replace", &[("routerId:", edited), ("control-4: {address: 10.40.0.14}", machines), more, more]);
+    for (number, priority) in [(4, 120), (5, 99), (6, 98)] {
+        let title = format!("Start keepalived on control-{number} with priority {priority}");
+        assert!(tree.files["plan.json"].contains(&title), "{title}");
+    }
+}
+
+#[test]
 fn the_archive_precedes_the_drain_and_the_addresses_are_deleted_after_the_reset() {
     let plan = example("kubeadm-stacked-replace", &[]).document().unwrap();
     let step = plan.steps.iter().find(|step| step.id == "75-swap-control-plane/control-1").unwrap();
     let calls = |part: &str| crate::calls::lines(&crate::calls::commands(&serde_json::to_value(step).unwrap()[part]));
-    let run =
-        ["configuration_save control-1 control-plane", "kube_vip_move control-1", "node_drain", "services_release_addresses control-1"];
+    let run = [
+        "configuration_save control-1 control-plane",
+        "kube_vip_move control-1",
+        "node_drain",
+        "services_exclude_node control-1",
+        "services_release_addresses control-1",
+    ];
     crate::kubeadm::compiled::in_order(&calls("run"), &run);
     assert!(calls("preconditions").contains("services_assert_respond"));
 }

@@ -72,3 +72,15 @@ fn only_the_leases_of_kube_vip_that_the_node_holds_are_moved() {
     let ran = shell.run("kube_vip_held_leases a $'lease cp_enable plndr-cp-lock\\nlease svc_enable plndr-svcs-lock'");
     assert_eq!(ran.out, "k plndr-cp-lock cp_enable\nshop kubevip-web \n");
 }
+
+#[test]
+fn a_node_is_excluded_only_for_announced_addresses_and_the_rollback_keeps_an_older_label() {
+    let kube = "sleep() { :; }\nkube() { if [ \"$1\" = get ]; then echo \"$UNLABELLED\"; else echo \"${4##*balancers}\"; fi; }";
+    let labels = |entries: &str, unlabelled: &str| {
+        let script = "NOW=$1 UP='' UNLABELLED=$2; services_record > /dev/null; services_exclude_node a; services_include_node a";
+        Shell::new(&format!("{CLUSTER}\n{kube}")).run_with(script, &[entries, unlabelled]).says(0, &[]).out.clone()
+    };
+    assert_eq!(labels("service/a/metal 1.1.1.1 80 -", "node/a"), "=\n-\n");
+    assert_eq!(labels("service/a/metal 1.1.1.1 80 -", ""), "");
+    assert_eq!(labels("service/a/klipper 2.2.2.1 80 a", "node/a"), "");
+}

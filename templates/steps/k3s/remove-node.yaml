@@ -23,6 +23,7 @@ preconditions:
 run:
   - include: node/cordon
   - include: node/drain
+  - include: services/exclude
   - note: {en: "Stop and disable k3s there", zh: "停止并禁用该机器上的 k3s"}
     on: "{{ here.name }}"
     call: k3s_stop {{ service }}
@@ -63,6 +64,11 @@ rollback:
     on: workstation
     call: "{% if wave %}k3s_restore_wave_cordons {{ wave.number }}{% else %}k3s_restore_cordons{% endif %} {{ here.name }}"
     timeoutSeconds: 300
+  - note: {en: "If this step has excluded the node from load balancers, undo that", zh: "若本步骤曾将该节点排除在负载均衡之外，则撤销该操作"}
+    on: workstation
+    call: services_include_node {{ here.name }}
+    timeoutSeconds: 60
+    retryEverySeconds: 5
   - note: {en: "Put its archive aside: the next attempt makes a new one", zh: "搁置其配置归档：再次执行时会重新归档"}
     on: workstation
     call: configuration_forget {{ here.name }}

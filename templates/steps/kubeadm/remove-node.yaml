@@ -24,6 +24,7 @@ preconditions:
 run:
   - include: node/cordon
   - include: node/drain
+  - include: services/exclude
   - when: has_balancer
     note: {en: "Stop {{ balancer.name }}", zh: "停止 {{ balancer.name }}"}
     on: "{{ here.name }}"

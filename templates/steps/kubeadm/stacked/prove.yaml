@@ -14,7 +14,7 @@ preconditions:
     timeoutSeconds: 60
 run:
   - each: servers
-    note: {en: "{{ item.name }}: copy etcdctl out of the pod, unless it is in {{ etcd.bin }}", zh: "{{ item.name }}：若 {{ etcd.bin }} 中没有 etcdctl，则从 Pod 中复制"}
+    note: {en: "Copy etcdctl out of the pod, unless it is in {{ etcd.bin }}", zh: "若 {{ etcd.bin }} 中没有 etcdctl，则从 Pod 中复制"}
     on: "{{ item.name }}"
     call: stacked_copy_etcdctl
 leaves:

@@ -36,6 +36,7 @@ run:
     timeoutSeconds: 300
     retryEverySeconds: 5
   - include: node/drain
+  - include: services/exclude
   - note: {en: "Take a snapshot of etcd", zh: "创建 etcd 快照"}
     on: "{{ etcd.witness.name }}"
     call: etcd_snapshot
