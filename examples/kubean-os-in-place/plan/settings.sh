@@ -4,7 +4,7 @@
 
 LIBRARY='adaptation.sh backup.sh bootstrap.sh configuration.sh core.sh deletion.sh etcd.sh files.sh findings.sh host.sh identity.sh k3s-unit.sh '\
 'keepalived-settings.sh kube-vip-leases.sh kubean-operation.sh kubean-settings.sh kubean.sh kubeconfig.sh kubectl.sh kubespray-cluster.sh '\
-'kubespray-machine.sh kubespray-rewritten.sh link.sh node-join.sh node.sh operation.sh os.sh packages.sh process.sh query.sh recipe.sh record.sh '\
+'kubespray-machine.sh kubespray-rewritten.sh link.sh models.sh node-join.sh node.sh operation.sh os.sh packages.sh process.sh query.sh recipe.sh record.sh '\
 'references.sh service.sh services.sh shared-record.sh ssh.sh step.sh workload-health.sh workloads.sh workstation.sh'
 
 PLAN_MIGRATION=centos-to-ubuntu
@@ -27,9 +27,11 @@ PLAN_ETCD_CA=/etc/kubernetes/ssl/etcd/ca.crt
 PLAN_ETCD_CLIENT_CERT=/etc/kubernetes/ssl/etcd/server.crt
 PLAN_ETCD_CLIENT_KEY=/etc/kubernetes/ssl/etcd/server.key
 PLAN_ETCD_CLIENT=etcd
-PLAN_RECIPE_CONTROL_PLANE=''
-PLAN_RECIPE_WORKER=''
-PLAN_RECIPE_GENERATED=''
+PLAN_RECIPE_CONTROL_PLANE='archived:/etc/kubernetes/manifests archived:/etc/systemd/system/kubelet.service.d'
+PLAN_RECIPE_WORKER='archived:/etc/kubernetes/manifests archived:/etc/systemd/system/kubelet.service.d'
+PLAN_RECIPE_GENERATED='/etc/kubernetes/manifests/.kubelet-keep /etc/kubernetes/manifests/etcd.yaml /etc/kubernetes/manifests/kube-apiserver.yaml '\
+'/etc/kubernetes/manifests/kube-controller-manager.yaml /etc/kubernetes/manifests/kube-scheduler.yaml /etc/kubernetes/manifests/haproxy.yml '\
+'/etc/kubernetes/manifests/kube-vip.yml /etc/kubernetes/manifests/nginx-proxy.yml'
 PLAN_RECIPE_FACTS=''
 PLAN_RUNNER=kubean
 PLAN_KUBEAN_KUBECONFIG=/root/.kube/management.yaml

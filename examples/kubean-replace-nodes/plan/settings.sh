@@ -4,8 +4,8 @@
 
 LIBRARY='adaptation.sh backup.sh bootstrap.sh configuration.sh core.sh deletion.sh etcd.sh fence.sh files.sh findings.sh home.sh host.sh identity.sh '\
 'k3s-unit.sh keepalived-settings.sh kube-vip-leases.sh kubean-operation.sh kubean-settings.sh kubean.sh kubeconfig.sh kubectl.sh kubespray-cluster.sh '\
-'kubespray-machine.sh kubespray-rewritten.sh link.sh node-join.sh node.sh operation.sh os.sh process.sh query.sh recipe.sh record.sh references.sh '\
-'service.sh services.sh shared-record.sh ssh.sh step.sh workload-health.sh workloads.sh workstation.sh'
+'kubespray-machine.sh kubespray-rewritten.sh link.sh models.sh node-join.sh node.sh operation.sh os.sh process.sh query.sh recipe.sh record.sh '\
+'references.sh service.sh services.sh shared-record.sh ssh.sh step.sh workload-health.sh workloads.sh workstation.sh'
 
 PLAN_MIGRATION=new-racks
 PLAN_CLUSTER=billing
@@ -27,9 +27,11 @@ PLAN_ETCD_CA=/etc/ssl/etcd/ssl/ca.pem
 PLAN_ETCD_CLIENT_CERT='/etc/ssl/etcd/ssl/admin-{machine}.pem'
 PLAN_ETCD_CLIENT_KEY='/etc/ssl/etcd/ssl/admin-{machine}-key.pem'
 PLAN_ETCD_CLIENT=etcd
-PLAN_RECIPE_CONTROL_PLANE=''
-PLAN_RECIPE_WORKER=''
-PLAN_RECIPE_GENERATED=''
+PLAN_RECIPE_CONTROL_PLANE='archived:/etc/kubernetes/manifests archived:/etc/systemd/system/kubelet.service.d'
+PLAN_RECIPE_WORKER='archived:/etc/kubernetes/manifests archived:/etc/systemd/system/kubelet.service.d'
+PLAN_RECIPE_GENERATED='/etc/kubernetes/manifests/.kubelet-keep /etc/kubernetes/manifests/etcd.yaml /etc/kubernetes/manifests/kube-apiserver.yaml '\
+'/etc/kubernetes/manifests/kube-controller-manager.yaml /etc/kubernetes/manifests/kube-scheduler.yaml /etc/kubernetes/manifests/haproxy.yml '\
+'/etc/kubernetes/manifests/kube-vip.yml /etc/kubernetes/manifests/nginx-proxy.yml'
 PLAN_RECIPE_FACTS=''
 PLAN_RUNNER=kubean
 PLAN_KUBEAN_KUBECONFIG=/root/.kube/management.yaml

@@ -27,9 +27,11 @@ PLAN_ETCD_CA=/etc/ssl/etcd/ssl/ca.pem
 PLAN_ETCD_CLIENT_CERT='/etc/ssl/etcd/ssl/admin-{machine}.pem'
 PLAN_ETCD_CLIENT_KEY='/etc/ssl/etcd/ssl/admin-{machine}-key.pem'
 PLAN_ETCD_CLIENT=etcd
-PLAN_RECIPE_CONTROL_PLANE=''
-PLAN_RECIPE_WORKER=''
-PLAN_RECIPE_GENERATED=''
+PLAN_RECIPE_CONTROL_PLANE='archived:/etc/kubernetes/manifests archived:/etc/systemd/system/kubelet.service.d'
+PLAN_RECIPE_WORKER='archived:/etc/kubernetes/manifests archived:/etc/systemd/system/kubelet.service.d'
+PLAN_RECIPE_GENERATED='/etc/kubernetes/manifests/.kubelet-keep /etc/kubernetes/manifests/etcd.yaml /etc/kubernetes/manifests/kube-apiserver.yaml '\
+'/etc/kubernetes/manifests/kube-controller-manager.yaml /etc/kubernetes/manifests/kube-scheduler.yaml /etc/kubernetes/manifests/haproxy.yml '\
+'/etc/kubernetes/manifests/kube-vip.yml /etc/kubernetes/manifests/nginx-proxy.yml'
 PLAN_RECIPE_FACTS=''
 PLAN_RUNNER=kubespray
 PLAN_KUBESPRAY_CHECKOUT='~/kubespray'

@@ -134,6 +134,25 @@ services_assert_candidate() {
   done
 }
 
+# services_exclude_node NAME: after its drain. MetalLB moves the addresses of a node with this label at once, but needs seconds to notice a speaker that
+# was killed (v0.16.1, speaker/main.go: SetNode). The label is not needed where every address of a Service is that of a node.
+services_exclude_node() {
+  local found label=node.kubernetes.io/exclude-from-external-load-balancers
+  grep -qs '^service/.* - [a-z]*$' "$(services_file)" || return 0
+  found=$(kube get nodes --field-selector="metadata.name=$1" -l "!$label" -o name)
+  [ -n "$found" ] || return 0
+  save_output "$(record_file excluded)" true
+  kube label nodes "$1" "$label="
+  sleep 2
+}
+
+# services_include_node NAME: the rollback of that.
+services_include_node() {
+  [ -e "$(record_file excluded)" ] || return 0
+  kube label nodes "$1" node.kubernetes.io/exclude-from-external-load-balancers-
+  rm -f "$(record_file excluded)"
+}
+
 # services_delete_addresses ADDRESS...: on a machine.
 services_delete_addresses() {
   local address

@@ -32,6 +32,8 @@ run on=workstation within=960 note='Drain the node' \
   -- node_drain vm-2
 run on=workstation within=700 note='Wait until the evicted workloads are as ready as before' \
   -- node_wait_for_workloads vm-2
+run on=workstation within=60 every=5 note='Exclude the node from load balancers, so that MetalLB moves its addresses' \
+  -- services_exclude_node vm-2
 run on=vm-2 within=300 note='Stop and disable k3s there' \
   -- k3s_stop k3s
 run on=workstation within=120 every=5 note='Delete the Node object' \
@@ -50,6 +52,8 @@ rollback on=vm-2 within=120 note='Start k3s again; the node registers itself' \
   -- k3s_undo_stop k3s
 rollback on=workstation within=300 note='Uncordon the nodes that this step cordoned, and no others' \
   -- k3s_restore_cordons vm-2
+rollback on=workstation within=60 every=5 note='If this step has excluded the node from load balancers, undo that' \
+  -- services_include_node vm-2
 rollback on=workstation within=120 note='Put its archive aside: the next attempt makes a new one' \
   -- configuration_forget vm-2
 }

@@ -64,11 +64,11 @@ run on=workstation within=120 note='Start the record of this run: backups, notes
   -- record_start
 run on=workstation within=1800 note='Note the ID of every machine, and create the backup directory of this run there' \
   -- record_start_on_machines
-run on=control-1 within=120 note='control-1: copy etcdctl out of the pod, unless it is in /opt/replank/bin' \
+run on=control-1 within=120 note='Copy etcdctl out of the pod, unless it is in /opt/replank/bin' \
   -- stacked_copy_etcdctl
-run on=control-2 within=120 note='control-2: copy etcdctl out of the pod, unless it is in /opt/replank/bin' \
+run on=control-2 within=120 note='Copy etcdctl out of the pod, unless it is in /opt/replank/bin' \
   -- stacked_copy_etcdctl
-run on=control-3 within=120 note='control-3: copy etcdctl out of the pod, unless it is in /opt/replank/bin' \
+run on=control-3 within=120 note='Copy etcdctl out of the pod, unless it is in /opt/replank/bin' \
   -- stacked_copy_etcdctl
 run on=workstation within=600 every=5 note='Record the ports that respond at virtual IPs and LoadBalancer addresses' \
   -- services_record 10.40.0.100 8443 control-1,control-2,control-3

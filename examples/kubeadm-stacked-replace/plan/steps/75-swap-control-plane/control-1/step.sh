@@ -39,6 +39,8 @@ run on=workstation within=960 note='Drain the node' \
   -- node_drain control-1
 run on=workstation within=700 note='Wait until the evicted workloads are as ready as before' \
   -- node_wait_for_workloads control-1
+run on=workstation within=60 every=5 note='Exclude the node from load balancers, so that MetalLB moves its addresses' \
+  -- services_exclude_node control-1
 run on=control-2 within=600 note='Take a snapshot of etcd' \
   -- etcd_snapshot
 run on=control-1 within=120 note='Stop HAProxy' \

@@ -35,6 +35,8 @@ run on=workstation within=960 note='Drain the node' \
   -- node_drain worker-1
 run on=workstation within=700 note='Wait until the evicted workloads are as ready as before' \
   -- node_wait_for_workloads worker-1
+run on=workstation within=60 every=5 note='Exclude the node from load balancers, so that MetalLB moves its addresses' \
+  -- services_exclude_node worker-1
 run on=worker-1 within=600 note='Reset the machine with kubeadm; this cannot be undone' \
   -- kubeadm_leave
 run on=workstation within=120 every=5 note='Delete the Node object' \
