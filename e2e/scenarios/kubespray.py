@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from pathlib import Path
 
 from .. import checks
@@ -13,6 +14,7 @@ from .addresses import chores
 from .waves import check_budget, watch_budget
 
 MASTERS = ["master-1", "master-2", "master-3"]
+DROP_IN = "/etc/systemd/system/kubelet.service.d/team.conf"
 ADDRESSES = {f"master-{number}": f"10.8.0.1{number}" for number in range(1, 5)} | {f"worker-{number}": f"10.8.0.3{number}" for number in range(1, 7)}
 
 
@@ -55,7 +57,9 @@ def worker_and_first_in_place(lab: Lab) -> Figures:
     spec["spec"]["machines"]["master-1"]["os"] = {"source": "debian-12", "target": "debian-13"}
     spec["spec"]["accept"] = [{"risk": "etcd-no-tolerance", "at": "68-rebuild-control-plane/master-1", "reason": "There is no spare machine."}]
     plan, joins = migration.compile(spec), "60-add-workers/worker-2"
-    plan.run_sh("check")
+    lab["worker-1"].write(DROP_IN, "[Service]\nNice=1\n")
+    reported = re.findall(r"only-copy/(\S+):", plan.run_sh("check"))
+    require_equal("the files that only one machine has", reported, [f"worker-1{DROP_IN}"])
     plan.run_until(plan.steps[plan.steps.index(joins) - 1])
     _lose_terminal(lab, plan, joins)
     require("attempt 1 of this step exists" in plan.run_sh(f"until {joins} --yes"), "the step has not found its playbooks again")
@@ -65,6 +69,7 @@ def worker_and_first_in_place(lab: Lab) -> Figures:
     plan.run_until(plan.steps[-1])
     require("trixie" in lab.kubectl("get node master-1 -o jsonpath='{.status.nodeInfo.osImage}'"), "the node master-1 does not run Debian 13")
     require_equal("the inventory", inventory.read_text(), before.replace("worker-1", "worker-2").replace(ADDRESSES["worker-1"], ADDRESSES["worker-2"]))
+    require(DROP_IN[1:] in lab.workstation.run("tar -tzf replank-backups/*/configuration/worker-1.tar.gz"), "the archive of worker-1 lacks its drop-in")
     return migration.check_end(spec, removed=["worker-1"])
 
 

@@ -21,17 +21,12 @@ pub(crate) fn role(is_control_plane: bool) -> &'static str {
     if is_control_plane { "control-plane" } else { "worker" }
 }
 
-/// Only the list.
-pub(crate) fn list(moment: &Moment<'_>) -> Sheet {
-    with_list(Sheet::default(), moment.migration, &[])
-}
-
-/// With the report of the files that only one machine has.
+/// The list, with the report of the files that only one machine has.
 pub(crate) fn list_and_check(moment: &Moment<'_>) -> Sheet {
     let migration = moment.migration;
     let reset: Vec<&MachineName> = migration.machines.keys().filter(|name| is_reset(migration, name)).collect();
     if reset.is_empty() {
-        return list(moment);
+        return with_list(Sheet::default(), migration, &[]);
     }
     let rows: Vec<String> = reset.iter().filter_map(|name| Some(format!("{name} {}", row(migration.machines.get(*name)?)))).collect();
     let sheet = Sheet::new("workstation/check-models", Map::new()).with(workstation::list("resets", ArtifactKind::MachineList, &rows));

@@ -37,6 +37,17 @@ fn no_two_new_candidates_inherit_the_same_priority() {
 }
 
 #[test]
+fn with_playbooks_only_the_static_pods_of_the_team_are_reported() {
+    let tree = example("kubean-replace-nodes", &[]);
+    assert!(tree.files["steps/10-prepare/workstation/models"].contains("\nresets "));
+    let shell = Shell::new(&tree.files["settings.sh"].replace("/etc/kubernetes/manifests", "manifests"));
+    let ran = shell.run(
+        "mkdir manifests; touch manifests/{nginx-proxy.yml,etcd.yaml,cache.yaml}; recipe_files worker | awk '/manifests/ { print $1, $4 }'",
+    );
+    assert_eq!(ran.says(0, &[]).out, "archived manifests/cache.yaml\n");
+}
+
+#[test]
 fn the_archive_precedes_the_drain_and_the_addresses_are_deleted_after_the_reset() {
     let plan = example("kubeadm-stacked-replace", &[]).document().unwrap();
     let step = plan.steps.iter().find(|step| step.id == "75-swap-control-plane/control-1").unwrap();

@@ -48,7 +48,7 @@ impl Lowering for Kubean {
     }
 
     fn settings(&self, _moment: &Moment<'_>) -> Settings {
-        settings(self)
+        [settings(self), steps::recipe_settings()].concat()
     }
 
     fn footprint<'a>(&'a self, migration: &'a Migration) -> Box<dyn Footprint + 'a> {

@@ -45,7 +45,7 @@ impl Lowering for Kubespray {
     }
 
     fn settings(&self, _moment: &Moment<'_>) -> Settings {
-        vec![
+        let own = vec![
             ("PLAN_RUNNER", "kubespray".into()),
             ("PLAN_KUBESPRAY_CHECKOUT", self.checkout.clone()),
             ("PLAN_KUBESPRAY_RELEASE", self.installation.release.value.to_string()),
@@ -53,7 +53,8 @@ impl Lowering for Kubespray {
             ("PLAN_INVENTORY", self.inventory_path.value.clone()),
             ("PLAN_INVENTORY_DIGEST", self.inventory.digest.clone()),
             ("PLAN_INVENTORY_ARGUMENTS", command_line(&self.arguments.of_inventory)),
-        ]
+        ];
+        [own, steps::recipe_settings()].concat()
     }
 
     fn footprint<'a>(&'a self, migration: &'a Migration) -> Box<dyn Footprint + 'a> {

@@ -13,7 +13,9 @@ use serde_json::{Map, Value, json};
 use super::installation::{EtcdDeployment, Installation};
 use crate::ir::{Action, HostAction, Inventory, InventoryAction, NodeAction, Phase, Share, Step};
 use crate::lower::moment::Moment;
+use crate::lower::settings::Settings;
 use crate::lower::shared;
+use crate::lower::shared::recipe::{Configuration, Recipe};
 use crate::lower::sheet::Sheet;
 use crate::model::{JoinAddress, Machine, MachineName, MachineState, NodeMetadata, OperatingSystem};
 use calls::Calls;
@@ -65,6 +67,19 @@ pub fn shared_context(runner: &'static str, installation: &Installation, own: Va
     [("runner", json!(runner)), ("installation", values), (runner, own)].into_iter().map(|(name, value)| (name.to_owned(), value)).collect()
 }
 
+/// The static pods that kubeadm and kubespray write (`roles/kubernetes/node/tasks/loadbalancer`).
+const MANIFESTS: &str =
+    ".kubelet-keep etcd.yaml kube-apiserver.yaml kube-controller-manager.yaml kube-scheduler.yaml haproxy.yml kube-vip.yml nginx-proxy.yml";
+
+/// The playbooks configure a new node, so the plan copies no file. It reports the static pods and drop-ins that they do not write.
+pub(crate) fn recipe_settings() -> Settings {
+    let generated = MANIFESTS.split(' ').map(|name| format!("/etc/kubernetes/manifests/{name}")).collect();
+    let reported =
+        ["/etc/kubernetes/manifests", "/etc/systemd/system/kubelet.service.d"].map(|path| ("archived", path.to_owned())).to_vec();
+    Configuration { named: Recipe { generated, ..Recipe::default() }, control_plane: reported.clone(), worker: reported, facts: "" }
+        .settings()
+}
+
 pub fn host_step(moment: &Moment<'_>, runner: &dyn Runner, action: &HostAction) -> Option<Sheet> {
     Some(match action {
         HostAction::PrepareWorkstation => prepare_workstation(moment, runner),
@@ -112,7 +127,7 @@ fn prepare_workstation(moment: &Moment<'_>, runner: &dyn Runner) -> Sheet {
         NodeMetadata { labels: roles.map(|role| format!("node-role.kubernetes.io/{role}=")).collect(), ..NodeMetadata::default() }
     };
     let sheet = shared::workstation::prepare(moment).join(runner.prepare_workstation(moment));
-    sheet.join(shared::node_changes::check(moment, given, &[])).join(shared::models::list(moment))
+    sheet.join(shared::node_changes::check(moment, given, &[])).join(shared::models::list_and_check(moment))
 }
 
 fn prepare_installer(moment: &Moment<'_>, runner: &dyn Runner) -> Sheet {
