@@ -77,6 +77,7 @@ proptest! {
     #![proptest_config(ProptestConfig { cases: 64, failure_persistence: None, ..ProptestConfig::default() })]
 
     #[test]
+    #[ignore = "half a minute: ./test release"]
     fn patterns_and_parsers_agree(text in "[a-zA-Z0-9._+/$ \n-]{0,6}|[a-z-]{60,66}|(/([a-z.-]|\\{machine\\}|[{}]){0,3}){0,3}") {
         agree("Label", &text, model::ClusterName::parse(&text).is_ok())?;
         agree("MachineName", &text, model::MachineName::parse(&text).is_ok())?;

@@ -123,6 +123,7 @@ fn no_move_is_refused_for_a_usual_layout() {
 
 /// Lines are dropped, repeated, exchanged and indented. A plan that results must be one whose edits the library can make.
 #[test]
+#[ignore = "half a minute: ./test release"]
 fn a_damaged_layout_is_refused_or_edited() {
     let (spec, mut state, mut plans) = (spec("m2 m3 m4", "w2 w3"), 1_u64, 0);
     let mut below = |limit: usize| {

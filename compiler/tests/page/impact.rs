@@ -58,6 +58,7 @@ fn pods_are_evicted_where_a_command_drains_a_node() {
 }
 
 #[test]
+#[ignore = "half a minute: ./test release"]
 fn a_plan_of_an_older_format_gets_the_same_fields_from_its_verbs_and_sentences() {
     for plan in PLANS.iter() {
         let mut older = plan.clone();

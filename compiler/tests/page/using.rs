@@ -40,6 +40,7 @@ fn steps_and_machines_are_chosen_by_keys_and_by_the_mouse() {
 }
 
 #[test]
+#[ignore = "half a minute: ./test release"]
 fn a_machine_of_a_fleet_is_found_with_its_own_steps() {
     let [small, large] = [20, 400].map(|count| html(&plan(&with_workers(&fleet(count))), &[]));
     assert!(large.len() - small.len() < 380 * 40, "a machine more costs its name, three times");

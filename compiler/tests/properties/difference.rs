@@ -14,6 +14,7 @@ proptest! {
     #![proptest_config(cases(25))]
 
     #[test]
+    #[ignore = "half a minute: ./test release"]
     fn what_was_written_otherwise_is_shown_and_nothing_else(before in spec(), after in spec()) {
         let (old, new) = (useful(before).text(), useful(after).text());
         let (Some(before), Some(after)) = (quietly(&old), quietly(&new)) else { return Ok(()) };

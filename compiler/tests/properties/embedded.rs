@@ -336,6 +336,7 @@ proptest! {
     #![proptest_config(cases(60))]
 
     #[test]
+    #[ignore = "half a minute: ./test release"]
     fn what_compiles_is_read_by_k3s(draw in draw()) {
         let text = draw.accepting();
         let Some(migration) = resolved(&text) else { return Ok(()) };

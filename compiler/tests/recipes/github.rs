@@ -145,6 +145,7 @@ fn a_runbook_edited_by_hand_fails_its_step_alone_and_is_the_first_that_the_comme
 }
 
 #[test]
+#[ignore = "half a minute: ./test release"]
 fn a_spec_that_is_refused_fails_with_annotations_and_takes_the_old_comment_back() {
     let scratch = Scratch::new(EDIT);
     scratch.main_rests();
@@ -201,6 +202,7 @@ fn a_pull_request_of_something_else_gets_no_comment_but_one_that_is_there_is_upd
 }
 
 #[test]
+#[ignore = "half a minute: ./test release"]
 fn where_the_comment_cannot_be_written_the_step_fails_and_the_old_one_stays() {
     let scratch = Scratch::new(EDIT);
     scratch.merge();

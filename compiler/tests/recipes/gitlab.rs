@@ -33,6 +33,7 @@ fn artifact(scratch: &Scratch, name: &str) -> String {
 }
 
 #[test]
+#[ignore = "half a minute: ./test release"]
 fn a_merge_request_gets_one_note_that_is_kept_up_to_date() {
     let scratch = Scratch::new(("10.20.0.26", "10.20.0.36"));
     scratch.comment_of_a_person("<!-- replank: migration.yaml -->\nnot the job's");

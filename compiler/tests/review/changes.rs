@@ -23,6 +23,7 @@ fn assert_lines(spec: &str, expected: &[&str]) {
 }
 
 #[test]
+#[ignore = "half a minute: ./test release"]
 fn a_restart_is_distinguished_from_a_new_configuration() {
     let expected = [
         "+ d (control plane, etcd)",

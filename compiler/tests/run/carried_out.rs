@@ -112,6 +112,7 @@ fn a_run_that_is_interrupted_ends_its_command_and_leaves_no_lock() {
 }
 
 #[test]
+#[ignore = "half a minute: ./test release"]
 fn control_c_is_heard_at_any_moment() {
     let site = Site::new("any-moment", |steps| steps[1].run = vec![told("workstation", "true"); 200]);
     site.run(&["next"]).says(0, &[]);

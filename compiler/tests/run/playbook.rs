@@ -55,6 +55,7 @@ fn a_playbook_ends_where_it_is_told_to() {
 }
 
 #[test]
+#[ignore = "half a minute: ./test release"]
 fn the_playbooks_of_the_examples_are_sound() {
     let site = Site::new("sound", |_| {});
     for example in crate::examples::names().map(crate::examples::plan) {

@@ -67,6 +67,7 @@ fn entries(manifest: &str) -> Vec<(String, String)> {
 }
 
 #[test]
+#[ignore = "half a minute: ./test release"]
 fn every_object_is_one_that_a_strict_api_server_takes() {
     let mut complaints = Vec::new();
     let mut operations = 0;
@@ -165,6 +166,7 @@ fn repositories(arguments: &[String]) -> Vec<String> {
 }
 
 #[test]
+#[ignore = "half a minute: ./test release"]
 fn every_machine_that_a_line_names_is_in_its_inventory_and_no_hook_is_without_a_scope() {
     for files in everything() {
         for step in &files.plan.steps {
