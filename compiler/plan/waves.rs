@@ -7,13 +7,10 @@ use std::sync::Arc;
 
 use indexmap::IndexMap;
 
-use super::change::Change;
+use super::change::{Change, Entry};
 use super::draft::Draft;
-use crate::ir::{Action, InWave, Phase, Plan, Share, Step, StepId, Wave};
+use crate::ir::{InWave, Phase, Plan, Share, Step, StepId, Wave};
 use crate::model::{MachineName, Migration};
-use crate::source::Located;
-
-type Role<'m> = &'m Located<MachineName>;
 
 /// What happens to the machines.
 #[derive(Debug, Clone, Copy)]
@@ -44,14 +41,14 @@ impl Work {
 
 /// The machines of one phase.
 pub struct Waves<'m> {
-    waves: Vec<(Arc<Wave>, Vec<Role<'m>>)>,
+    waves: Vec<(Arc<Wave>, Vec<Entry<'m>>)>,
     /// The machines that change one at a time, in the order of the spec.
-    pub alone: Vec<Role<'m>>,
+    pub alone: Vec<Entry<'m>>,
 }
 
 impl<'m> Waves<'m> {
     /// There are no waves unless one of them would have several workers.
-    pub fn of(change: &Change<'_>, draft: &Draft, phase: Phase, work: Work, machines: &[Role<'m>]) -> Self {
+    pub fn of(change: &Change<'_>, draft: &Draft, phase: Phase, work: Work, machines: &[Entry<'m>]) -> Self {
         let (migration, none) = (change.migration, || Self { waves: Vec::new(), alone: machines.to_vec() });
         let size = work.size(migration);
         if size == 1 {
@@ -59,32 +56,34 @@ impl<'m> Waves<'m> {
         }
         let hooked = with_hooks(migration, phase);
         let is_plain = |name: &MachineName| is_only_a_worker(migration, name) && !hooked.contains(name.as_str());
-        let holds_volumes = |name: &MachineName| matches!(work, Work::Leave) && draft.lying().on(name).next().is_some();
+        let holds_volumes = |name: &MachineName| matches!(work, Work::Leave) && draft.volumes().on(name).next().is_some();
         let may_be_in_a_wave = |name: &MachineName| is_plain(name) && is_plain(change.returning(name)) && !holds_volumes(name);
-        let (workers, alone): (Vec<Role<'m>>, _) = machines.iter().partition(|role| may_be_in_a_wave(&role.value));
+        let (workers, alone): (Vec<Entry<'m>>, _) = machines.iter().partition(|entry| may_be_in_a_wave(&entry.value));
         let groups = groups(migration, &workers, size, work);
         if groups.iter().all(|group| group.len() == 1) {
             return none();
         }
-        let before = draft.count_of_waves();
-        let wave = |(index, roles): (usize, Vec<Role<'m>>)| {
-            let zone = roles.first().and_then(|role| zone(migration, role)).map(str::to_owned);
-            let workers = roles.iter().map(|role| role.value.clone()).collect();
-            (Arc::new(Wave { number: before + index + 1, workers, zone, pauses_before: work.has_trial() && index == 1 }), roles)
+        let before = draft.steps().iter().rev().find_map(Step::wave).map_or(0, |wave| wave.number);
+        let wave = |(index, entries): (usize, Vec<Entry<'m>>)| {
+            let zone = entries.first().and_then(|entry| zone(migration, entry)).map(str::to_owned);
+            let workers = entries.iter().map(|entry| entry.value.clone()).collect();
+            (Arc::new(Wave { number: before + index + 1, workers, zone, pauses_before: work.has_trial() && index == 1 }), entries)
         };
         Self { waves: groups.into_iter().enumerate().map(wave).collect(), alone }
     }
 
     /// The workers of all waves, in their order.
-    pub fn workers(&self) -> impl Iterator<Item = Role<'m>> {
-        self.waves.iter().flat_map(|(_, roles)| roles).copied()
+    pub fn workers(&self) -> impl Iterator<Item = Entry<'m>> {
+        self.waves.iter().flat_map(|(_, entries)| entries).copied()
     }
 
     /// Adds the steps of the waves. In a wave, each stage is added for all workers before the next stage.
     pub fn add(&self, draft: &mut Draft, stages: &[&Stage<'_, 'm>]) {
-        for (wave, roles) in &self.waves {
-            for (stage, role) in stages.iter().flat_map(|stage| roles.iter().map(move |role| (stage, role))) {
-                draft.in_wave(InWave { wave: Arc::clone(wave), worker: role.value.clone(), share: Share::Own }, |draft| stage(draft, role));
+        for (wave, entries) in &self.waves {
+            for (stage, entry) in stages.iter().flat_map(|stage| entries.iter().map(move |entry| (stage, entry))) {
+                draft.in_wave(InWave { wave: Arc::clone(wave), worker: entry.value.clone(), share: Share::Own }, |draft| {
+                    stage(draft, entry)
+                });
             }
         }
     }
@@ -92,28 +91,28 @@ impl<'m> Waves<'m> {
     /// Adds the steps of the waves, then those of the other machines.
     pub fn add_all(&self, draft: &mut Draft, stage: &Stage<'_, 'm>) {
         self.add(draft, &[stage]);
-        self.alone.iter().for_each(|role| stage(draft, role));
+        self.alone.iter().for_each(|entry| stage(draft, entry));
     }
 
-    /// Adds one step for each machine. The steps outside of the waves come first, and do not need each other.
-    pub fn add_independent(&self, draft: &mut Draft, phase: Phase, action: impl Fn(MachineName) -> Action) {
-        draft.side_by_side(phase, self.alone.iter().map(|role| (role.value.to_string(), action(role.value.clone()), role.place.clone())));
-        self.add(draft, &[&|draft, role| draft.then(phase, role.value.as_str(), action(role.value.clone()), &role.place)]);
+    /// Adds the steps of the machines outside of the waves, which do not need each other, then those of the waves.
+    pub fn add_independent(&self, draft: &mut Draft, stage: &Stage<'_, 'm>) {
+        draft.independently(self.alone.iter().copied(), stage);
+        self.add(draft, &[stage]);
     }
 }
 
 /// Adds steps of one machine.
-pub type Stage<'a, 'm> = dyn Fn(&mut Draft, Role<'m>) + 'a;
+pub type Stage<'a, 'm> = dyn Fn(&mut Draft, Entry<'m>) + 'a;
 
-fn zone<'a>(migration: &'a Migration, role: Role<'_>) -> Option<&'a str> {
-    migration.machines.get(&role.value)?.zone.as_deref()
+fn zone<'a>(migration: &'a Migration, entry: Entry<'_>) -> Option<&'a str> {
+    migration.machines.get(&entry.value)?.zone.as_deref()
 }
 
 /// Zone by zone, in the order in which the spec first names a worker of each.
-fn groups<'m>(migration: &Migration, workers: &[Role<'m>], size: usize, work: Work) -> Vec<Vec<Role<'m>>> {
+fn groups<'m>(migration: &Migration, workers: &[Entry<'m>], size: usize, work: Work) -> Vec<Vec<Entry<'m>>> {
     let (trial, others) = workers.split_at_checked(usize::from(work.has_trial())).unwrap_or_default();
-    let mut zones: IndexMap<Option<&str>, Vec<Role<'m>>> = trial.iter().map(|role| (zone(migration, role), Vec::new())).collect();
-    others.iter().for_each(|role| zones.entry(zone(migration, role)).or_default().push(role));
+    let mut zones: IndexMap<Option<&str>, Vec<Entry<'m>>> = trial.iter().map(|entry| (zone(migration, entry), Vec::new())).collect();
+    others.iter().for_each(|entry| zones.entry(zone(migration, entry)).or_default().push(entry));
     trial.chunks(1).chain(zones.values().flat_map(|workers| workers.chunks(size))).map(<[_]>::to_vec).collect()
 }
 
@@ -121,7 +120,7 @@ fn is_only_a_worker(migration: &Migration, name: &MachineName) -> bool {
     let ends = [&migration.source, &migration.target];
     let serves = ends.iter().any(|end| end.is_control_plane(name) || end.is_etcd_member(name) || end.is_virtual_ip_candidate(name));
     !serves
-        && !migration.temporary.control_plane.iter().chain(&migration.temporary.etcd).any(|role| role.value == *name)
+        && !migration.temporary.control_plane.iter().chain(&migration.temporary.etcd).any(|entry| entry.value == *name)
         && !migration.is_failed(name)
 }
 

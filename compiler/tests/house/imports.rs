@@ -237,3 +237,57 @@ fn the_scanner_sees_groups_and_inline_paths() {
     assert_eq!(seen, ["diag", "ir", "cli", "model"]);
     assert!(uses("use clap::Parser;", "clap") && !uses("use myclap::Parser;", "clap") && !uses("x::clap::y", "clap"));
 }
+
+/// The modules of the planner, each of which may import only those before it.
+const PLANNER: &[&str] = &[
+    "change",
+    "limit",
+    "draft",
+    "clients",
+    "inventory",
+    "keepalived",
+    "members",
+    "volumes",
+    "waves",
+    "endpoint",
+    "lifecycle",
+    "nodes",
+    "rule",
+    "table",
+    "hooks",
+    "estimates",
+];
+
+#[test]
+fn the_planner_has_no_import_cycle() {
+    let mut findings = Vec::new();
+    for (path, code) in rooms() {
+        let Some(below) = path.strip_prefix("plan/").filter(|below| *below != "mod.rs") else { continue };
+        let own = below.split(['/', '.']).next().unwrap();
+        let position = PLANNER.iter().position(|name| *name == own).unwrap_or_else(|| panic!("{path} is not in PLANNER"));
+        // In a folder, `super` is that folder. No rule imports another.
+        let is_in_folder = below.contains('/') && !below.ends_with("/mod.rs");
+        let forbidden = &PLANNER[position + usize::from(own != "rule")..];
+        for line in code.lines() {
+            let outside = line.strip_prefix("use super::").filter(|_| !is_in_folder);
+            let Some(import) = line.strip_prefix("use crate::plan::").or(outside) else { continue };
+            let modules = import.split("::").next().unwrap().split(|letter: char| !letter.is_alphabetic());
+            findings.extend(modules.filter(|name| forbidden.contains(name)).map(|name| format!("compiler/{path}: imports `{name}`")));
+        }
+        findings.extend((own == "rule" && code.contains("super::")).then(|| format!("compiler/{path}: imports another rule")));
+    }
+    assert_none(&findings, "modules that import each other cannot be read one by one", "move what both need into an earlier module");
+}
+
+#[test]
+fn only_the_life_cycle_changes_the_roles_of_a_machine() {
+    let actions = ["Join", "Leave", "AddWorker", "AddControlPlane", "DemoteControlPlane", "Remove", "AddMember", "RemoveMember"];
+    let mut findings = Vec::new();
+    for (path, code) in rooms().into_iter().filter(|(path, _)| is_below(path, "plan") && !is_below(path, "plan/draft")) {
+        // A pattern ends with `..`.
+        let constructs =
+            |line: &&str| actions.iter().any(|action| line.contains(&format!("Action::{action} {{"))) && !line.contains(".. }");
+        findings.extend(code.lines().filter(constructs).map(|_| path.clone()));
+    }
+    assert_eq!(findings, vec!["plan/lifecycle/actions.rs"; actions.len()]);
+}

@@ -1,0 +1,127 @@
+//! How a machine enters and leaves its roles. No other module adds a step that changes the members of the cluster.
+//!
+//! A rebuild is `exit`, the change of the machine, and `enter`. The rules decide which machine changes, and when.
+
+mod actions;
+mod rebuild;
+
+use super::change::{Change, Entry};
+use super::draft::{Draft, StepGroup};
+use super::{clients, endpoint, inventory, volumes};
+use crate::ir::Phase;
+use crate::model::MachineName;
+
+pub use actions::{MOST_CORDONED, Next};
+pub use rebuild::change_machine;
+
+/// The roles that a machine gets. With a single role, rules of their own update the endpoint and the clients, once for all machines.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub enum Enter {
+    AllRoles,
+    /// The node, as a control plane or a worker. A worker that becomes a control plane stays a node.
+    Node,
+    EtcdMember,
+}
+
+/// The roles that a machine loses.
+pub enum Exit {
+    AllRoles(Next),
+    /// The node. Those `cordoned` get none of its pods.
+    Node {
+        cordoned: Vec<MachineName>,
+    },
+    /// The API server: the node stays as a worker.
+    ControlPlane,
+    EtcdMember,
+}
+
+/// A worker that must leave to become a control plane is rebuilt.
+pub fn enter(change: &Change<'_>, draft: &mut Draft, phase: Phase, entry: Entry<'_>, roles: Enter) {
+    let machine = &entry.value;
+    match roles {
+        Enter::AllRoles if change.migration.rejoins_in_another_role(machine) => rebuild(change, draft, phase, entry),
+        Enter::AllRoles => add_all_roles(change, draft, phase, machine.as_str(), entry),
+        Enter::Node => {
+            volumes::evacuate(change, draft, phase, machine, &format!("{machine}.volumes"));
+            draft.then(phase, machine.as_str(), actions::add_node(change, draft, machine), &entry.place);
+        }
+        Enter::EtcdMember => draft.then(phase, machine.as_str(), actions::add_member(change, machine), &entry.place),
+    }
+}
+
+/// A running control plane that must leave to become a worker is rebuilt.
+pub fn exit(change: &Change<'_>, draft: &mut Draft, phase: Phase, entry: Entry<'_>, roles: Exit) {
+    let (machine, is_failed) = (&entry.value, change.migration.is_failed(&entry.value));
+    match roles {
+        Exit::AllRoles(_) if change.migration.rejoins_in_another_role(machine) && !is_failed => rebuild(change, draft, phase, entry),
+        Exit::AllRoles(next) => remove_all_roles(change, draft, phase, entry, next),
+        Exit::Node { cordoned } => {
+            volumes::evacuate(change, draft, phase, machine, &format!("{machine}.volumes"));
+            // The etcd member of a failed machine is removed in the same phase.
+            let step = if is_failed { format!("{machine}.node") } else { machine.to_string() };
+            draft.then(phase, &step, actions::remove_node(machine, cordoned), &entry.place);
+        }
+        Exit::ControlPlane => draft.then(phase, machine.as_str(), actions::demote(machine), &entry.place),
+        Exit::EtcdMember => {
+            if let Some(action) = actions::remove_member(change, draft, machine) {
+                draft.then(phase, machine.as_str(), action, &entry.place);
+            }
+        }
+    }
+}
+
+/// The machine leaves, and it or its successor joins.
+pub fn rebuild(change: &Change<'_>, draft: &mut Draft, phase: Phase, entry: Entry<'_>) {
+    exit_to_return(change, draft, phase, entry);
+    change_and_return(change, draft, phase, entry);
+}
+
+/// The first stage of a rebuild. A wave runs each stage for all its workers before the next stage.
+pub fn exit_to_return(change: &Change<'_>, draft: &mut Draft, phase: Phase, entry: Entry<'_>) {
+    remove_all_roles(change, draft, phase, entry, Next::Returns);
+}
+
+/// The third stage: the machine that has left, or its successor, joins.
+pub fn reenter(change: &Change<'_>, draft: &mut Draft, phase: Phase, left: Entry<'_>) {
+    let entry = &rebuild::returning(change, left);
+    add_all_roles(change, draft, phase, &format!("{}/add", entry.value), entry);
+}
+
+/// The second and third stage.
+pub fn change_and_return(change: &Change<'_>, draft: &mut Draft, phase: Phase, left: Entry<'_>) {
+    change_machine(change, draft, phase, left);
+    reenter(change, draft, phase, left);
+}
+
+/// Moves the installer and the clients from this machine to another control plane.
+pub fn release_clients(change: &Change<'_>, draft: &mut Draft, phase: Phase, entry: Entry<'_>) {
+    let group = StepGroup { phase, name: &client_steps(&entry.value), because: &entry.place };
+    inventory::before_removal(change, draft, &group, &entry.value);
+    clients::repoint_away_from(change, draft, &group, &entry.value);
+}
+
+/// The group of the steps that change the inventory and the clients because of a machine. Specs name it, so it cannot be renamed.
+fn client_steps(machine: &MachineName) -> String {
+    format!("{machine}.aside")
+}
+
+fn add_all_roles(change: &Change<'_>, draft: &mut Draft, phase: Phase, step: &str, entry: Entry<'_>) {
+    inventory::before_join(change, draft, &StepGroup { phase, name: &client_steps(&entry.value), because: &entry.place }, &entry.value);
+    draft.then(phase, step, actions::join(change, &entry.value), &entry.place);
+    endpoint::after_join(change, draft, phase, entry);
+}
+
+fn remove_all_roles(change: &Change<'_>, draft: &mut Draft, phase: Phase, entry: Entry<'_>, next: Next) {
+    let machine = &entry.value;
+    // All steps of a rebuild are in one group.
+    let (removal, prefix) = if next == Next::Returns {
+        (format!("{machine}/remove"), format!("{machine}/"))
+    } else {
+        (machine.to_string(), format!("{machine}."))
+    };
+    volumes::evacuate(change, draft, phase, machine, &format!("{prefix}volumes"));
+    release_clients(change, draft, phase, entry);
+    endpoint::before_removal(change, draft, phase, entry);
+    draft.then(phase, &removal, actions::leave(change, draft, machine, next), &entry.place);
+    inventory::after_removal(draft, phase, &format!("{prefix}bootstrap"), entry);
+}

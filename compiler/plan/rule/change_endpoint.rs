@@ -1,0 +1,26 @@
+//! Gives the cluster a new endpoint before any machine joins or leaves: first the certificates, then the load balancers and the virtual
+//! IP, then the clients.
+
+use crate::ir::{Action, ConfigAction, Phase};
+use crate::plan::change::Change;
+use crate::plan::draft::{Draft, StepGroup};
+use crate::plan::{clients, endpoint};
+
+pub fn apply(change: &Change<'_>, draft: &mut Draft) {
+    let migration = change.migration;
+    let Some(new) = migration.architecture().endpoint_change.as_ref() else { return };
+    let group = StepGroup { phase: Phase::ChangeEndpoint, name: "", because: &new.place };
+    if new.former.is_none() {
+        clients::issue_certificates(draft, &group);
+        return group.then(draft, "cluster", Action::Config(ConfigAction::PublishEndpoint));
+    }
+    // An address in another network responds only when machines have moved there.
+    if migration.moves_virtual_ip() {
+        return;
+    }
+    clients::issue_certificates(draft, &group);
+    if migration.source.virtual_ip.is_empty() {
+        endpoint::update(change, draft, &StepGroup { name: "cluster.enter", ..group }, &[]);
+    }
+    clients::repoint_to_target(change, draft, &group);
+}
