@@ -15,7 +15,7 @@ run:
   - note: {en: "Install and start the agent in a clean environment", zh: "清空环境变量后安装并启动 agent"}
     on: "{{ here.name }}"
     call: k3s_start {{ service }} 180
-    timeoutSeconds: 300
+    timeoutSeconds: 780
 verify:
   - include: node/like-model
   - include: node/joined

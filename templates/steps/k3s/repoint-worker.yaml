@@ -28,14 +28,14 @@ run:
   - note: {en: "Restart the agent", zh: "重启 agent"}
     on: "{{ here.name }}"
     call: k3s_restart {{ service }}
-    timeoutSeconds: 450
+    timeoutSeconds: 930
 verify:
   - include: node/restarted
 rollback:
   - note: {en: "Restore the previous configuration and restart the agent", zh: "恢复原有配置并重启 agent"}
     on: "{{ here.name }}"
     call: k3s_restore_configuration k3s_restart {{ service }}
-    timeoutSeconds: 450
+    timeoutSeconds: 930
   - include: node/restarted
 leaves:
   - "{{ k3s.install_script }}"

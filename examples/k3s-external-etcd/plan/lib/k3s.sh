@@ -147,11 +147,22 @@ k3s_assert_datastore() {
 # k3s_server_is_ready
 k3s_server_is_ready() { [ "$(/usr/local/bin/k3s kubectl --request-timeout=5s get --raw=/readyz 2> /dev/null || true)" = ok ]; }
 
+# k3s_wait_for_agent UNIT SECONDS: the unit is active only after a status report of the kubelet that is newer than the start of the network policy
+# controller (k3s v1.36, pkg/agent/netpol/netpol.go). If the report comes just before, the next is due within 450 s (kubelet, `calculateDelay`).
+k3s_wait_for_agent() {
+  if wait_until "$2" 2 service_runs "$1"; then return; fi
+  if ! curl -sf --noproxy '*' --max-time 5 -o /dev/null http://127.0.0.1:10248/healthz; then
+    unit_fail "$1" "$1 to be active within $2 s" "the state $(systemctl is-active "$1" || true), and no healthy kubelet"
+  fi
+  echo "the kubelet runs, and $1 waits for its next status report; that can take eight minutes"
+  unit_wait_active "$1" 480
+}
+
 # k3s_wait UNIT SECONDS
 k3s_wait() {
   local unit
   unit=$(k3s_unit "$1")
-  if [ "$1" != k3s ]; then unit_wait_active "$unit" "$2"; return; fi
+  if [ "$1" != k3s ]; then k3s_wait_for_agent "$unit" "$2"; return; fi
   wait_until "$2" 2 k3s_server_is_ready || unit_fail "$unit" "a ready API server within $2 s" "the unit $(systemctl is-active "$unit" || true)"
 }
 

@@ -17,7 +17,7 @@ run on=workstation within=120 note='Copy config.yaml to agent-2' \
   -- install_file config.yaml agent-2 /etc/rancher/k3s/config.yaml root:root 0600
 run on=workstation within=120 note='Copy install.env to agent-2' \
   -- install_file install.env agent-2 /etc/rancher/k3s/install.env root:root 0600
-run on=agent-2 within=300 note='Install and start the agent in a clean environment' \
+run on=agent-2 within=780 note='Install and start the agent in a clean environment' \
   -- k3s_start k3s-agent 180
 
 verify on=workstation within=300 every=5 note='Copy the static pods of its model, if there are any' \

@@ -23,13 +23,13 @@ run on=workstation within=120 note='Copy install.env to agent-1' \
   -- install_file install.env agent-1 /etc/rancher/k3s/install.env root:root 0600
 run on=agent-1 within=120 note='Install the configuration' \
   -- k3s_reconfigure k3s-agent
-run on=agent-1 within=450 note='Restart the agent' \
+run on=agent-1 within=930 note='Restart the agent' \
   -- k3s_restart k3s-agent
 
 verify on=workstation within=360 every=5 note='The kubelet has reported since the restart, and the node is Ready' \
   -- node_wait_reported agent-1
 
-rollback on=agent-1 within=450 note='Restore the previous configuration and restart the agent' \
+rollback on=agent-1 within=930 note='Restore the previous configuration and restart the agent' \
   -- k3s_restore_configuration k3s_restart k3s-agent
 rollback on=workstation within=360 every=5 note='The kubelet has reported since the restart, and the node is Ready' \
   -- node_wait_reported agent-1
