@@ -95,7 +95,7 @@ codes! {
     M123 Error "cannot-be-reinstalled" "`reinstall` needs a machine that stays, and its operating system",
     M124 Error "address-of-one-end" "a machine with two addresses does not stay",
     M125 Warning "setting-has-old-address" "a setting contains an address that a machine gives up",
-    M126 Error "only-control-plane-away" "the only control plane would be out of the cluster",
+    M126 Error "only-control-plane-away" "the only control plane or etcd member would be out of the cluster",
     M127 Error "replaces-another-role" "a machine replaces one that does not give up its role",
     // Distribution, k3s and ports.
     M203 Error "k3s-too-old" "this k3s release is too old for the plan",

@@ -67,20 +67,19 @@ pub trait Lowering: Sync {
     }
 }
 
+/// The step, with the marks by which a machine that leaves and returns is recognized.
 pub(super) fn step(moment: &Moment<'_>, distribution: &dyn Lowering) -> Option<Sheet> {
+    let marks = shared::machine::mark_installation(moment).join(shared::address::before_the_change(moment));
+    Some(action(moment, distribution)?.join(marks).join(shared::address::after_the_join(moment)))
+}
+
+fn action(moment: &Moment<'_>, distribution: &dyn Lowering) -> Option<Sheet> {
     match &moment.step.action {
         Action::Etcd(action) => Some(etcd(moment, action)),
         Action::Endpoint(action) => Some(endpoint(moment, distribution, action)),
         Action::Host(HostAction::ChangeAddress { machine }) => Some(shared::address::change(moment, machine)),
         Action::Host(HostAction::TakeOverAddress { machine }) => Some(shared::address::take_over(moment, machine)),
         Action::Host(action) => distribution.host(moment, action),
-        Action::Node(action @ NodeAction::Join { machine, .. }) => {
-            Some(distribution.node(moment, action)?.join(shared::address::after_the_join(moment, machine)))
-        }
-        Action::Node(action @ NodeAction::Leave { .. }) => {
-            let marks = shared::machine::mark_installation(moment).join(shared::address::before_the_change(moment));
-            Some(distribution.node(moment, action)?.join(marks))
-        }
         Action::Node(action) => distribution.node(moment, action),
         Action::Config(action) => distribution.config(moment, action),
         Action::Cutover(action) => distribution.cutover(moment, action),

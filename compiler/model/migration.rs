@@ -115,11 +115,30 @@ impl Migration {
 
     /// Whether load balancers and the virtual IP are changed with each control plane that joins or leaves, instead of once for all.
     pub fn endpoint_follows_each_server(&self) -> bool {
-        let architecture = self.architecture();
+        let (architecture, source) = (self.architecture(), &self.source);
         let is_away = |name: &MachineName| self.is_rebuilt(name) || self.successor(name).is_some();
-        let rebuilds_a_candidate = self.source.virtual_ip.iter().any(|role| is_away(&role.value) && !self.is_failed(&role.value));
-        let must = architecture.control_planes_use_endpoint() || self.cluster.balancer.is_some() || rebuilds_a_candidate;
-        must && architecture.membership() == Membership::Stacked && !architecture.virtual_ip_comes_with_servers()
+        let is_new = source.virtual_ip.is_empty();
+        match architecture.membership() {
+            Membership::Stacked => {
+                let candidates = if is_new { &self.target.virtual_ip } else { &source.virtual_ip };
+                let may_be_away = |name: &MachineName| is_away(name) || self.predecessor(name).is_some_and(|old| !self.is_failed(old));
+                let rebuilds_a_candidate = candidates.iter().any(|role| may_be_away(&role.value) && !self.is_failed(&role.value));
+                let must = architecture.control_planes_use_endpoint() || self.cluster.balancer.is_some() || rebuilds_a_candidate;
+                must && !architecture.virtual_ip_comes_with_servers()
+            }
+            Membership::Separate => {
+                let starts_the_endpoint = is_new && !self.target.virtual_ip.is_empty() && architecture.former_endpoint().is_some();
+                starts_the_endpoint
+                    || !self.temporary.control_plane.is_empty()
+                    || source.control_plane.iter().any(|role| is_away(&role.value))
+            }
+            Membership::Inventory => false,
+        }
+    }
+
+    /// Of a machine that becomes a control plane: whether it is a worker of the source, and stays a node meanwhile.
+    pub(crate) fn is_promoted_in_place(&self, machine: &MachineName) -> bool {
+        self.source.is_node(machine) && !self.rejoins(machine)
     }
 
     /// Whether the machine is a control plane of the source that takes pods, where those of the source do.

@@ -143,7 +143,21 @@ impl<'m> Change<'m> {
 
     /// Whether the clients of an external etcd get another list of members.
     pub fn etcd_endpoints_change(&self) -> bool {
-        !self.etcd.is_nothing() || self.migration.unsettled
+        self.etcd.joining.iter().chain(&self.etcd.gone).any(|entry| !self.is_temporary(&entry.value)) || self.migration.unsettled
+    }
+
+    /// Whether a member joins or leaves an external etcd, also temporarily or to be rebuilt, or an earlier plan has changed one.
+    pub fn etcd_members_change(&self) -> bool {
+        !self.etcd.is_nothing() || !self.etcd.rebuilt.is_empty() || self.migration.unsettled
+    }
+
+    pub fn rebuilds_external_members(&self) -> bool {
+        self.has_separate_members() && !self.etcd.rebuilt.is_empty()
+    }
+
+    /// Whether each join and removal of a control plane updates the endpoint and the clients. Otherwise rules do that once for all.
+    pub fn updates_endpoint_per_machine(&self) -> bool {
+        !self.has_separate_members() || self.migration.endpoint_follows_each_server()
     }
 
     /// Whether the API servers that stay are restarted, with an external etcd: for other members, or for a new virtual IP.
@@ -176,13 +190,7 @@ impl<'m> Change<'m> {
         roles.iter().copied().filter(|role| !is_member(role)).collect()
     }
 
-    /// Nodes that have failed and do not come back.
-    pub fn failed_nodes(&self) -> impl Iterator<Item = Entry<'m>> {
-        let gone = self.control_plane.gone.iter().chain(&self.workers.gone).copied();
-        gone.filter(|role| self.migration.is_failed(&role.value))
-    }
-
-    /// The same for members of etcd.
+    /// The members of etcd that have failed, and do not return under their name.
     pub fn failed_members(&self) -> impl Iterator<Item = Entry<'m>> {
         self.etcd.gone.iter().copied().filter(|role| self.migration.is_failed(&role.value))
     }

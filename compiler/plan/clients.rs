@@ -91,3 +91,20 @@ fn running_workers<'m>(change: &Change<'m>, draft: &Draft) -> Vec<Entry<'m>> {
     let is_running = |name: &MachineName| (was_running(name) || machines.has_joined(name)) && !machines.has_left(name);
     source.workers.iter().chain(new).filter(|worker| is_running(&worker.value) && !draft.standing().api.contains(&worker.value)).collect()
 }
+
+/// Whether an API server responds at the address after the steps so far.
+pub fn responds(draft: &Draft, address: &JoinAddress) -> bool {
+    match address {
+        JoinAddress::Machine(server) => draft.standing().api.contains(server),
+        JoinAddress::VirtualIp => !draft.standing().virtual_ip.is_empty(),
+        JoinAddress::OwnProxy | JoinAddress::LoadBalancer | JoinAddress::FormerEndpoint => true,
+    }
+}
+
+/// Whether a worker that joins now finds an API server. Where the endpoint of the cluster changes, it joins at the current one.
+pub fn workers_can_join(change: &Change<'_>, draft: &Draft) -> bool {
+    let architecture = change.migration.architecture();
+    let joins_at_target =
+        architecture.worker_access() == WorkerAccess::JoinAddress && !architecture.endpoint_moves() && !change.migration.moves_virtual_ip();
+    !joins_at_target || responds(draft, &change.migration.target.join_address.value)
+}

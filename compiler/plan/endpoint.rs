@@ -5,14 +5,14 @@
 use super::change::{Change, Entry};
 use super::draft::{Draft, StepGroup};
 use super::{clients, keepalived};
-use crate::ir::{Action, EndpointAction, Phase};
+use crate::ir::{Action, EndpointAction, NodeAction, Phase, Step};
 use crate::model::{JoinAddress, MachineName};
 
 /// The group of the steps that change priorities.
 pub const PRIORITIES: &str = "virtual-ip";
 
 pub fn after_join(change: &Change<'_>, draft: &mut Draft, phase: Phase, entry: Entry<'_>) {
-    if change.migration.becomes_control_plane(&entry.value) {
+    if change.updates_endpoint_per_machine() && change.migration.becomes_control_plane(&entry.value) {
         update(change, draft, &StepGroup { phase, name: &format!("{}.enter", entry.value), because: &entry.place }, &[]);
     }
 }
@@ -44,7 +44,8 @@ pub fn update(change: &Change<'_>, draft: &mut Draft, group: &StepGroup<'_>, lea
         }
     }
     for machine in migration.target.virtual_ip.iter().map(|entry| &entry.value).filter(is_ready) {
-        if !draft.standing().virtual_ip.contains(machine) && !is_in_former_network(change, draft, machine) {
+        let can_start = !is_in_former_network(change, draft, machine) && has_certificate(change, draft, machine);
+        if can_start && !draft.standing().virtual_ip.contains(machine) {
             keepalived::assign_priorities(change, draft, group.phase, PRIORITIES);
             group.then(draft, &format!("{machine}.virtual-ip"), keepalived::start(change, machine));
         }
@@ -77,6 +78,14 @@ pub fn stop_candidates(change: &Change<'_>, draft: &mut Draft, group: &StepGroup
         keepalived::assign_priorities(change, draft, group.phase, PRIORITIES);
         group.then(draft, step, Action::Endpoint(EndpointAction::HandOverVirtualIp { leaving }));
     }
+}
+
+/// Whether the API server of a candidate has a certificate for the virtual IP. For a new one it needs a restart or a join.
+fn has_certificate(change: &Change<'_>, draft: &Draft, machine: &MachineName) -> bool {
+    let restarts =
+        |step: &Step| matches!(&step.action, Action::Node(NodeAction::RepointControlPlane { machine: name, .. }) if name == machine);
+    let needs_one = change.virtual_ip_is_new() && change.migration.source.is_control_plane(machine);
+    !needs_one || draft.machines().has_joined(machine) || draft.steps().iter().any(restarts)
 }
 
 fn is_in_former_network(change: &Change<'_>, draft: &Draft, machine: &MachineName) -> bool {

@@ -18,6 +18,19 @@ pub fn staying_voters(change: &Change<'_>, draft: &Draft) -> Vec<MachineName> {
     change.migration.target.etcd.iter().map(|entry| &entry.value).filter(|name| voters.contains(name)).cloned().collect()
 }
 
+/// The members of an external etcd to which a client connects from now on: those that stay. If members are rebuilt, it gets those that
+/// need no rebuild any more, so that it is restarted less often; or, while too few of either kind vote, all voters.
+pub fn endpoints(change: &Change<'_>, draft: &Draft, besides: Option<&MachineName>) -> Vec<MachineName> {
+    let others = |members: Vec<MachineName>| members.into_iter().filter(|name| Some(name) != besides).collect::<Vec<_>>();
+    let staying = others(staying_voters(change, draft));
+    if !change.rebuilds_external_members() {
+        return staying;
+    }
+    let is_final = |name: &&MachineName| !change.migration.is_rebuilt(name) || draft.etcd_clients().added_members.contains(name);
+    let lists = [staying.iter().filter(is_final).cloned().collect(), staying];
+    lists.into_iter().find(|list| list.len() >= FEWEST_ENDPOINTS).unwrap_or_else(|| others(draft.standing().etcd.clone()))
+}
+
 /// How many members of an external etcd join before anything else changes. The others are swapped in later, because each further voter
 /// raises the quorum. All join early if none leaves, or if the pod network or DNS would otherwise be restarted twice.
 pub fn early_joins(change: &Change<'_>) -> usize {
@@ -33,7 +46,7 @@ pub fn early_joins(change: &Change<'_>) -> usize {
             1_usize.saturating_sub(staying).max(vacancies(change, running))
         }
     };
-    wanted.min(joining)
+    (migration.temporary.etcd.len() + wanted).min(joining)
 }
 
 /// Whether members of an external etcd join after its clients were first reconfigured.
@@ -71,9 +84,14 @@ pub fn leave_order<'m>(change: &Change<'m>) -> Vec<Entry<'m>> {
     all
 }
 
-/// A worker that becomes a control plane is drained, and its pods need the workers that join.
+/// A worker that becomes a control plane is drained, and its pods need the workers that join; unless those need it first.
 pub fn waits_for_new_workers(change: &Change<'_>, entry: Entry<'_>) -> bool {
-    change.migration.rejoins_in_another_role(&entry.value) && !change.workers.joining.is_empty()
+    change.migration.rejoins_in_another_role(&entry.value) && !change.workers.joining.is_empty() && !workers_need(change, entry)
+}
+
+/// An endpoint that moves is at a running control plane all the time.
+fn workers_need(change: &Change<'_>, entry: Entry<'_>) -> bool {
+    is_join_address(change, entry) && !change.migration.architecture().endpoint_moves()
 }
 
 /// Whether workers join at the address of this machine.

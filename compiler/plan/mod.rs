@@ -16,6 +16,7 @@ mod members;
 mod volumes;
 mod waves;
 
+mod datastore;
 mod endpoint;
 
 // How a machine enters and leaves its roles.

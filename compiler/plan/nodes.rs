@@ -9,7 +9,13 @@ use super::waves::{Waves, Work};
 use crate::ir::Phase;
 use crate::model::MachineName;
 
+/// Failed workers that are reinstalled and could not join earlier come first.
 pub fn add_workers(change: &Change<'_>, draft: &mut Draft, phase: Phase) {
+    for entry in change.only_workers(&change.workers.rebuilt) {
+        if change.migration.is_failed(&entry.value) && !draft.machines().has_joined(change.returning(&entry.value)) {
+            lifecycle::change_and_return(change, draft, phase, entry);
+        }
+    }
     let waves = Waves::of(change, draft, phase, Work::Join, &change.changed_as_workers(&change.workers.joining));
     if change.has_separate_members() {
         waves.add_independent(draft, &|draft, entry| lifecycle::enter(change, draft, phase, entry, Enter::Node));

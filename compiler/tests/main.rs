@@ -38,6 +38,7 @@ mod kubean;
 mod kubespray;
 mod library;
 mod login;
+mod matrix;
 mod moves;
 mod needed;
 mod nodes;

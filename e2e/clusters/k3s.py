@@ -139,9 +139,9 @@ def sqlite(version: Release, server: Machine, agents: Sequence[Machine]) -> Clus
     return finish(server, url, token, EMBEDDED_ETCDCTL)
 
 
-def external(version: Release, datastore: Etcd, flags: str, url: str) -> Cluster:
-    """A server beside each etcd member. The workstation uses `url`."""
-    servers, token = list(datastore.members.values()), secrets.token_hex(16)
+def external(version: Release, datastore: Etcd, flags: str, url: str, servers: Sequence[Machine] = ()) -> Cluster:
+    """Without `servers`, a server beside each etcd member. The workstation uses `url`."""
+    servers, token = servers or list(datastore.members.values()), secrets.token_hex(16)
     for server in servers:
         disabled = " ".join(f"--disable {name}" for name in DISABLED)
         install(server, version, f"K3S_TOKEN={token} K3S_DATASTORE_ENDPOINT={','.join(datastore.client_urls)}", f"server {disabled} {flags}")

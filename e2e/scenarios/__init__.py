@@ -6,7 +6,7 @@ from collections.abc import Callable
 
 from ..lab.machines import Lab
 from ..migration import Figures
-from . import addresses, hardened, k3s, kube_vip, kubeadm, kubean, kubespray, lived_in, metallb, own_units, sqlite, waves
+from . import addresses, external, hardened, k3s, kube_vip, kubeadm, kubean, kubespray, lived_in, metallb, own_units, sqlite, waves
 
 Scenario = Callable[[Lab], Figures]
 
@@ -18,6 +18,7 @@ SCENARIOS: dict[str, Scenario] = {
     "kubeadm-dead-control-plane": kubeadm.dead_control_plane,
     "kubeadm-one-to-three": kubeadm.one_to_three,
     "kubeadm-external-etcd": kubeadm.external_etcd,
+    "kubeadm-external-rebuild": external.kubeadm_rebuild,
     "kubeadm-rollback-and-continue": kubeadm.rollback_and_continue,
     "kubeadm-roles-and-reinstall": kubeadm.roles_and_reinstall,
     "kubeadm-new-subnet": addresses.new_subnet,
@@ -33,6 +34,7 @@ SCENARIOS: dict[str, Scenario] = {
     "k3s-interrupted": k3s.interrupted,
     "k3s-dead-server": k3s.dead_server,
     "k3s-external-etcd": k3s.external_etcd,
+    "k3s-external-rebuild": external.k3s_rebuild,
     "k3s-sqlite-to-three": sqlite.to_three_servers,
     "k3s-waves": waves.move_agents,
     "k3s-waves-and-server": waves.replace_agents_and_their_server,

@@ -69,6 +69,26 @@ etcd_signer() {
     "put them on $2, or put the CA key into the directory of $PLAN_ETCD_CA on one of $1"
 }
 
+# etcd_assert_signer NAME [MEMBERS]: on the workstation, before NAME leaves. Without a certificate it could not return, and etcd would stay one short.
+etcd_assert_signer() {
+  local name key members=${2:-}
+  for name in ${members//,/ }; do
+    key=$(on_machine "$name" etcd_ca_key)
+    [ -z "$key" ] || return 0
+  done
+  finding problem "etcd-ca-key/$1" "expected the CA key of etcd on ${members:+one of }${members:-a member that is not reinstalled}, for the next \
+certificate of $1, found none; put it beside $PLAN_ETCD_CA there, or accept this and bring the key or a certificate when $1 is prepared"
+}
+
+# etcd_retire_certificate: the next preparation issues another one.
+etcd_retire_certificate() {
+  local certificate
+  certificate=$(etcd_file "$PLAN_ETCD_CERT")
+  if [ ! -e "$certificate" ] || certificate_covers "$THIS_ADDRESS" < "$certificate"; then return; fi
+  install -d -m 0700 "$(backup_directory)"
+  mv --backup=numbered "$certificate" "$(backup_directory)/etcd-certificate.old-address"
+}
+
 # etcd_assert_certificates_possible MEMBERS NAME KIND: on the workstation. The machine has valid certificates, or they can be issued.
 etcd_assert_certificates_possible() {
   local missing ca

@@ -13,7 +13,7 @@ fn moving<'m>(moment: &Moment<'m>, machine: &MachineName) -> Option<&'m Machine>
 
 /// Part of the step that removes running machines: checks of their new addresses, and the marks by which they are recognized there.
 pub fn before_the_change(moment: &Moment<'_>) -> Sheet {
-    let running = moment.step.operated_machines().into_iter().filter(|name| !moment.migration.is_failed(name));
+    let running = super::machine::removed(moment).into_iter().filter(|name| !moment.migration.is_failed(name));
     let machines: Vec<&Machine> = running.filter_map(|name| moving(moment, name)).collect();
     if machines.is_empty() {
         return Sheet::default();
@@ -29,7 +29,7 @@ pub fn before_the_change(moment: &Moment<'_>) -> Sheet {
 pub fn change(moment: &Moment<'_>, machine: &MachineName) -> Sheet {
     let mut context = moment.context();
     context.insert("was_member".into(), json!(moment.migration.source.is_etcd_member(machine)));
-    Sheet::new("machine/change-address", context).join(after_the_change(moment, machine))
+    Sheet::new("machine/change-address", context).join(after_the_change(moment, machine)).join(super::etcd::at_new_address(moment, machine))
 }
 
 /// Part of the step in which a machine gets its new address, also by a reinstallation.
@@ -39,8 +39,9 @@ pub fn after_the_change(moment: &Moment<'_>, machine: &MachineName) -> Sheet {
 }
 
 /// Part of the step that adds the machine again.
-pub fn after_the_join(moment: &Moment<'_>, machine: &MachineName) -> Sheet {
-    let is_marked = moving(moment, machine).is_some_and(|moving| !moving.is_installed_anew());
+pub fn after_the_join(moment: &Moment<'_>) -> Sheet {
+    let added = super::machine::added(moment.migration, &moment.step.action);
+    let is_marked = added.and_then(|machine| moving(moment, machine)).is_some_and(|moving| !moving.is_installed_anew());
     if is_marked { Sheet::new("machine/unmark-address", Map::new()) } else { Sheet::default() }
 }
 

@@ -3,15 +3,17 @@
 //! The list in `--initial-cluster` is that of the moment: etcd refuses a joiner whose list has one entry too few or too many
 //! (etcd 3.4 to 3.7, "member count is unequal"). Does not decide who joins when.
 
+use std::collections::BTreeSet;
+
 use serde_json::{Map, Value, json};
 
 use super::etcd_flags::{self, Flag};
 use super::static_pod;
-use crate::ir::{Action, EtcdAction, Step};
+use crate::ir::{Action, EtcdAction, HostAction, Phase, Step};
 use crate::lower::artifact::{Artifact, ArtifactKind, Body, Destination};
 use crate::lower::moment::Moment;
 use crate::lower::sheet::Sheet;
-use crate::model::{EtcdApi, EtcdJoin, EtcdProcess, EtcdSettings, MachineName, Membership};
+use crate::model::{EtcdApi, EtcdJoin, EtcdProcess, EtcdSettings, EtcdTls, MachineName, Membership};
 
 /// Where systemd looks first.
 const UNIT: &str = "/etc/systemd/system/etcd.service";
@@ -25,7 +27,8 @@ pub fn back_up(moment: &Moment<'_>, member: &MachineName) -> Sheet {
     context.insert("compared".into(), standing.iter().filter(|_| is_apart).map(compared).collect());
     // From where the data of a member is deleted when it leaves; a copy for the v2 API is made of a directory as well.
     let is_read = |name: &MachineName| etcd.api == EtcdApi::V2 && name == member;
-    let leaving = standing.iter().filter(|name| is_read(name) || !moment.migration.target.is_etcd_member(name));
+    let leaving =
+        standing.iter().filter(|name| is_read(name) || !moment.migration.target.is_etcd_member(name) || moment.migration.is_rebuilt(name));
     context.insert("leaving".into(), leaving.filter(|_| is_apart).map(|name| json!({ "machine": moment.machine(name) })).collect());
     context.insert("has_etcdctl".into(), json!(is_apart));
     context.insert("own_flags".into(), json!(etcd_flags::names(etcd)));
@@ -46,6 +49,7 @@ pub fn remove(moment: &Moment<'_>, machine: &MachineName, leader_to: &MachineNam
     let mut context = moment.context();
     context.insert("heir".into(), moment.member(leader_to));
     context.insert("has_failed".into(), json!(moment.migration.is_failed(machine)));
+    context.insert("comes_back".into(), json!(moment.migration.rejoins(machine)));
     Sheet::new(words(moment, ["etcd/remove", "etcd-v2/remove"]), context)
 }
 
@@ -96,6 +100,35 @@ pub fn prepare(moment: &Moment<'_>, machine: &MachineName) -> Sheet {
 /// What a machine needs whose API server uses its own client certificate.
 pub fn prepare_client(moment: &Moment<'_>, machine: &MachineName) -> Sheet {
     certificates(moment, machine, "client")
+}
+
+/// The certificate of a member that keeps its disk is for its old address.
+pub(super) fn at_new_address(moment: &Moment<'_>, machine: &MachineName) -> Sheet {
+    let migration = moment.migration;
+    let is_member = migration.architecture().membership() == Membership::Separate && migration.target.is_etcd_member(machine);
+    if is_member { Sheet::new("etcd/at-new-address", Map::new()) } else { Sheet::default() }
+}
+
+/// Part of the first step: each machine that needs a new certificate after it has left, with the members that can still have the CA key then.
+/// `is_client` selects the machines besides members that have certificates of their own.
+pub(crate) fn check_signers(moment: &Moment<'_>, is_client: impl Fn(&MachineName) -> bool) -> Sheet {
+    let migration = moment.migration;
+    if migration.architecture().membership() != Membership::Separate || migration.cluster.etcd.tls == EtcdTls::None {
+        return Sheet::default();
+    }
+    let (mut reinstalled, mut returning) = (BTreeSet::new(), Vec::new());
+    for step in moment.later.iter().filter(|step| step.phase != Phase::Prepare) {
+        match &step.action {
+            Action::Host(HostAction::Reinstall { machine, .. }) => drop(reinstalled.insert(machine)),
+            Action::Host(HostAction::PrepareMachine { machine }) if migration.target.is_etcd_member(machine) || is_client(machine) => {
+                let is_intact = |name: &&MachineName| migration.source.is_etcd_member(name) && !reinstalled.contains(name);
+                let signers: Vec<_> = step.standing.etcd.iter().filter(is_intact).collect();
+                returning.push(json!({ "name": machine, "signers": moment.machines(signers) }));
+            }
+            _ => {}
+        }
+    }
+    if returning.is_empty() { Sheet::default() } else { Sheet::new("etcd/check-signers", object(json!({ "returning": returning }))) }
 }
 
 fn certificates(moment: &Moment<'_>, machine: &MachineName, kind: &str) -> Sheet {

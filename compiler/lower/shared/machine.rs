@@ -7,11 +7,11 @@ use serde_json::{Value, json};
 use super::etcd::object;
 use super::recipe::KUBELET_PORT;
 use super::{etcd, load_balancer, virtual_ip};
-use crate::ir::Phase;
+use crate::ir::{Action, EtcdAction, NodeAction, Phase};
 use crate::lower::artifact::{Artifact, ArtifactKind, Body, Destination};
 use crate::lower::moment::Moment;
 use crate::lower::sheet::Sheet;
-use crate::model::{Leftovers, MachineName, Membership, OperatingSystem};
+use crate::model::{Leftovers, MachineName, Membership, Migration, OperatingSystem};
 
 /// Makes a machine ready for the roles that it gets and did not have.
 pub fn prepare(moment: &Moment<'_>, machine: &MachineName) -> Sheet {
@@ -28,8 +28,7 @@ pub fn prepare(moment: &Moment<'_>, machine: &MachineName) -> Sheet {
     // kubelet, cmd/kubeadm/app/phases/kubelet/flags.go). Machines installed by ocboot are called by their host names.
     context.insert("is_named_by_host".into(), json!(moment.migration.architecture().virtual_ip_comes_with_servers()));
     let mut sheet = Sheet::new("machine/prepare", context).with(hosts(moment, machine));
-    let etcd_is_apart = moment.migration.architecture().membership() == Membership::Separate;
-    if etcd_is_apart && target.is_etcd_member(machine) && !source.is_etcd_member(machine) {
+    if becomes_external_member(moment, machine) {
         sheet = sheet.join(etcd::prepare(moment, machine));
     }
     let moves = !moment.migration.architecture().virtual_ip_comes_with_servers();
@@ -61,9 +60,37 @@ pub fn reinstall(moment: &Moment<'_>, machine: &MachineName, os: &OperatingSyste
     Sheet::new("machine/reinstall", context).join(super::address::after_the_change(moment, machine))
 }
 
+/// The machines whose removal begins with this step.
+pub(super) fn removed<'m>(moment: &Moment<'m>) -> Vec<&'m MachineName> {
+    match &moment.step.action {
+        Action::Node(NodeAction::Leave { .. }) => moment.step.operated_machines(),
+        Action::Node(NodeAction::Remove { machine, .. }) => vec![machine],
+        Action::Etcd(EtcdAction::RemoveMember { machine, .. }) if !moment.migration.source.is_node(machine) => vec![machine],
+        _ => Vec::new(),
+    }
+}
+
+/// The machine that has all its roles after this step.
+pub(super) fn added<'m>(migration: &Migration, action: &'m Action) -> Option<&'m MachineName> {
+    match action {
+        Action::Node(
+            NodeAction::Join { machine, .. } | NodeAction::AddWorker { machine, .. } | NodeAction::AddControlPlane { machine, .. },
+        ) => Some(machine),
+        Action::Etcd(EtcdAction::AddMember { machine, .. }) if !migration.target.is_node(machine) => Some(machine),
+        _ => None,
+    }
+}
+
+/// Whether this preparation is followed by the machine's join of an external etcd.
+pub(crate) fn becomes_external_member(moment: &Moment<'_>, machine: &MachineName) -> bool {
+    let migration = moment.migration;
+    let is_new = has_left(moment, machine) || !migration.source.is_etcd_member(machine);
+    migration.architecture().membership() == Membership::Separate && migration.becomes_etcd_member(machine) && is_new
+}
+
 /// Ends the step that removes running machines, for those whose /etc/os-release would not show that they were reinstalled afterwards.
 pub fn mark_installation(moment: &Moment<'_>) -> Sheet {
-    let (migration, mut marked) = (moment.migration, moment.step.operated_machines());
+    let (migration, mut marked) = (moment.migration, removed(moment));
     let look_alike = |name: &MachineName| migration.machines.get(name).is_some_and(|machine| machine.os.look_alike());
     marked.retain(|name| look_alike(name) && migration.is_reinstalled(name) && !migration.is_failed(name));
     if marked.is_empty() { Sheet::default() } else { Sheet::new("machine/mark-installation", object(json!({ "marked": marked }))) }
@@ -80,6 +107,7 @@ pub fn clean_up(moment: &Moment<'_>) -> Sheet {
     let moves = !moment.migration.architecture().virtual_ip_comes_with_servers();
     let address = moment.migration.cluster.virtual_ip.as_ref().filter(|_| moves).map(|vip| vip.address.value.address.to_string());
     context.insert("virtual_ip_address".into(), json!(address));
+    context.insert("comes_back".into(), json!(moment.step.action.machine().is_some_and(|name| moment.migration.rejoins(name))));
     let password = moment.migration.cluster.virtual_ip.as_ref().and_then(|virtual_ip| virtual_ip.password.as_ref());
     context.insert("is_candidate_again".into(), json!(moment.step.action.machine().is_some_and(|name| is_candidate_again(moment, name))));
     context.insert("password_file".into(), json!(password.map(virtual_ip::password_file)));

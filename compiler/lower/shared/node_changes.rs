@@ -68,7 +68,7 @@ fn drains(moment: &Moment<'_>) -> Vec<String> {
                 lines.insert(format!("drained|{machine}"));
                 lines.extend(role_change(migration, machine));
             }
-            Action::Node(NodeAction::AddControlPlane { machine, .. }) if runs(machine) => {
+            Action::Node(NodeAction::AddControlPlane { machine, .. }) if migration.is_promoted_in_place(machine) => {
                 lines.extend([format!("drained|{machine}"), format!("closes|{machine}")])
             }
             Action::Node(NodeAction::DemoteControlPlane { machine }) => drop(lines.insert(format!("opens|{machine}"))),

@@ -5,7 +5,7 @@ use serde_json::json;
 
 use super::etcd::object;
 use super::models;
-use crate::ir::{Action, HostAction, NodeAction, Phase};
+use crate::ir::{Action, EtcdAction, HostAction, NodeAction, Phase};
 use crate::lower::moment::Moment;
 use crate::lower::sheet::Sheet;
 use crate::model::{JoinAddress, MachineName};
@@ -60,8 +60,14 @@ fn around_reset(moment: &Moment<'_>, sheet: Sheet) -> Sheet {
         Action::Node(NodeAction::Leave { .. }) => (moment.step.operated_machines(), true),
         Action::Node(NodeAction::Remove { machine, .. }) => (vec![machine], true),
         Action::Node(NodeAction::DemoteControlPlane { machine }) => (vec![machine], false),
-        Action::Node(NodeAction::AddControlPlane { machine, .. }) if migration.source.is_node(machine) => (vec![machine], false),
+        Action::Node(NodeAction::AddControlPlane { machine, .. }) if migration.is_promoted_in_place(machine) => (vec![machine], false),
         Action::Host(HostAction::CleanUp { machine }) if !migration.source.is_node(machine) && migration.source.has_role(machine) => {
+            (vec![machine], false)
+        }
+        // A reinstallation takes the place of the clean-up.
+        Action::Etcd(EtcdAction::RemoveMember { machine, .. })
+            if !migration.source.is_node(machine) && migration.is_reinstalled(machine) =>
+        {
             (vec![machine], false)
         }
         _ => return sheet,

@@ -59,10 +59,7 @@ pub fn machines<'a>(machines: impl IntoIterator<Item = &'a Machine>) -> Artifact
 
 /// The nodes that have another row in this step than in the list of the first step, or none there.
 pub fn changed_machines(moment: &Moment<'_>) -> Option<Artifact> {
-    let joined = moment
-        .before
-        .iter()
-        .filter_map(|step| if let Action::Node(NodeAction::Join { machine, .. }) = &step.action { Some(machine) } else { None });
+    let joined = moment.before.iter().filter_map(|step| super::machine::added(moment.migration, &step.action));
     let is_changed = |name: &&MachineName| moment.migration.changes_address(name) || moment.migration.predecessor(name).is_some();
     let changed: Vec<&Machine> = joined.filter(is_changed).filter_map(|name| moment.located(name)).collect();
     (!changed.is_empty()).then(|| machines(changed))
@@ -78,7 +75,11 @@ pub fn list(name: &'static str, kind: ArtifactKind, lines: &[String]) -> Artifac
 pub fn repoint(moment: &Moment<'_>, join: &JoinAddress) -> Sheet {
     let mut context = moment.context();
     let from = named_until_now(moment);
-    let leaves = |step: &Step| matches!(&step.action, Action::Node(NodeAction::Leave { machine, .. }) if Some(machine) == from);
+    let leaves = |step: &Step| match &step.action {
+        Action::Node(NodeAction::Leave { machine, .. }) => Some(machine) == from,
+        Action::Node(NodeAction::Remove { machine, .. }) => Some(machine) == from && moment.migration.rejoins(machine),
+        _ => false,
+    };
     let leaving = from.filter(|_| moment.later.iter().any(leaves));
     let until = moment.later.iter().find(|step| matches!(step.action, Action::Host(HostAction::RepointWorkstation { .. })));
     let was_repointed = moment.before.iter().any(|step| matches!(step.action, Action::Host(HostAction::RepointWorkstation { .. })));

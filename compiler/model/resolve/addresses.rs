@@ -143,16 +143,20 @@ pub(super) fn check_supported(context: &mut Context<'_>, resolved: &Resolved<'_>
     for machine in resolved.machines.values() {
         let are_nodes = nodes.contains(&machine.name) && machine.predecessor.iter().all(|name| nodes.contains(name));
         let (place, code, label) = match (&machine.new_address, &machine.predecessor) {
-            _ if is_supported && are_nodes => continue,
+            (None, None) => continue,
+            _ if is_supported && are_nodes || super::returning::is_supported(resolved, machine) => continue,
             (Some(new), _) => {
                 (new.place.clone(), Code::M213, format!("expected `{}` to keep its address, found {}", machine.name, new.value))
             }
             (None, Some(old)) => {
                 (place(context, machine), Code::M106, format!("expected a unique address for `{}`, found that of `{old}`", machine.name))
             }
-            (None, None) => continue,
         };
-        let why = "addresses change in one plan only for nodes, and only with kubean, kubespray, or etcd on the control planes.";
+        let why = if architecture.membership() == Membership::Separate {
+            super::returning::LIMITS
+        } else {
+            "addresses change in one plan only for nodes, and not where the installer also runs keepalived."
+        };
         context.find(
             Diagnostic::at(code, &place, label).why(why).help("use two plans: the first removes the machine, and the second adds one"),
         );

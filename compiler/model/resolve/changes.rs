@@ -7,7 +7,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use super::context::{Context, Machines};
 use super::rules::{Resolved, Rules};
 use super::topology::{End, Roles, list};
-use super::{failed, operating_systems, stacked_etcd};
+use super::{failed, operating_systems, returning, stacked_etcd};
 use crate::diag::{Code, Diagnostic};
 use crate::model::{Leftovers, Machine, MachineName, MachineState, Membership, Temporary};
 use crate::source::{Place, Span};
@@ -72,11 +72,14 @@ fn check_leftovers(context: &mut Context<'_>, machines: &Machines) {
     }
 }
 
-/// What distributions whose roles come and go one by one cannot do yet.
+/// Refuses the changes of machines that the planner does not support for this cluster.
 pub fn check_supported(context: &mut Context<'_>, distribution: &impl Rules, resolved: &Resolved<'_>) {
     let Resolved { cluster, machines, source, target, temporary } = *resolved;
     super::addresses::check_supported(context, resolved);
     check_only_for_kubeadm(context, resolved);
+    if !cluster.architecture.has_single_api_server() {
+        returning::check_has_spare(context, resolved);
+    }
     match cluster.architecture.membership() {
         Membership::Inventory => return check_leftovers(context, machines),
         Membership::Stacked => return check_stacked(context, distribution, resolved),
@@ -84,10 +87,10 @@ pub fn check_supported(context: &mut Context<'_>, distribution: &impl Rules, res
     }
     failed::check(context, distribution, resolved);
     let mut found: Vec<(Place, String)> = Vec::new();
-    if temporary.roles().next().is_some() {
+    if temporary.roles().next().is_some() && !returning::supports_temporary(resolved) {
         found.push((context.key("/spec/temporary"), "expected no temporary machines, found some".into()));
     }
-    for machine in machines.values() {
+    for machine in machines.values().filter(|machine| !returning::is_supported(resolved, machine)) {
         if let (Some(was), Some(becomes)) = (&machine.os.source, &machine.os.target)
             && was != becomes
             && source.has(&machine.name)
@@ -103,7 +106,7 @@ pub fn check_supported(context: &mut Context<'_>, distribution: &impl Rules, res
     }
     let mut reported: BTreeSet<Span> = BTreeSet::new();
     for (place, label) in found.into_iter().filter(|(place, _)| reported.insert(place.span)) {
-        context.find(Diagnostic::at(Code::M213, &place, label).help("add another machine, and let this one leave"));
+        context.find(Diagnostic::at(Code::M213, &place, label).why(returning::LIMITS).help("add another machine, and let this one leave"));
     }
 }
 
@@ -131,25 +134,12 @@ fn check_stacked(context: &mut Context<'_>, distribution: &impl Rules, resolved:
         check_leftovers(context, machines);
         failed::check_api_is_available(context, distribution, resolved);
     }
-    check_only_control_plane(context, resolved);
+
     let has_own_machines = cluster.balancer.as_ref().is_some_and(|balancer| balancer.has_own_machines);
     let staying = source.virtual_ip.iter().filter(|role| has_own_machines && target.has(&role.value));
     for machine in staying.filter_map(|role| machines.get(&role.value)).filter(|machine| machine.is_installed_anew()) {
         let label = format!("expected the load balancer `{}` to keep its operating system, found that it is reinstalled", machine.name);
         let diagnostic = Diagnostic::at(Code::M213, &operating_systems::place(context, &machine.name, End::Target), label);
         context.find(diagnostic.help("write its own `os` under the machine; or add another machine, and let this one leave"));
-    }
-}
-
-/// The cluster's data needs another etcd member while the only control plane is away.
-fn check_only_control_plane(context: &mut Context<'_>, resolved: &Resolved<'_>) {
-    let Resolved { machines, source, target, temporary, .. } = *resolved;
-    let ([before], [after]) = (source.control_plane.as_slice(), target.control_plane.as_slice()) else { return };
-    let Some(machine) = machines.get(&before.value).filter(|machine| machine.state == MachineState::Running) else { return };
-    let is_away = machine.is_rebuilt() && after.value == machine.name || machine.successor.as_ref() == Some(&after.value);
-    if is_away && temporary.control_plane.is_empty() {
-        let label = format!("expected a second control plane while `{}` is out of the cluster, found none", machine.name);
-        let help = "declare a spare machine, such as a small VM, and let it hold etcd and the API meanwhile";
-        context.find(Diagnostic::at(Code::M126, &before.place, label).help_copy(help, "temporary: {controlPlane: [spare]}"));
     }
 }

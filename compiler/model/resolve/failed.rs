@@ -14,7 +14,7 @@ pub fn check(context: &mut Context<'_>, distribution: &impl Rules, resolved: &Re
     let Resolved { cluster, machines, source, target, .. } = *resolved;
     // `changes::check` reports a failed machine that stays without a reinstallation.
     for machine in machines.values().filter(|machine| machine.state == MachineState::Failed && machine.is_installed_anew()) {
-        if source.has(&machine.name) && target.has(&machine.name) {
+        if source.has(&machine.name) && target.has(&machine.name) && !super::returning::is_supported(resolved, machine) {
             refuse_rebuilt(context, machine);
         }
     }
@@ -31,7 +31,7 @@ pub fn unsupported(context: &Context<'_>, machine: &Machine, label: String) -> D
 fn refuse_rebuilt(context: &mut Context<'_>, machine: &Machine) {
     let label = format!("expected `{}` to leave, because it has failed; found that it is reinstalled and stays", machine.name);
     let help = "remove it from `target`, and add it again with a second plan when it is reinstalled";
-    context.find(unsupported(context, machine, label).help(help));
+    context.find(unsupported(context, machine, label).why(super::returning::LIMITS).help(help));
 }
 
 /// Every step asks an API server, and whoever joins is sent to one.

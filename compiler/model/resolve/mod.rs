@@ -22,6 +22,7 @@ mod node_metadata;
 pub mod operating_systems;
 mod policy;
 pub mod ports;
+mod returning;
 pub mod rules;
 mod schedule;
 pub mod stacked_etcd;

@@ -3,6 +3,7 @@
 //! The verifier simulates the same steps with its own code, so that it can find a mistake here.
 
 mod clients;
+mod etcd_clients;
 mod load_balancers;
 mod machines;
 mod placement;
@@ -18,6 +19,7 @@ use crate::model::MachineName;
 use crate::source::Place;
 
 use clients::Clients;
+use etcd_clients::EtcdClients;
 use load_balancers::LoadBalancers;
 use machines::Machines;
 use placement::Placement;
@@ -35,6 +37,7 @@ pub struct Draft {
     standing: Tracker,
     machines: Machines,
     clients: Clients,
+    etcd_clients: EtcdClients,
     load_balancers: LoadBalancers,
     volumes: Placement,
 }
@@ -65,6 +68,7 @@ impl Draft {
             standing: Tracker::at_source(migration),
             machines: Machines::at_source(change),
             clients: Clients::at_source(migration),
+            etcd_clients: EtcdClients::at_source(migration),
             load_balancers: LoadBalancers::at_source(migration),
             volumes: Placement::at_source(migration),
         }
@@ -85,6 +89,7 @@ impl Draft {
         let standing = self.standing.current();
         self.machines.record(&action);
         self.clients.record(&action, &standing);
+        self.etcd_clients.record(&action);
         self.load_balancers.record(&action);
         self.volumes.record(&action);
         self.standing.record(&action);
@@ -128,6 +133,10 @@ impl Draft {
 
     pub fn clients(&self) -> &Clients {
         &self.clients
+    }
+
+    pub fn etcd_clients(&self) -> &EtcdClients {
+        &self.etcd_clients
     }
 
     pub fn load_balancers(&self) -> &LoadBalancers {

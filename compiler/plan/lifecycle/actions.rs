@@ -4,7 +4,7 @@ use crate::ir::{Action, EtcdAction, MachineRole, NodeAction};
 use crate::model::{MachineName, Policy};
 use crate::plan::change::Change;
 use crate::plan::draft::Draft;
-use crate::plan::members::staying_voters;
+use crate::plan::members::{endpoints, staying_voters};
 
 /// A drain cordons at most so many of the nodes that leave, so that the plan of a fleet does not name every node in every step.
 pub const MOST_CORDONED: usize = Policy::LARGEST_WAVE;
@@ -53,7 +53,7 @@ pub fn add_node(change: &Change<'_>, draft: &Draft, machine: &MachineName) -> Ac
         return Action::Node(NodeAction::AddWorker { machine, join: migration.target.join_address.value.clone() });
     }
     let cordoned = change.promoted().map(|entry| entry.value.clone()).filter(|name| !draft.standing().api.contains(name)).collect();
-    Action::Node(NodeAction::AddControlPlane { machine, datastore: staying_voters(change, draft), cordoned })
+    Action::Node(NodeAction::AddControlPlane { machine, datastore: endpoints(change, draft, None), cordoned })
 }
 
 pub fn remove_node(machine: &MachineName, cordoned: Vec<MachineName>) -> Action {
@@ -75,7 +75,7 @@ pub fn remove_member(change: &Change<'_>, draft: &Draft, machine: &MachineName) 
 }
 
 /// The node itself, and the nodes that are drained later. An installer drains one node at a time, and cordons no other.
-fn cordoned(change: &Change<'_>, draft: &Draft, machine: &MachineName) -> Vec<MachineName> {
+pub fn cordoned(change: &Change<'_>, draft: &Draft, machine: &MachineName) -> Vec<MachineName> {
     if change.migration.architecture().has_inventory() || change.migration.is_failed(machine) {
         return Vec::new();
     }

@@ -7,14 +7,14 @@ mod rebuild;
 
 use super::change::{Change, Entry};
 use super::draft::{Draft, StepGroup};
-use super::{clients, endpoint, inventory, volumes};
+use super::{clients, datastore, endpoint, inventory, volumes};
 use crate::ir::Phase;
 use crate::model::MachineName;
 
 pub use actions::{MOST_CORDONED, Next};
 pub use rebuild::change_machine;
 
-/// The roles that a machine gets. With a single role, rules of their own update the endpoint and the clients, once for all machines.
+/// The roles that a machine gets.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub enum Enter {
     AllRoles,
@@ -44,6 +44,7 @@ pub fn enter(change: &Change<'_>, draft: &mut Draft, phase: Phase, entry: Entry<
         Enter::Node => {
             volumes::evacuate(change, draft, phase, machine, &format!("{machine}.volumes"));
             draft.then(phase, machine.as_str(), actions::add_node(change, draft, machine), &entry.place);
+            endpoint::after_join(change, draft, phase, entry);
         }
         Enter::EtcdMember => draft.then(phase, machine.as_str(), actions::add_member(change, machine), &entry.place),
     }
@@ -57,15 +58,21 @@ pub fn exit(change: &Change<'_>, draft: &mut Draft, phase: Phase, entry: Entry<'
         Exit::AllRoles(next) => remove_all_roles(change, draft, phase, entry, next),
         Exit::Node { cordoned } => {
             volumes::evacuate(change, draft, phase, machine, &format!("{machine}.volumes"));
+            withdraw(change, draft, phase, entry);
             // The etcd member of a failed machine is removed in the same phase.
             let step = if is_failed { format!("{machine}.node") } else { machine.to_string() };
             draft.then(phase, &step, actions::remove_node(machine, cordoned), &entry.place);
         }
-        Exit::ControlPlane => draft.then(phase, machine.as_str(), actions::demote(machine), &entry.place),
+        Exit::ControlPlane => {
+            withdraw(change, draft, phase, entry);
+            draft.then(phase, machine.as_str(), actions::demote(machine), &entry.place);
+        }
         Exit::EtcdMember => {
-            if let Some(action) = actions::remove_member(change, draft, machine) {
-                draft.then(phase, machine.as_str(), action, &entry.place);
+            // The clients of a failed member are repointed when all failed machines are removed.
+            if !is_failed {
+                datastore::repoint_away_from(change, draft, phase, entry);
             }
+            remove_member(change, draft, phase, machine.as_str(), entry);
         }
     }
 }
@@ -107,7 +114,18 @@ fn client_steps(machine: &MachineName) -> String {
 
 fn add_all_roles(change: &Change<'_>, draft: &mut Draft, phase: Phase, step: &str, entry: Entry<'_>) {
     inventory::before_join(change, draft, &StepGroup { phase, name: &client_steps(&entry.value), because: &entry.place }, &entry.value);
-    draft.then(phase, step, actions::join(change, &entry.value), &entry.place);
+    let (machine, target) = (&entry.value, &change.migration.target);
+    if change.has_separate_members() {
+        let (is_node, is_member) = (target.is_node(machine), target.is_etcd_member(machine));
+        if is_member {
+            draft.then(phase, &member_step(step, is_node), actions::add_member(change, machine), &entry.place);
+        }
+        if is_node {
+            draft.then(phase, step, actions::add_node(change, draft, machine), &entry.place);
+        }
+    } else {
+        draft.then(phase, step, actions::join(change, machine), &entry.place);
+    }
     endpoint::after_join(change, draft, phase, entry);
 }
 
@@ -120,8 +138,37 @@ fn remove_all_roles(change: &Change<'_>, draft: &mut Draft, phase: Phase, entry:
         (machine.to_string(), format!("{machine}."))
     };
     volumes::evacuate(change, draft, phase, machine, &format!("{prefix}volumes"));
-    release_clients(change, draft, phase, entry);
-    endpoint::before_removal(change, draft, phase, entry);
-    draft.then(phase, &removal, actions::leave(change, draft, machine, next), &entry.place);
+    datastore::repoint_away_from(change, draft, phase, entry);
+    withdraw(change, draft, phase, entry);
+    if change.has_separate_members() {
+        let (is_node, is_member) = (change.migration.source.is_node(machine), draft.standing().etcd.contains(machine));
+        if is_node {
+            draft.then(phase, &removal, actions::remove_node(machine, actions::cordoned(change, draft, machine)), &entry.place);
+        }
+        if is_member {
+            remove_member(change, draft, phase, &member_step(&removal, is_node), entry);
+        }
+    } else {
+        draft.then(phase, &removal, actions::leave(change, draft, machine, next), &entry.place);
+    }
     inventory::after_removal(draft, phase, &format!("{prefix}bootstrap"), entry);
+}
+
+/// Takes the clients away from a control plane that leaves.
+fn withdraw(change: &Change<'_>, draft: &mut Draft, phase: Phase, entry: Entry<'_>) {
+    if change.updates_endpoint_per_machine() {
+        release_clients(change, draft, phase, entry);
+        endpoint::before_removal(change, draft, phase, entry);
+    }
+}
+
+fn remove_member(change: &Change<'_>, draft: &mut Draft, phase: Phase, step: &str, entry: Entry<'_>) {
+    if let Some(action) = actions::remove_member(change, draft, &entry.value) {
+        draft.then(phase, step, action, &entry.place);
+    }
+}
+
+/// The step for the member of an external etcd, beside the `step` for the node of the same machine.
+fn member_step(step: &str, is_node: bool) -> String {
+    if is_node { format!("{step}-member") } else { step.to_owned() }
 }

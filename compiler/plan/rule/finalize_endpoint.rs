@@ -6,6 +6,9 @@ use crate::plan::draft::{Draft, StepGroup};
 use crate::plan::{endpoint, keepalived};
 
 pub fn apply(change: &Change<'_>, draft: &mut Draft) {
+    if !change.updates_endpoint_per_machine() {
+        return;
+    }
     let (migration, target) = (change.migration, &change.migration.target);
     let group = StepGroup { phase: Phase::SettleControlPlane, name: "virtual-ip", because: &target.place };
     endpoint::update(change, draft, &group, &[]);

@@ -1,15 +1,19 @@
 //! Moves the virtual IP once, to machines whose API servers are running: the priorities change, the new candidates start as backups, and
-//! the old ones stop. Does nothing where the virtual IP changes with each control plane.
+//! the old ones stop. Where the virtual IP changes with each control plane, only a new one is started here.
 
 use crate::ir::{Action, EndpointAction, Phase};
 use crate::model::MachineName;
 use crate::plan::change::Change;
-use crate::plan::draft::Draft;
-use crate::plan::keepalived;
+use crate::plan::draft::{Draft, StepGroup};
+use crate::plan::{endpoint, keepalived};
 
 const PHASE: Phase = Phase::MoveVirtualIp;
 
 pub fn apply(change: &Change<'_>, draft: &mut Draft) {
+    if change.migration.endpoint_follows_each_server() && change.virtual_ip_is_new() {
+        let group = StepGroup { phase: PHASE, name: "cluster.enter", because: &change.migration.target.place };
+        return endpoint::update(change, draft, &group, &[]);
+    }
     if !change.virtual_ip_moves_at_once() || change.virtual_ip.is_nothing() && !change.virtual_ip_is_reordered() {
         return;
     }

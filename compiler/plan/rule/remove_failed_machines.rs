@@ -7,6 +7,7 @@ use crate::ir::{Action, InventoryAction, Phase};
 use crate::plan::change::{Change, Entry};
 use crate::plan::draft::Draft;
 use crate::plan::lifecycle::{self, Exit, Next};
+use crate::plan::{clients, datastore};
 
 const PHASE: Phase = Phase::RecoverFailed;
 
@@ -21,21 +22,24 @@ pub fn apply(change: &Change<'_>, draft: &mut Draft) {
         remove_with_all_roles(change, draft, &failed);
     }
     for entry in failed.into_iter().filter(|entry| change.returns(&entry.value)) {
-        lifecycle::change_and_return(change, draft, PHASE, entry);
+        // A worker whose join address does not respond yet returns with the new workers.
+        if change.only_workers(&[entry]).is_empty() || source.is_control_plane(&entry.value) || clients::workers_can_join(change, draft) {
+            lifecycle::change_and_return(change, draft, PHASE, entry);
+        }
     }
 }
 
 /// Members are removed before nodes. The deletion of a node releases its pods, which is safe only when the machine is fenced.
 fn remove_role_by_role(change: &Change<'_>, draft: &mut Draft) {
-    for entry in unique(change.failed_members().chain(change.failed_nodes()).chain(change.failed_balancers())) {
+    let source = &change.migration.source;
+    let is_failed = |entry: &Entry<'_>| change.migration.is_failed(&entry.value);
+    let (members, nodes) = (source.etcd.iter().filter(is_failed), source.control_plane.iter().chain(&source.workers).filter(is_failed));
+    for entry in unique(members.clone().chain(nodes.clone()).chain(change.failed_balancers())) {
         fence(draft, entry);
     }
-    for entry in change.failed_members() {
-        lifecycle::exit(change, draft, PHASE, entry, Exit::EtcdMember);
-    }
-    for entry in change.failed_nodes() {
-        lifecycle::exit(change, draft, PHASE, entry, Exit::Node { cordoned: Vec::new() });
-    }
+    members.clone().for_each(|entry| lifecycle::exit(change, draft, PHASE, entry, Exit::EtcdMember));
+    nodes.for_each(|entry| lifecycle::exit(change, draft, PHASE, entry, Exit::Node { cordoned: Vec::new() }));
+    members.filter(|entry| change.returns(&entry.value)).for_each(|entry| datastore::repoint_away_from(change, draft, PHASE, entry));
 }
 
 fn remove_with_all_roles(change: &Change<'_>, draft: &mut Draft, failed: &[Entry<'_>]) {

@@ -9,6 +9,7 @@ use std::collections::BTreeSet;
 use crate::ir::{Action, ConfigAction, HostAction, NodeAction, Phase};
 use crate::model::{JoinAddress, MachineName, WorkerAccess};
 use crate::plan::change::{Change, Entry};
+use crate::plan::clients::responds;
 use crate::plan::draft::{Draft, StepGroup};
 
 pub fn apply(change: &Change<'_>, draft: &mut Draft) {
@@ -32,6 +33,9 @@ pub fn apply(change: &Change<'_>, draft: &mut Draft) {
 
 /// Repoints the clients that have got the address of another control plane in the course of the plan.
 pub fn finalize(change: &Change<'_>, draft: &mut Draft) {
+    if !change.updates_endpoint_per_machine() {
+        return;
+    }
     let (migration, join) = (change.migration, &change.migration.target.join_address);
     let group = StepGroup { phase: Phase::SettleControlPlane, name: "", because: &join.place };
     if draft.clients().workstation != join.value {
@@ -57,19 +61,12 @@ fn address_changes(change: &Change<'_>) -> bool {
     let migration = change.migration;
     let (source, target) = (&migration.source.join_address.value, &migration.target.join_address.value);
     let is_new = change.virtual_ip_is_new() && *target == JoinAddress::VirtualIp;
-    let was_interrupted = migration.unsettled && source != target;
-    let is_needed = change.an_api_address_ends() || is_new || migration.names_another_join_address() || was_interrupted;
+    let rebuilds_a_server = change.has_separate_members() && !change.control_plane.rebuilt.is_empty();
+    let must_follow_target = (migration.unsettled || rebuilds_a_server) && source != target;
+    let is_needed = change.an_api_address_ends() || is_new || migration.names_another_join_address() || must_follow_target;
     let is_kept = source == target && *source == JoinAddress::LoadBalancer || *source == JoinAddress::VirtualIp;
     let has_another_rule = migration.architecture().endpoint_moves() || *source == JoinAddress::FormerEndpoint;
     is_needed && !is_kept && !has_another_rule
-}
-
-fn responds(draft: &Draft, address: &JoinAddress) -> bool {
-    match address {
-        JoinAddress::Machine(server) => draft.standing().api.contains(server),
-        JoinAddress::VirtualIp => !draft.standing().virtual_ip.is_empty(),
-        JoinAddress::OwnProxy | JoinAddress::LoadBalancer | JoinAddress::FormerEndpoint => true,
-    }
 }
 
 /// The control planes whose kubelets connect to another control plane and outlive it: as nodes of the target, or until they are drained.

@@ -6,7 +6,7 @@ use crate::plan::change::Change;
 use crate::plan::draft::Draft;
 
 pub fn apply(change: &Change<'_>, draft: &mut Draft) {
-    for entry in change.migration.target.etcd.iter().filter(|_| change.etcd_endpoints_change()) {
+    for entry in change.migration.target.etcd.iter().filter(|_| change.etcd_members_change()) {
         let action = Action::Etcd(EtcdAction::RewriteUnit { machine: entry.value.clone() });
         draft.then(Phase::SettleEtcd, entry.value.as_str(), action, &entry.place);
     }

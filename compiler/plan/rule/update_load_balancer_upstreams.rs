@@ -8,13 +8,16 @@ use crate::plan::draft::Draft;
 
 /// If the only API server of the source restarts, its load balancer needs the new API servers before that.
 pub fn before_restart(change: &Change<'_>, draft: &mut Draft) {
-    if restarts_the_only_server(change) {
+    if restarts_the_only_server(change) && !change.updates_endpoint_per_machine() {
         let running = change.balancers.staying.iter().chain(&change.balancers.leaving).copied();
         reconfigure(change, draft, Phase::RepointControlPlane, running, ".load-balancer");
     }
 }
 
 pub fn apply(change: &Change<'_>, draft: &mut Draft) {
+    if change.updates_endpoint_per_machine() {
+        return;
+    }
     for entry in &change.balancers.joining {
         if !draft.load_balancers().runs_on(&entry.value) {
             let upstreams = names(&change.migration.target.control_plane);

@@ -7,7 +7,7 @@ use crate::plan::draft::Draft;
 pub fn apply(change: &Change<'_>, draft: &mut Draft) {
     let migration = change.migration;
     let is_needed = if change.has_separate_members() {
-        change.etcd_endpoints_change()
+        change.etcd_members_change()
     } else {
         migration.architecture().reaches_etcd() && (change.others_serve() || migration.unsettled || !change.etcd.rebuilt.is_empty())
     };

@@ -99,8 +99,7 @@ pub struct Spec {
     pub source: End,
     /// The roles of the machines after the migration.
     pub target: End,
-    /// Machines that join for the time of the migration and leave at its end. Only with `kubean`, with kubeadm's stacked etcd, and
-    /// with k3s where `datastore` is `embedded`.
+    /// Machines that join for the time of the migration and leave at its end. Not with `systemd` or `ocboot`.
     pub temporary: Option<Temporary>,
     /// Whether an earlier plan was carried out in part. Control planes, members of etcd and load balancers may then still be configured for
     /// the machines of an earlier moment, so the plan configures them again, also where it would change nothing. `replank continue` writes

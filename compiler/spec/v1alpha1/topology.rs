@@ -212,7 +212,7 @@ pub struct End {
     /// kubean has one; else the virtual IP, under `source` only with `kubeadm`; else the first control plane.
     pub join_address: Option<String>,
     /// The operating system of all machines, such as `ubuntu-22.04`. Where it differs between `source` and `target`, machines that stay
-    /// are reinstalled one by one; only with `kubean`, with k3s's embedded etcd and with kubeadm's stacked etcd. Otherwise leave it out.
+    /// are reinstalled one by one; not with `systemd` or `ocboot`.
     pub os: Option<word::OperatingSystem>,
 }
 

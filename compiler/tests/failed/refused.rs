@@ -39,10 +39,12 @@ fn kubelets_that_go_by_a_dead_machine_are_repaired_first() {
 
 /// Where roles come and go one by one, one that has failed comes back with another plan.
 #[test]
-fn a_machine_that_is_reinstalled_comes_back_later() {
+fn a_machine_that_is_reinstalled_with_other_roles_comes_back_later() {
     let text = k3s::spec(&["c"], "{controlPlane: [a, b, c], workers: [w-1, w-2], etcd: [a, b, c], virtualIp: [a, b, c]}");
     let again = crate::kubeadm::compiled::changed(&text, &[("state: failed}", "state: failed, os: ubuntu-22.04}")]);
-    refused(&again, &["M213", "add it again with a second plan when it is reinstalled"]);
+    assert!(!format!("{:?}", try_compile(&again).err()).contains("M213"));
+    let without_member = again.replace("etcd: [a, b, c], virtualIp: [a, b, c]}", "etcd: [a, b], virtualIp: [a, b, c]}");
+    refused(&without_member, &["M213", "add it again with a second plan when it is reinstalled"]);
     // One that is only listed again is asked about once.
     let stays = format!("{:?}", try_compile(&text).err().unwrap());
     assert!(stays.contains("M111") && !stays.contains("M213"), "{stays}");

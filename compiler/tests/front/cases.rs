@@ -160,7 +160,7 @@ fn distribution() -> Vec<Case> {
             "M212",
             &[(config, &format!("runtime: docker\n        media: {{images: [/opt/k3s/vendor/images.tar.zst]}}\n        {config}"))],
         ),
-        edit("M213", &[("10.20.0.31, ", "10.20.0.31, os: {source: centos-7.9, target: ubuntu-22.04}, ")]),
+        edit("M213", &[("10.20.0.31, ", "10.20.0.31, criSocket: {source: /run/a.sock, target: /run/b.sock}, ")]),
         edit("M214", &[("datastore: external", "datastore: embedded"), (ETCD, "    etcd: {dataDir: /mnt/etcd}\n")]),
         raw("M215", changed(GROW, &[("v1.31.4+k3s1", "v1.22.7+k3s1")])),
         edit("M216", &[("v1.31.4+k3s1", "v1.28.5+k3s1"), ("agentConfig: {node-label: [tier=one]}", "agentConfig: {enable-pprof: true}")]),

@@ -232,9 +232,9 @@ fn a_script_may_have_lines_and_tabs_but_no_escape() {
 }
 
 #[test]
-fn what_takes_all_roles_of_a_machine_at_once_is_refused_where_roles_travel_apart() {
+fn an_external_etcd_allows_temporary_failed_and_reinstalled_machines() {
     let spare = ("    new-2: {", "    spare-1: {address: 10.20.0.99}\n    new-2: {");
-    assert_eq!(codes(&edited(&[spare, ("  policy:\n", "  temporary: {workers: [spare-1]}\n  policy:\n")])), ["M213"]);
+    assert_eq!(codes(&edited(&[spare, ("  policy:\n", "  temporary: {workers: [spare-1]}\n  policy:\n")])), [""; 0]);
     assert_eq!(codes(&edited(&[("10.20.0.11}", "10.20.0.11, state: failed}")])), [""; 0]);
     assert_eq!(codes(&edited(&[("10.20.0.11}", "10.20.0.11, os: {source: centos-7.9, target: ubuntu-22.04}}")])), [""; 0]);
     assert_eq!(codes(&edited(&[("10.20.0.31, ", "10.20.0.31, os: ubuntu-22.04, ")])), [""; 0]);

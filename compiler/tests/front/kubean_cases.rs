@@ -103,8 +103,8 @@ fn variables_packages_and_hooks() -> Vec<Case> {
                 (IMAGE, "spray-job:v0.30.0"),
                 ("1.27.5", "1.32.9"),
                 ("    worker-1: {", "    etcd-1: {address: 10.6.0.31}\n    worker-1: {"),
-                ("etcd: [master-1, master-2, master-3]\n  target", "etcd: [etcd-1]\n  target"),
-                ("etcd: [master-1, master-2, master-3]\n  policy", "etcd: [etcd-1]\n  policy"),
+                ("etcd: [master-1, master-2, master-3]\n  target", "etcd: [etcd-1, master-2, master-3]\n  target"),
+                ("etcd: [master-1, master-2, master-3]\n  policy", "etcd: [etcd-1, master-2, master-3]\n  policy"),
             ],
         ),
         kubean(

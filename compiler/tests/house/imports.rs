@@ -249,6 +249,7 @@ const PLANNER: &[&str] = &[
     "members",
     "volumes",
     "waves",
+    "datastore",
     "endpoint",
     "lifecycle",
     "nodes",

@@ -70,7 +70,7 @@ fn two_equal_systems_reinstall_nothing() {
 }
 
 #[test]
-fn an_external_etcd_refuses_a_reinstallation() {
+fn an_external_etcd_allows_a_reinstallation() {
     let text = cluster(Front::Haproxy, "abc", "abc").external("ghi", "ghi").first_reinstalled_with_the_same_system().text();
-    assert_eq!(codes(&text), "M213");
+    assert_eq!(codes(&text), "");
 }

@@ -111,8 +111,7 @@ fn the_verifier_misses_each_step_that_frees_or_changes_an_address() {
 fn addresses_that_cannot_work_are_refused() {
     let stays = || Spec::k3s("embedded", "abc/vw", "abc/vw");
     let to = |target: &str| stays().with("machines/m-w/address", json!({"source": "10.40.0.33", "target": target}));
-    let external =
-        Spec::kubeadm(BALANCER, "abc/vw", "abc/vw").with("cluster/distribution/kubeadm/clusterConfiguration/etcd", json!({"external": {}}));
+
     let with_virtual_ip = stays().with("cluster/virtualIp", json!({"address": "10.40.0.100/24", "interface": "eth0", "routerId": 51}));
     let with_virtual_ip = with_virtual_ip.with("source/virtualIp", json!(["m-a", "m-b"])).with("target/virtualIp", json!(["m-a", "m-b"]));
     for (spec, code) in [
@@ -125,7 +124,6 @@ fn addresses_that_cannot_work_are_refused() {
         (Spec::k3s("embedded", "a/w", "a/w").moving("a"), "M126"),
         (Spec::k3s("embedded", "a/w", "b/w").succeeding('b', 'a'), "M126"),
         (stays().moving("w").with("cluster/distribution/k3s/machineConfig/m-w/node-external-ip", json!("10.40.0.33")), "M219"),
-        (external.moving("w"), "M213"),
         (with_virtual_ip.moving("a"), "M405"),
     ] {
         assert!(spec.codes().contains(code), "{code}: {}\n{}", spec.codes(), spec.text());

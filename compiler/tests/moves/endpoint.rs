@@ -1,5 +1,7 @@
 //! The endpoint of a kubeadm cluster is the address of a control plane that leaves.
 
+use serde_json::json;
+
 use super::{Spec, ids};
 
 fn replaced() -> Spec {
@@ -64,4 +66,27 @@ fn the_verifier_misses_every_step_of_a_move() {
 #[test]
 fn several_control_planes_still_need_an_endpoint_of_their_own() {
     assert_eq!(Spec::kubeadm(None, "a/w", "bcd/w").codes(), "M703");
+}
+
+#[test]
+fn an_agent_joins_only_at_an_address_that_responds() {
+    let position = |plan: &[&str], id: &str| plan.iter().position(|other| *other == id).unwrap_or_else(|| panic!("{id}: {plan:?}"));
+    let failed = json!({"address": "10.40.0.33", "state": "failed", "os": "debian-12"});
+    let replaced = Spec::k3s("embedded", "a/vw", "b/vw").with("machines/m-w", failed.clone());
+    let new_virtual_ip = Spec::k3s("embedded", "abc/vw", "abc/vw")
+        .with("machines/m-w", failed)
+        .with("cluster/virtualIp", json!({"address": "10.40.0.100/24", "interface": "eth0", "routerId": 51}))
+        .with("target/virtualIp", json!(["m-a", "m-b", "m-c"]));
+    for (spec, first, join) in [
+        (replaced, "40-add-control-plane/m-b", "60-add-workers/m-w/add"),
+        (new_virtual_ip.clone(), "50-move-virtual-ip/m-a", "60-add-workers/m-w/add"),
+        (Spec::k3s("embedded", "a/vw", "v/ax"), "40-add-control-plane/m-v/add", "60-add-workers/m-x"),
+    ] {
+        let plan = spec.accepting().plan();
+        assert!(position(&ids(&plan), first) < position(&ids(&plan), join));
+    }
+    let too_early = new_virtual_ip
+        .accepting()
+        .codes_after(|steps| steps.sort_by_key(|step| step.id.as_str().starts_with("50-") || step.id.as_str() > "61"));
+    assert!(too_early.contains(&"V405"), "{too_early:?}");
 }

@@ -2,6 +2,7 @@
 
 mod addresses;
 mod endpoint;
+mod external_etcd;
 mod installers;
 mod library;
 mod priorities;

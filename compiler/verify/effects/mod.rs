@@ -268,6 +268,9 @@ fn hand_over(state: &mut State, leaving: &[MachineName], migration: &Migration, 
 fn remove_node(state: &mut State, machine: &MachineName, cordoned: &[MachineName], migration: &Migration, observe: &mut Observer<'_>) {
     // A drain cordons the node that it drains, whether the step names it or not.
     cordoned.iter().chain(std::iter::once(machine)).for_each(|node| state.nodes.cordon(node, migration));
+    if migration.rejoins(machine) {
+        state.records.prepared.remove(machine);
+    }
     if migration.is_failed(machine) {
         // It stopped long ago, and nobody drains it.
         state.api.remove(machine);

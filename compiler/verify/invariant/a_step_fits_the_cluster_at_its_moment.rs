@@ -5,7 +5,7 @@
 use std::collections::BTreeSet;
 
 use crate::diag::Code;
-use crate::ir::{Action, ConfigAction, CutoverAction, EndpointAction, EtcdAction, HostAction, InventoryAction, NodeAction};
+use crate::ir::{Action, ConfigAction, CutoverAction, EndpointAction, EtcdAction, HostAction, InventoryAction, MachineRole, NodeAction};
 use crate::model::{JoinAddress, MachineName};
 use crate::verify::scene::{Report, Scene, listed};
 use crate::verify::state::{Contents, NodeRole, State};
@@ -15,7 +15,8 @@ pub fn check(scene: &Scene<'_>, report: &mut Report) {
         .or_else(|| misfit(scene.state, &scene.step.action))
         .or_else(|| no_node(scene))
         .or_else(|| no_volume(scene))
-        .or_else(|| no_control_plane(scene));
+        .or_else(|| no_control_plane(scene))
+        .or_else(|| no_virtual_ip(scene));
     if let Some(text) = misfit {
         report.at(scene, scene.step.id.as_str(), scene.finding(Code::V405, text));
     }
@@ -41,6 +42,14 @@ fn no_node(scene: &Scene<'_>) -> Option<String> {
         }
         _ => None,
     }
+}
+
+/// A worker that joins at the virtual IP of the target needs a machine that holds it.
+fn no_virtual_ip(scene: &Scene<'_>) -> Option<String> {
+    let Action::Node(NodeAction::Join { roles, .. }) = &scene.step.action else { return None };
+    let (migration, join) = (scene.migration, &scene.migration.target.join_address.value);
+    let uses_it = roles.contains(&MachineRole::Worker) && *join == JoinAddress::VirtualIp && !migration.moves_virtual_ip();
+    uses_it.then(|| unreachable(scene.state, join)).flatten()
 }
 
 /// A load balancer without machines of its own stands beside an API server.

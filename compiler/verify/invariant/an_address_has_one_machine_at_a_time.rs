@@ -4,7 +4,7 @@
 //! would run on its successor.
 
 use crate::diag::{Code, Diagnostic};
-use crate::ir::{Action, HostAction, NodeAction};
+use crate::ir::{Action, EtcdAction, HostAction, NodeAction};
 use crate::model::{JoinAddress, MachineName};
 use crate::verify::scene::{Report, Scene, Whole};
 
@@ -50,7 +50,12 @@ fn is_elsewhere(scene: &Scene<'_>, machine: &MachineName) -> Option<String> {
     }
     let waits = match action {
         Action::Host(HostAction::TakeOverAddress { .. }) => false,
-        Action::Node(NodeAction::Join { .. }) if migration.changes_address(machine) => true,
+        Action::Node(NodeAction::Join { .. } | NodeAction::AddWorker { .. } | NodeAction::AddControlPlane { .. })
+        | Action::Etcd(EtcdAction::AddMember { .. })
+            if migration.changes_address(machine) =>
+        {
+            true
+        }
         _ => migration.predecessor(machine).is_some(),
     };
     (waits && !arrived.contains(machine)).then(|| format!("expected {machine} to have its new address before this step; it has not"))

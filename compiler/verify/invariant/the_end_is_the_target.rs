@@ -22,6 +22,7 @@ pub fn check(whole: &Whole<'_>, report: &mut Report) {
     opened(whole, report);
     priorities(whole, report);
     datastores(whole, report);
+    systems(whole, report);
 }
 
 fn same<'a>(whole: &Whole<'_>, role: Role, what: &str, found: impl Iterator<Item = &'a MachineName>, report: &mut Report) {
@@ -114,4 +115,15 @@ fn datastores(whole: &Whole<'_>, report: &mut Report) {
 
 fn at(target: &Topology, role: Role, name: Option<&MachineName>, text: String) -> Diagnostic {
     role.finding(Code::V501, target, name, text)
+}
+
+fn systems(whole: &Whole<'_>, report: &mut Report) {
+    let installed = &whole.end.records.reinstalled;
+    for machine in whole.migration.machines.values().filter(|machine| whole.migration.is_reinstalled(&machine.name)) {
+        if machine.os.target.as_ref() != installed.get(&machine.name) {
+            let wanted = machine.os.target.as_ref().map_or(String::new(), ToString::to_string);
+            let text = format!("expected {} to run {wanted}; it was not reinstalled with it", machine.name);
+            report.whole(format!("system of {}", machine.name), Diagnostic::new(Code::V501, machine.place.span, text));
+        }
+    }
 }

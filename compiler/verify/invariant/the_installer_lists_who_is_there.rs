@@ -3,7 +3,7 @@
 //! One that is rebuilt stays listed on purpose, until the run that adds it again. Also asked: machines that join are sent to a control
 //! plane that serves, the installer works with the versions that run, and packages are where they are looked for.
 
-use crate::diag::{Code, Diagnostic};
+use crate::diag::Code;
 use crate::ir::{Action, Inventory, InventoryAction, MachineRole, NodeAction};
 use crate::model::MachineName;
 use crate::verify::scene::{Report, Role, Scene, Whole, listed};
@@ -93,7 +93,7 @@ pub fn check_the_end(whole: &Whole<'_>, report: &mut Report) {
         report.whole("list of workers", Role::Worker.finding(Code::V501, target, None, text));
     }
     proxies(whole, report);
-    systems(whole, report);
+
     let gone = installer.bootstrap.as_ref().filter(|name| !target.is_control_plane(name));
     if let Some(machine) = gone {
         let text = format!("expected later machines to join through a control plane of the target; they would use {machine}");
@@ -112,16 +112,5 @@ fn proxies(whole: &Whole<'_>, report: &mut Report) {
             listed(unknown)
         );
         report.whole("proxies", Role::ControlPlane.finding(Code::V101, &whole.migration.target, None, text));
-    }
-}
-
-fn systems(whole: &Whole<'_>, report: &mut Report) {
-    let installed = &whole.end.records.reinstalled;
-    for machine in whole.migration.machines.values().filter(|machine| whole.migration.is_reinstalled(&machine.name)) {
-        if machine.os.target.as_ref() != installed.get(&machine.name) {
-            let wanted = machine.os.target.as_ref().map_or(String::new(), ToString::to_string);
-            let text = format!("expected {} to run {wanted}; it was not reinstalled with it", machine.name);
-            report.whole(format!("system of {}", machine.name), Diagnostic::new(Code::V501, machine.place.span, text));
-        }
     }
 }

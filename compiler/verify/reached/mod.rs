@@ -8,7 +8,7 @@ use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 use std::net::IpAddr;
 
-use crate::ir::{Action, CutoverAction, Frame, NodeAction};
+use crate::ir::{Action, CutoverAction, EtcdAction, Frame, NodeAction};
 use crate::model::{JoinAddress, Label, MachineName, Migration, ObjectName, OperatingSystem, VirtualIp};
 use crate::source::Located;
 use crate::verify::effects;
@@ -31,7 +31,11 @@ pub fn reached<'m, 'a>(migration: &'m Migration, actions: impl IntoIterator<Item
     let mut reached = Reached { migration, state: State::source(migration), dns_is_rolled: false, joined: BTreeSet::new() };
     for action in actions {
         reached.dns_is_rolled |= matches!(action, Action::Cutover(CutoverAction::RollDns { .. }));
-        if let Action::Node(NodeAction::Join { machine, .. }) = action {
+        if let Action::Node(
+            NodeAction::Join { machine, .. } | NodeAction::AddWorker { machine, .. } | NodeAction::AddControlPlane { machine, .. },
+        )
+        | Action::Etcd(EtcdAction::AddMember { machine, .. }) = action
+        {
             reached.joined.insert(machine.clone());
         }
         effects::apply(action, &mut reached.state, migration, &mut |_, _| {});

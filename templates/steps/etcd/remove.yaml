@@ -50,8 +50,8 @@ verify:
     call: etcd_assert_writable {{ etcd.others | names }}{% if has_failed %} {{ etcd.failed | names }}{% endif %}
     retryEverySeconds: 5
 noWayBack:
-  en: "A removed member cannot come back with its old ID and data. {% if has_failed %}If {{ here.name }} is repaired, it joins as a new machine, with an empty disk.{% else %}To get {{ here.name }} back, add it as a new member: swap source and target in the spec, and compile a new plan.{% endif %}"
-  zh: "被移除的成员无法再以原来的 ID 与数据加入。{% if has_failed %}若 {{ here.name }} 修复，须清空磁盘后作为新机器加入。{% else %}若要恢复 {{ here.name }}，须将它作为新成员加入：在 spec 文件中对调 source 与 target，重新生成计划。{% endif %}"
+  en: "A removed member cannot come back with its old ID and data. {% if comes_back %}The next steps add {{ here.name }} as a new member.{% elif has_failed %}If {{ here.name }} is repaired, it joins as a new machine, with an empty disk.{% else %}To get {{ here.name }} back, add it as a new member: swap source and target in the spec, and compile a new plan.{% endif %}"
+  zh: "被移除的成员无法再以原来的 ID 与数据加入。{% if comes_back %}后续步骤会将 {{ here.name }} 作为新成员加入。{% elif has_failed %}若 {{ here.name }} 修复，须清空磁盘后作为新机器加入。{% else %}若要恢复 {{ here.name }}，须将它作为新成员加入：在 spec 文件中对调 source 与 target，重新生成计划。{% endif %}"
 trouble:
   - symptom: {en: "The step was interrupted", zh: "步骤中途中断"}
     action: {en: "Run the step again from its preconditions. Nothing is deleted as long as the cluster still lists the member.", zh: "从前置检查开始重新执行。只要集群仍列出该成员，就不会删除任何内容。"}

@@ -12,7 +12,7 @@ use crate::ir::{Action, HostAction, MachineRole, NodeAction, Phase};
 use crate::lower::moment::Moment;
 use crate::lower::shared;
 use crate::lower::sheet::Sheet;
-use crate::model::{JoinAddress, MachineName, OperatingSystem};
+use crate::model::{JoinAddress, MachineName};
 
 /// The words of a step, where they are not those of a cluster over an external etcd.
 pub fn lower(moment: &Moment<'_>, k3s: &K3s) -> Option<Sheet> {
@@ -37,7 +37,7 @@ pub fn lower(moment: &Moment<'_>, k3s: &K3s) -> Option<Sheet> {
             remove_server(moment, k3s, machine, leader_to.as_ref(), cordoned)
         }
         Action::Node(NodeAction::Leave { machine, cordoned, .. }) => super::remove_node(moment, k3s, machine, cordoned),
-        Action::Host(HostAction::Reinstall { machine, os }) => reinstall_machine(moment, k3s, machine, os),
+
         _ => return None,
     })
 }
@@ -78,15 +78,6 @@ fn prepare_machine(moment: &Moment<'_>, k3s: &K3s, machine: &MachineName) -> She
     let is_asked_about = is_asked_about && !(k3s.converts_sqlite && moment.step.phase == Phase::Prepare);
     let sheet = if is_asked_about { sheet.join(Sheet::new("k3s/embedded/not-a-member", Map::new())) } else { sheet };
     if becomes_server { sheet.join(Sheet::new("k3s/embedded/prepare-machine", Map::new())) } else { sheet }
-}
-
-/// A person installs the machine; the step after this one looks whether it is ready to join.
-fn reinstall_machine(moment: &Moment<'_>, k3s: &K3s, machine: &MachineName, os: &OperatingSystem) -> Sheet {
-    let etcdctl = format!("{}/etcdctl", moment.migration.cluster.etcd.binary_directory);
-    let files = [&k3s.binary, &k3s.install_script].into_iter().chain(&k3s.images).map(ToString::to_string);
-    let brought: Vec<String> = files.chain(moment.migration.becomes_control_plane(machine).then_some(etcdctl)).collect();
-    let sheet = shared::machine::reinstall(moment, machine, os, &brought);
-    if k3s.datastore == EtcdMode::Embedded { sheet.join(Sheet::new("machine/recent-backup", Map::new())) } else { sheet }
 }
 
 /// Where a server that joins finds the others: at the virtual IP while somebody holds it, else at one that serves and stays.

@@ -27,7 +27,7 @@ use crate::lower::settings::{Settings, flag};
 use crate::lower::shared::etcd::object;
 use crate::lower::sheet::Sheet;
 use crate::lower::{Lowering, shared};
-use crate::model::{JoinAddress, Machine, MachineName, Migration, SecretReference};
+use crate::model::{JoinAddress, Machine, MachineName, Migration, OperatingSystem, SecretReference};
 
 /// The unit that k3s's install script makes for a server.
 const SERVER_SERVICE: &str = "k3s";
@@ -92,7 +92,8 @@ fn host_step(moment: &Moment<'_>, k3s: &K3s, action: &HostAction) -> Option<Shee
         HostAction::CleanUp { machine } if moment.migration.is_failed(machine) => shared::failed::keep_away(moment, machine),
         HostAction::CleanUp { machine } => clean_up(moment, k3s, machine).join(shared::machine::clean_up(moment)),
         HostAction::BackUpControlPlane { machine } => back_up_control_plane(moment, k3s, machine),
-        HostAction::Reinstall { .. } | HostAction::ChangeAddress { .. } | HostAction::TakeOverAddress { .. } => return None,
+        HostAction::Reinstall { machine, os } => reinstall(moment, k3s, machine, os),
+        HostAction::ChangeAddress { .. } | HostAction::TakeOverAddress { .. } => return None,
     })
 }
 
@@ -121,8 +122,15 @@ fn prepare_workstation(moment: &Moment<'_>, k3s: &K3s) -> Sheet {
     let given = |machine: &MachineName| {
         recipe::node_metadata(k3s, &config_of(moment, k3s, machine), moment.migration.becomes_control_plane(machine))
     };
+    let migration = moment.migration;
+    let needs_client_certificate = |name: &MachineName| {
+        migration.target.is_control_plane(name) && (migration.is_reinstalled(name) || migration.predecessor(name).is_some())
+    };
     let sheet = shared::workstation::prepare(moment).join(shared::load_balancer::prove(moment)).join(provided::sheet(moment, k3s));
-    sheet.join(shared::node_changes::check(moment, given, &[])).join(shared::models::list_and_check(moment))
+    sheet
+        .join(shared::node_changes::check(moment, given, &[]))
+        .join(shared::models::list_and_check(moment))
+        .join(shared::etcd::check_signers(moment, needs_client_certificate))
 }
 
 fn config_of(moment: &Moment<'_>, k3s: &K3s, machine: &MachineName) -> ConfigKeys {
@@ -139,12 +147,22 @@ fn prepare_machine(moment: &Moment<'_>, k3s: &K3s, machine: &MachineName) -> She
         context.insert("own_files".into(), json!(recipe::own_files(k3s, machine)));
         context.insert("data_dir".into(), json!(k3s.data_dirs.of(migration.becomes_control_plane(machine))));
         let sheet = Sheet::new("k3s/prepare-machine", context).join(recipe::configuration(k3s).prepare(moment, machine));
-        let becomes_member = migration.target.is_etcd_member(machine) && !migration.source.is_etcd_member(machine);
+        let becomes_member = shared::machine::becomes_external_member(moment, machine);
         let is_client = k3s.datastore == EtcdMode::External && migration.becomes_control_plane(machine) && !becomes_member;
         if is_client { sheet.join(shared::etcd::prepare_client(moment, machine)) } else { sheet }
     } else {
         Sheet::default()
     }
+}
+
+/// The operator installs the machine, with the files of k3s. The next step checks them.
+fn reinstall(moment: &Moment<'_>, k3s: &K3s, machine: &MachineName, os: &OperatingSystem) -> Sheet {
+    let migration = moment.migration;
+    let files = [&k3s.binary, &k3s.install_script].into_iter().chain(&k3s.images).filter(|_| migration.target.is_node(machine));
+    let needs_etcdctl = k3s.datastore == EtcdMode::Embedded && migration.becomes_control_plane(machine);
+    let etcdctl = needs_etcdctl.then(|| format!("{}/etcdctl", migration.cluster.etcd.binary_directory));
+    let sheet = shared::machine::reinstall(moment, machine, os, &files.map(ToString::to_string).chain(etcdctl).collect::<Vec<_>>());
+    if k3s.datastore == EtcdMode::Sqlite { sheet } else { sheet.join(Sheet::new("machine/recent-backup", Map::new())) }
 }
 
 fn back_up_control_plane(moment: &Moment<'_>, k3s: &K3s, machine: &MachineName) -> Sheet {

@@ -143,11 +143,16 @@ pub(super) fn check(context: &mut Context<'_>, kubeadm: &Kubeadm, machines: &Mac
     let differ = |one: &[Located<MachineName>], other: &[Located<MachineName>]| {
         one.len() != other.len() || one.iter().any(|role| other.iter().all(|there| there.value != role.value))
     };
+    let is_rebuilt = |entry: &Located<MachineName>| machines.get(&entry.value).is_some_and(Machine::is_rebuilt);
+    let servers_change = differ(&source.control_plane, &target.control_plane)
+        || differ(&source.etcd, &target.etcd)
+        || source.control_plane.iter().chain(&source.etcd).any(is_rebuilt)
+        || ["controlPlane", "etcd"].iter().any(|role| context.document.has(&format!("/spec/temporary/{role}/0")));
     let (found, help) = if machines.values().any(|machine| machine.state == MachineState::Failed) {
         ("a machine that has failed", "remove it first, with a plan that has no `target` under `kubeadm`")
     } else if kubeadm.version.value.minor < 17 {
         ("a release whose API server does not reload its certificate", "upgrade the cluster to v1.17 or later first")
-    } else if !kubeadm.is_stacked && (differ(&source.control_plane, &target.control_plane) || differ(&source.etcd, &target.etcd)) {
+    } else if !kubeadm.is_stacked && servers_change {
         ("other control planes or members with an external etcd", "change the endpoint with one plan, and the machines with a second")
     } else {
         return;

@@ -80,8 +80,8 @@ fn lacks_an_endpoint(context: &Context<'_>, kubeadm: &Kubeadm, machines: &Machin
     let is_rebuilt = |role: &Located<MachineName>| machines.get(&role.value).is_some_and(|machine| machine.is_rebuilt());
     let servers_change = names(&source.control_plane) != names(&target.control_plane)
         || names(&source.etcd) != names(&target.etcd)
-        || source.control_plane.iter().any(is_rebuilt)
-        || context.document.has("/spec/temporary/controlPlane/0");
+        || source.control_plane.iter().chain(&source.etcd).any(is_rebuilt)
+        || ["controlPlane", "etcd"].iter().any(|role| context.document.has(&format!("/spec/temporary/{role}/0")));
     match kubeadm.front {
         // With an external etcd, that API server would be restarted.
         Front::ApiServer => servers_change && (kubeadm.endpoint.is_none() || !kubeadm.is_stacked),

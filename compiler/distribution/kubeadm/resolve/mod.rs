@@ -178,7 +178,9 @@ fn check(
     arguments::check(context, kubeadm, [source, target]);
     // The certificates of the target are issued before any machine joins.
     if kubeadm.change.is_none() {
-        for (key, value) in kubeadm.configuration.as_object().into_iter().flatten().filter(|(key, _)| *key != "controlPlaneEndpoint") {
+        // The plan writes the endpoint, and the list of an external etcd.
+        let is_kept = |key: &str| key != "controlPlaneEndpoint" && (key != "etcd" || kubeadm.is_stacked);
+        for (key, value) in kubeadm.configuration.as_object().into_iter().flatten().filter(|(key, _)| is_kept(key)) {
             crate::model::resolve::addresses::check_setting(context, machines, &format!("{CONFIGURATION}/{key}"), value);
         }
     }

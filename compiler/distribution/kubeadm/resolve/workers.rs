@@ -39,10 +39,10 @@ fn more_than_workers(context: &Context<'_>) -> Option<(&'static str, &'static st
         (differ(&source.control_plane, &target.control_plane), "target/controlPlane", "other control planes"),
         (differ(&source.etcd, &target.etcd), "target/etcd", "other etcd members"),
         (source.etcd.iter().any(|name| before.contains(name) != after.contains(name)), "target/workers", "a worker that is an etcd member"),
-        (is_stacked && reinstalls(context), "machines", "a machine that is reinstalled"),
-        (is_stacked && changes_addresses(context), "machines", "an address that changes its machine"),
+        (reinstalls(context), "machines", "a machine that is reinstalled"),
+        (changes_addresses(context), "machines", "an address that changes its machine"),
         (is_stacked && machines.values().any(|machine| machine.cri_socket.is_some()), "machines", "a machine with its own `criSocket`"),
-        (is_stacked && context.document.has("/spec/temporary"), "temporary", "temporary machines"),
+        (context.document.has("/spec/temporary"), "temporary", "temporary machines"),
         (*unsettled, "unsettled", "control planes that must be configured again"),
     ];
     let keys =
@@ -59,10 +59,11 @@ fn changes_addresses(context: &Context<'_>) -> bool {
     })
 }
 
-/// Whether a node of both ends is reinstalled.
+/// Whether a node or an etcd member of both ends is reinstalled.
 fn reinstalls(context: &Context<'_>) -> bool {
     let spec::Spec { machines, source, target, .. } = &context.document.migration.spec;
-    let [before, after] = [source, target].map(|end| end.control_plane.iter().chain(&end.workers).collect::<BTreeSet<_>>());
+    let [before, after] =
+        [source, target].map(|end| end.control_plane.iter().chain(&end.workers).chain(&end.etcd).collect::<BTreeSet<_>>());
     before.intersection(&after).filter_map(|name| machines.get(*name)).any(|machine| machine.is_reinstalled([source, target]))
 }
 

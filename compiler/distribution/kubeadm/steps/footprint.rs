@@ -59,7 +59,9 @@ impl Footprint for KubeadmFootprint<'_> {
 
     fn node(&self, action: &NodeAction) -> Option<Vec<Removal>> {
         Some(match action {
-            NodeAction::AddControlPlane { machine, .. } if self.migration.source.is_node(machine) => self.demoted(machine, Part::Rollback),
+            NodeAction::AddControlPlane { machine, .. } if self.migration.is_promoted_in_place(machine) => {
+                self.demoted(machine, Part::Rollback)
+            }
             NodeAction::AddControlPlane { machine, .. } => {
                 removal(machine, Part::Rollback, "`kubeadm reset`", &[Role::ControlPlane, Role::Node], self.reset())
             }

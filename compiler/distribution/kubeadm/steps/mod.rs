@@ -99,7 +99,9 @@ fn node_step(moment: &Moment<'_>, kubeadm: &Kubeadm, action: &NodeAction) -> Opt
         NodeAction::AddWorker { machine, join } => add_worker(moment, kubeadm, machine, join),
         NodeAction::RepointWorker { machine, join } => endpoint::repoint_node(moment, machine, join),
         NodeAction::Remove { machine, .. } if moment.migration.is_failed(machine) => shared::failed::forget(moment, machine),
-        NodeAction::Remove { machine, cordoned } => remove_node(moment, kubeadm, machine, cordoned),
+        NodeAction::Remove { machine, cordoned } => {
+            remove_node(moment, kubeadm, machine, cordoned).join(prepare::before_it_rejoins(moment, machine))
+        }
         NodeAction::RewriteServerConfig { .. } => return None,
     })
 }
@@ -118,9 +120,9 @@ fn config_step(moment: &Moment<'_>, kubeadm: &Kubeadm, action: &ConfigAction) ->
 
 fn reinstall(moment: &Moment<'_>, machine: &MachineName, os: &OperatingSystem) -> Sheet {
     let context = [("programs".to_owned(), json!(stacked::programs(moment, machine)))].into_iter().collect();
-    shared::machine::reinstall(moment, machine, os, &[])
-        .join(Sheet::new("kubeadm/stacked/reinstall", context))
-        .join(Sheet::new("machine/recent-backup", Map::new()))
+    let programs =
+        if moment.migration.target.is_node(machine) { Sheet::new("kubeadm/stacked/reinstall", context) } else { Sheet::default() };
+    shared::machine::reinstall(moment, machine, os, &[]).join(programs).join(Sheet::new("machine/recent-backup", Map::new()))
 }
 
 fn back_up_control_plane(moment: &Moment<'_>) -> Sheet {
@@ -149,7 +151,7 @@ fn add_control_plane(
     cordoned: &[MachineName],
 ) -> Sheet {
     let mut context = context(moment);
-    let was_worker = moment.migration.source.is_node(machine);
+    let was_worker = moment.migration.is_promoted_in_place(machine);
     context.insert("was_worker".into(), json!(was_worker));
     context.insert("joins".into(), json!(!was_worker));
     context.insert("leaving".into(), json!(cordoned));
@@ -238,13 +240,15 @@ fn publish(moment: &Moment<'_>, kubeadm: &Kubeadm, servers: &[MachineName], data
 
 fn remove_node(moment: &Moment<'_>, kubeadm: &Kubeadm, machine: &MachineName, cordoned: &[MachineName]) -> Sheet {
     let mut context = context(moment);
-    context.insert("is_server".into(), json!(moment.migration.source.is_control_plane(machine)));
+    let is_server = moment.step.standing.api.contains(machine);
+    context.insert("is_server".into(), json!(is_server));
     context.insert("comes_back".into(), json!(moment.migration.rejoins(machine)));
     context.insert("is_member".into(), json!(moment.step.standing.etcd.contains(machine)));
     context.insert("serving".into(), serving_without(moment, machine));
     context.insert("leaving".into(), json!(cordoned));
     context.insert("has_balancer".into(), json!(moment.migration.is_balancer(&moment.migration.source, machine)));
-    let sheet = endpoint::with_kube_vip(moment, kubeadm, Sheet::new("kubeadm/remove-node", context));
+    let mut sheet = endpoint::with_kube_vip(moment, kubeadm, Sheet::new("kubeadm/remove-node", context));
+    sheet.artifacts.extend(is_server.then(|| shared::workstation::changed_machines(moment)).flatten());
     if moment.migration.architecture().control_plane_is_described() {
         sheet
     } else {
@@ -254,7 +258,7 @@ fn remove_node(moment: &Moment<'_>, kubeadm: &Kubeadm, machine: &MachineName, co
 
 fn clean_up(moment: &Moment<'_>, kubeadm: &Kubeadm, machine: &MachineName) -> Sheet {
     let migration = moment.migration;
-    let was_node = migration.source.is_node(machine) || migration.temporary.roles().any(|role| role.value == *machine);
+    let was_node = migration.source.is_node(machine) || migration.becomes_control_plane(machine) || migration.becomes_worker(machine);
     let has_own_kubelet = migration.source.is_etcd_member(machine)
         && matches!(&migration.cluster.etcd.process, EtcdProcess::StaticPod(pod) if pod.is_standalone);
     let title = if was_node || has_own_kubelet {

@@ -42,6 +42,7 @@ pub fn workstation(moment: &Moment<'_>, kubeadm: &Kubeadm) -> Sheet {
         .join(endpoint::prove(moment, kubeadm))
         .join(if kubeadm.is_stacked { stacked::prove(kubeadm) } else { Sheet::default() })
         .join(shared::load_balancer::prove(moment))
+        .join(shared::etcd::check_signers(moment, |_| false))
         .join(node_changes(moment, kubeadm))
 }
 
