@@ -75,9 +75,9 @@ class Migration:
         (lab.results / f"{spec['metadata']['name']}.yaml").write_text(draft)
         return spec
 
-    def compile(self, spec: Spec) -> Plan:
+    def compile(self, spec: Spec, name: str = "") -> Plan:
         """A draft that the scenario has not changed is compiled as `replank import` has written it."""
-        directory = self.cluster.lab.results / spec["metadata"]["name"]
+        directory = self.cluster.lab.results / (name or spec["metadata"]["name"])
         file = directory.with_suffix(".yaml")
         if not file.exists() or load(file) != spec:
             file.write_text(yaml.safe_dump(spec, sort_keys=False, allow_unicode=True))

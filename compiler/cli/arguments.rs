@@ -101,12 +101,12 @@ Run it with --spec in the checks of a pull request: it compiles the spec and com
     /// Print the spec for the rest of a migration whose plan was carried out in part
     #[command(after_help = "\
 Examples:
-  replank continue migration.yaml --plan plan --after 40-add-control-plane/phy-2 > rest.yaml
+  replank continue migration.yaml --plan plan --failed node-1 -o rest.yaml
+  replank continue migration.yaml --plan plan --failed node-4 --replace node-4=node-5:192.0.2.15 -o rest.yaml
   replank continue migration.yaml --plan plan --after 40-add-control-plane/phy-2 -o rest.yaml
 
-Use it when a machine fails during the migration, or the target must change. The new spec is yours, with `source` as the cluster is after \
-STEP. Edit it, and compile it to another directory. If the cluster cannot be described after STEP, the message names the nearest steps \
-after which it can.")]
+Use it when a machine fails during the migration, or the target must change. The new spec is yours, with `source` as the cluster is now. \
+Compile it to another directory. If the cluster cannot be described, the message names the nearest steps after which it can.")]
     Continue(ContinueArguments),
     /// Run a plan on this machine, with real kubectl, etcd, keepalived and nginx, and one network namespace per host
     #[cfg(feature = "rehearse")]
@@ -265,12 +265,15 @@ pub struct ContinueArguments {
     /// The directory of the plan that was carried out in part
     #[arg(long, value_name = "DIR")]
     pub plan: PathBuf,
-    /// The last step that was carried out to its end, such as 30-grow-etcd/phy-1
+    /// The last step that was carried out to its end, such as 30-grow-etcd/phy-1. Default: the progress in the record of run.sh, which is in
+    /// ~/replank-backups or in the folder that REPLANK_RECORD names
     #[arg(long, value_name = "STEP")]
-    pub after: String,
+    pub after: Option<String>,
     /// Where `--after` is the last step of a wave: a step of that wave that is not done, nor any later one of its worker. May be repeated
-    #[arg(long, value_name = "STEP")]
+    #[arg(long, value_name = "STEP", requires = "after")]
     pub except: Vec<String>,
+    #[command(flatten)]
+    pub edits: super::start_arguments::Edits,
     /// The file for the new spec. Default: standard output
     #[arg(short, long, value_name = "FILE")]
     pub output: Option<PathBuf>,

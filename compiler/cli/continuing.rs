@@ -2,9 +2,11 @@
 //!
 //! Says what a person must do besides. Does not know what a spec says of a cluster.
 
+use std::collections::BTreeSet;
 use std::path::Path;
 
-use crate::continuation::{self, Continuation, Impossible, Interrupted, Nearest};
+use crate::continuation::{self, Continuation, Impossible, Interrupted, Nearest, NotResumed, Progress, Refused, Resumption};
+use crate::diag::render::clean;
 use crate::diag::{Code, Diagnostic, Findings};
 use crate::format::PlanDocument;
 use crate::render::PLAN;
@@ -14,7 +16,7 @@ use crate::write::{self, Condition};
 
 use super::arguments::ContinueArguments;
 use super::verify::quoted;
-use super::{Exit, Output, compile, input, progress, report, save};
+use super::{Exit, Output, compile, input, progress, record, report, save};
 
 pub fn run(arguments: &ContinueArguments, output: &Output) -> Exit {
     let file = match input::read(&arguments.spec, output) {
@@ -25,37 +27,56 @@ pub fn run(arguments: &ContinueArguments, output: &Output) -> Exit {
         Ok(plan) => plan,
         Err(exit) => return exit,
     };
-    let last = match continuation::find(&plan, arguments.after.trim_end_matches('/')) {
-        Ok(last) => last,
-        Err(near) => return no_such_step(near.as_deref(), arguments, output),
+    let done = match &arguments.after {
+        Some(step) => named_progress(&plan, step, arguments, output),
+        None => record::read(&plan, &arguments.plan, output),
     };
-    let omitted = match continuation::omitted(&plan, last, &arguments.except) {
-        Ok(omitted) => omitted,
-        Err(step) => {
-            output.error(&format!("expected `--except` to name a step in the wave of `{}`, found `{step}`", arguments.after));
-            output.notice(&format!("`{}` lists the waves", arguments.plan.join("REVIEW.md").display()));
-            return Exit::Usage;
-        }
-    };
-    progress::while_working(output, file.name(), || {
-        let interrupted = match Interrupted::read(&file, &plan, last) {
-            Ok(interrupted) => interrupted.without(omitted),
-            Err(impossible) => return refuse(impossible, &Nearest::default(), &file, arguments, output),
-        };
-        match interrupted.after(last) {
-            Ok(continuation) => deliver(&continuation, arguments, output),
-            Err(impossible) => refuse(impossible, &interrupted.nearest(last), &file, arguments, output),
-        }
-    })
+    match done {
+        Ok(done) => progress::while_working(output, file.name(), || resume(&file, &plan, &done, arguments, output)),
+        Err(exit) => exit,
+    }
 }
 
-fn no_such_step(near: Option<&str>, arguments: &ContinueArguments, output: &Output) -> Exit {
-    output.error(&format!("`{}` has no step `{}`", arguments.plan.display(), arguments.after));
-    output.notice(&match near {
-        Some(near) => format!("did you mean:\n  {near}"),
-        None => format!("`{}` lists the steps", arguments.plan.join("REVIEW.md").display()),
-    });
-    Exit::Usage
+fn named_progress(plan: &PlanDocument, step: &str, arguments: &ContinueArguments, output: &Output) -> Result<Progress, Exit> {
+    let review = arguments.plan.join("REVIEW.md");
+    let last = continuation::find(plan, step.trim_end_matches('/')).map_err(|near| {
+        output.error(&format!("`{}` has no step `{step}`", arguments.plan.display()));
+        output.notice(&near.map_or_else(|| format!("`{}` lists the steps", review.display()), |near| format!("did you mean:\n  {near}")));
+        Exit::Usage
+    })?;
+    let omitted = continuation::omitted(plan, last, &arguments.except).map_err(|other| {
+        output.error(&format!("expected `--except` to name a step in the wave of `{step}`, found `{other}`"));
+        output.notice(&format!("`{}` lists the waves", review.display()));
+        Exit::Usage
+    })?;
+    Ok(Progress::after(plan, last, &omitted))
+}
+
+fn resume(file: &SourceFile, plan: &PlanDocument, done: &Progress, arguments: &ContinueArguments, output: &Output) -> Exit {
+    let index = arguments.after.as_ref().and_then(|step| continuation::find(plan, step.trim_end_matches('/')).ok());
+    let (edits, last) = (arguments.edits.all(), index.or(done.last()).unwrap_or_default());
+    let step = plan.steps.get(last).map_or("", |step| step.id.as_str());
+    let interrupted = match Interrupted::read(file, plan, done.furthest().unwrap_or_default().max(last)) {
+        Ok(interrupted) => interrupted,
+        Err(impossible) => return refuse(impossible, &Nearest::default(), file, step, output),
+    };
+    let is_named = index.map_or(Ok(()), |last| interrupted.assert_outside_of_waves(last));
+    // Released behavior: with `--after` alone, a spec is printed only if it has a plan.
+    let is_plain = index.is_some() && edits.is_empty();
+    let impossible = match is_named.map_err(NotResumed::from).and_then(|()| interrupted.resume(done, &edits)) {
+        Ok(Resumption { continuation, risks: Some(refusal), .. }) if is_plain => {
+            Impossible::Refused(Box::new(Refused { spec: continuation.spec, refusal }))
+        }
+        Ok(resumption) => return deliver(&resumption, is_plain, arguments, output),
+        Err(NotResumed::Edit(message)) => {
+            output.error(&clean(&message));
+            return Exit::Usage;
+        }
+        Err(NotResumed::Impossible(impossible)) => impossible,
+    };
+    let has_advice = done.furthest() > done.last() && interrupted.resume(&Progress::after(plan, last, &BTreeSet::new()), &edits).is_ok();
+    let nearest = if has_advice { Nearest::default() } else { interrupted.nearest_with(last, &edits) };
+    refuse(impossible, &nearest, file, step, output)
 }
 
 /// The plan of a directory whose every file is as replank wrote it: an edited plan may not be the one that was carried out.
@@ -79,17 +100,45 @@ fn read_plan(directory: &Path, output: &Output) -> Result<PlanDocument, Exit> {
     })
 }
 
-fn deliver(continuation: &Continuation, arguments: &ContinueArguments, output: &Output) -> Exit {
-    if let Err(exit) = save::print_or_save(continuation.spec.text(), arguments.output.as_deref(), arguments.force, output) {
+fn deliver(resumption: &Resumption, is_plain: bool, arguments: &ContinueArguments, output: &Output) -> Exit {
+    let spec = &resumption.continuation.spec;
+    if let Err(exit) = save::print_or_save(spec.text(), arguments.output.as_deref(), arguments.force, output) {
         return exit;
     }
-    remarks(continuation, arguments, output);
-    Exit::Done
+    let name = arguments.output.as_ref().map_or_else(|| "SPEC".to_owned(), |path| path.display().to_string());
+    let exit =
+        resumption.risks.as_ref().map_or(Exit::Done, |risks| report::refusal(risks, &SourceFile::new(name.as_str(), spec.text()), output));
+    let runner = quoted(&arguments.plan.join("run.sh").display().to_string());
+    remark_on_steps(resumption, &runner, output);
+    remarks(&resumption.continuation, &runner, output);
+    if !is_plain {
+        let directory = arguments
+            .output
+            .as_ref()
+            .filter(|path| path.extension().is_some())
+            .map_or_else(|| "DIR".into(), |path| path.with_extension(""));
+        let first = if resumption.risks.is_some() { "accept these risks in the new spec, or change its target; then" } else { "next" };
+        output.notice(&format!("{first}:\n  replank compile {} -o {}", quoted(&name), quoted(&directory.display().to_string())));
+    }
+    exit
 }
 
-/// What the new spec cannot say and a person can do, in the order in which it is done.
-fn remarks(continuation: &Continuation, arguments: &ContinueArguments, output: &Output) {
-    let runner = quoted(&arguments.plan.join("run.sh").display().to_string());
+fn remark_on_steps(resumption: &Resumption, runner: &str, output: &Output) {
+    let commands =
+        |verb: &str, steps: &[String]| steps.iter().map(|step| format!("\n  bash {runner} {verb}{step}")).collect::<Vec<_>>().concat();
+    let by_hand = "If a command needs a failed machine, `run.sh show STEP` prints the others, to be run by hand";
+    if !resumption.roll_back.is_empty() {
+        let commands = commands("back ", &resumption.roll_back);
+        output.notice(&format!("the new spec describes the cluster without the steps that were begun. {by_hand}. First run:{commands}"));
+    }
+    if !resumption.finish.is_empty() {
+        let commands = commands("", &resumption.finish);
+        output.notice(&format!("the new plan takes machines that have left for new ones. {by_hand}. First run:{commands}"));
+    }
+}
+
+/// What the new spec cannot describe and the operator can do, in the order in which it is done.
+fn remarks(continuation: &Continuation, runner: &str, output: &Output) {
     if !continuation.cordoned.is_empty() {
         let nodes: Vec<_> = continuation.cordoned.iter().map(|name| name.as_str()).collect();
         output.notice(&format!(
@@ -111,7 +160,7 @@ fn remarks(continuation: &Continuation, arguments: &ContinueArguments, output: &
     }
 }
 
-fn refuse(impossible: Impossible, nearest: &Nearest, file: &SourceFile, arguments: &ContinueArguments, output: &Output) -> Exit {
+fn refuse(impossible: Impossible, nearest: &Nearest, file: &SourceFile, step: &str, output: &Output) -> Exit {
     let say = |finding: Diagnostic| report::findings(&Findings::from(finding), file, output);
     match impossible {
         Impossible::AnotherSpec(why) => {
@@ -135,13 +184,13 @@ fn refuse(impossible: Impossible, nearest: &Nearest, file: &SourceFile, argument
         }
         Impossible::Unsayable(obstacles) => {
             let obstacles: Vec<_> = obstacles.into_iter().map(|obstacle| obstacle.0).collect();
-            let finding = Diagnostic::new(Code::C101, Span::new(0, 0), obstacles.join("; ")).at_step(arguments.after.as_str());
+            let finding = Diagnostic::new(Code::C101, Span::new(0, 0), obstacles.join("; ")).at_step(step);
             say(advised(finding, nearest));
             Exit::Unsafe
         }
         Impossible::Refused(refused) => {
             let exit = report::refusal(&refused.refusal, &refused.spec, output);
-            output.conclusion(&format!("the spec for what is left after {} has no safe plan", arguments.after));
+            output.conclusion(&format!("the spec for what is left after {step} has no safe plan"));
             for (what, step) in [("later", &nearest.later), ("earlier", &nearest.earlier)] {
                 step.iter().for_each(|step| output.notice(&format!("the nearest {what} step after which there is one: {step}")));
             }

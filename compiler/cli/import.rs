@@ -31,7 +31,7 @@ pub fn run(arguments: &ImportArguments, output: &Output) -> Exit {
         output.error(&clean(&message));
         return exit;
     }
-    match import::draft(&reader.evidence, &arguments.edits()) {
+    match import::draft(&reader.evidence, &arguments.edits.all()) {
         Ok(draft) => deliver(&draft, arguments, output),
         Err(error) => {
             let (exit, message) = match error {
@@ -60,7 +60,7 @@ fn deliver(draft: &Draft, arguments: &ImportArguments, output: &Output) -> Exit 
     let name = arguments.output.as_ref().map_or_else(|| "SPEC".to_owned(), |path| super::verify::quoted(&path.display().to_string()));
     let questions = crate::spec::read(&SourceFile::new("draft", &draft.text)).err().unwrap_or_default();
     output.notice(&match questions.iter().filter(|finding| finding.code == Code::S114).count() {
-        0 if arguments.edits().is_empty() => format!("`target` is a copy of `source`: edit it, then run: replank check {name}"),
+        0 if arguments.edits.all().is_empty() => format!("`target` is a copy of `source`: edit it, then run: replank check {name}"),
         0 if pipeline::judge(&SourceFile::new("draft", &draft.text)).is_ok() => format!("next: replank compile {name} -o plan"),
         0 => format!("the draft has no plan yet; see why with: replank check {name}"),
         1 => format!("1 question is open; see it with: replank check {name}"),

@@ -19,6 +19,7 @@ mod output;
 mod page;
 mod pages;
 mod progress;
+mod record;
 #[cfg(feature = "rehearse")]
 mod rehearse;
 mod report;

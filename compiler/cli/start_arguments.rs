@@ -49,6 +49,19 @@ pub struct ImportArguments {
     /// Files and directories; `-` reads standard input
     #[arg(required = true, value_name = "PATH")]
     pub paths: Vec<PathBuf>,
+    #[command(flatten)]
+    pub edits: Edits,
+    /// The file for the spec. Default: standard output
+    #[arg(short, long, value_name = "FILE")]
+    pub output: Option<PathBuf>,
+    /// Replace the file of `--output` if it exists with other content
+    #[arg(long, requires = "output")]
+    pub force: bool,
+}
+
+/// The changes of the target that `import` and `continue` take.
+#[derive(Debug, Args)]
+pub struct Edits {
     /// A new machine takes all roles of an old one; with the same name, the machine gets that address. May be repeated, like the next three
     #[arg(long, value_name = "OLD=NEW:ADDRESS", value_parser = replacement)]
     replace: Vec<Edit>,
@@ -58,19 +71,13 @@ pub struct ImportArguments {
     /// A machine leaves, and is wiped
     #[arg(long, value_name = "NAME")]
     remove: Vec<String>,
-    /// A machine is down for good; replace or remove it too
+    /// A machine is down for good. With `import`, replace or remove it too
     #[arg(long, value_name = "NAME")]
     failed: Vec<String>,
-    /// The file for the spec. Default: standard output
-    #[arg(short, long, value_name = "FILE")]
-    pub output: Option<PathBuf>,
-    /// Replace the file of `--output` if it exists with other content
-    #[arg(long, requires = "output")]
-    pub force: bool,
 }
 
-impl ImportArguments {
-    pub fn edits(&self) -> Vec<Edit> {
+impl Edits {
+    pub fn all(&self) -> Vec<Edit> {
         let (removed, failed) = (self.remove.iter().cloned().map(Edit::Remove), self.failed.iter().cloned().map(Edit::Fail));
         self.replace.iter().chain(&self.add).cloned().chain(removed).chain(failed).collect()
     }

@@ -11,6 +11,7 @@ use crate::spec::{Change, Document};
 use crate::verify::Reached;
 
 const PRIORITIES: &str = "/spec/cluster/virtualIp/sourcePriorities";
+const BALANCERS: &str = "/spec/cluster/loadBalancer/sourceMachines";
 
 /// Who has which role, which machines help out still, and where the volumes are.
 pub fn roles(document: &Document, original: &Migration, reached: &Reached<'_>) -> Vec<Change> {
@@ -38,7 +39,8 @@ pub fn roles(document: &Document, original: &Migration, reached: &Reached<'_>) -
     changes.extend(addresses(original, reached));
     changes.extend(runtimes(original, reached));
     changes.extend(reached.moved_virtual_ip().into_iter().flat_map(virtual_ip));
-    changes.extend(helpers(document, original, reached));
+    changes.extend(helpers(document, reached));
+    changes.extend(document.has(BALANCERS).then(|| balancers(document, reached)));
     changes.extend(priorities(document, reached, &roles.virtual_ip));
     changes.extend(volumes(document, reached));
     changes
@@ -65,7 +67,7 @@ pub fn without_rebuild(document: &Document, original: &Migration, name: &Machine
 }
 
 /// What follows from defaults until it is said: only the new spec, read again, shows whether it has to be.
-pub fn what_defaults_hide(new: &Migration, reached: &Reached<'_>) -> Vec<Change> {
+pub fn what_defaults_hide(document: &Document, new: &Migration, reached: &Reached<'_>) -> Vec<Change> {
     let mut changes = Vec::new();
     if new.source.join_address.value != *reached.join_address() && reached.moving_endpoint().is_none() {
         changes.extend(address(reached.join_address()).map(|address| Change::set("/spec/source/joinAddress", address)));
@@ -75,6 +77,12 @@ pub fn what_defaults_hide(new: &Migration, reached: &Reached<'_>) -> Vec<Change>
     if candidates().any(|candidate| said(candidate) != reached.priority(candidate)) {
         let known = candidates().filter_map(|candidate| Some((candidate.to_string(), Value::from(reached.priority(candidate)?))));
         changes.push(Change::set(PRIORITIES, Value::Object(known.collect())));
+    }
+    let is_running = |name: &&MachineName| !new.is_failed(name);
+    let mut assumed = new.balancers(&new.source).iter().map(|role| &role.value).filter(is_running).filter(|name| new.has_balancer(name));
+    let is_unknown = |name: &MachineName| !new.source.has_role(name) && new.target.is_virtual_ip_candidate(name);
+    if assumed.any(|name| reached.balancers().all(|other| other != name)) || reached.balancers().any(is_unknown) {
+        changes.push(balancers(document, reached));
     }
     for machine in new.machines.values().filter(|machine| new.source.has_role(&machine.name)) {
         let Some(os) = reached.os(&machine.name).filter(|os| machine.os.source.as_ref() != Some(*os)) else { continue };
@@ -132,19 +140,25 @@ fn virtual_ip(moved: &VirtualIp) -> [Change; 4] {
     ]
 }
 
-/// A machine that helps out and has joined is part of the cluster, and leaves it like any other; one that has left does not join again.
-fn helpers(document: &Document, original: &Migration, reached: &Reached<'_>) -> Vec<Change> {
-    let temporary = &original.temporary;
+/// A temporary machine that has joined is part of the cluster, and leaves it like any other; one that has left does not join again.
+fn helpers(document: &Document, reached: &Reached<'_>) -> Vec<Change> {
+    let Some(temporary) = &document.migration.spec.temporary else { return Vec::new() };
     let lists = [("controlPlane", &temporary.control_plane), ("workers", &temporary.workers), ("etcd", &temporary.etcd)];
+    let is_waiting = |name: &&str| !MachineName::parse(name).is_ok_and(|name| reached.has_joined(&name));
     let mut changes = Vec::new();
     for (key, machines) in lists {
-        let waiting: Vec<_> = machines.iter().map(|role| role.value.clone()).filter(|name| !reached.has_joined(name)).collect();
-        let pointer = format!("/spec/temporary/{key}");
-        if waiting.len() < machines.len() && document.has(&pointer) {
-            changes.push(Change::set(pointer, names(&waiting)));
-        }
+        let waiting: Vec<&str> = machines.iter().map(|name| name.0.as_str()).filter(is_waiting).collect();
+        changes.extend((waiting.len() < machines.len()).then(|| Change::set(format!("/spec/temporary/{key}"), waiting)));
     }
     changes
+}
+
+/// The candidates, of which some may have failed, and the other control planes and future candidates on which a load balancer runs.
+fn balancers(document: &Document, reached: &Reached<'_>) -> Change {
+    let (roles, future) = (reached.roles(), &document.migration.spec.target.virtual_ip);
+    let is_known = |name: &&MachineName| roles.control_plane.contains(name) || future.iter().any(|other| other.0 == name.as_str());
+    let others = reached.balancers().filter(|name| !roles.virtual_ip.contains(name)).filter(is_known);
+    Change::set(BALANCERS, roles.virtual_ip.iter().chain(others).map(MachineName::as_str).collect::<Value>())
 }
 
 /// Where the spec says priorities, it says those of today.

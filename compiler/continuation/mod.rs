@@ -4,10 +4,15 @@
 //! obstacle, and then there is no new spec. Does not read files and does not write them.
 
 mod changes;
+mod edits;
 mod original;
+mod progress;
+mod resume;
+mod unfinished;
 mod waves;
 
 use std::collections::BTreeSet;
+use std::sync::Arc;
 
 use crate::diag::Findings;
 use crate::diag::suggest::nearest;
@@ -21,6 +26,8 @@ use crate::spec::{self, Change, Document, NotEditable};
 use crate::verify::{self, Obstacle};
 
 use original::Original;
+pub use progress::Progress;
+pub use resume::{NotResumed, Resumption};
 pub use waves::omitted;
 
 /// The new spec, and what a person must know besides.
@@ -86,10 +93,10 @@ pub fn find(plan: &PlanDocument, step: &str) -> Result<usize, Option<String>> {
 
 /// A plan that was carried out in part, with the spec from which it was compiled.
 pub struct Interrupted<'a> {
-    file: &'a SourceFile,
+    file: SourceFile,
     document: Document,
     plan: &'a PlanDocument,
-    original: Original,
+    original: Arc<Original>,
     /// The steps of the last wave that were not done.
     omitted: BTreeSet<&'a str>,
 }
@@ -102,7 +109,7 @@ impl<'a> Interrupted<'a> {
     pub fn read(file: &'a SourceFile, plan: &'a PlanDocument, last: usize) -> Result<Self, Impossible> {
         let document = spec::read(file).map_err(Impossible::Spec)?;
         let original = original::read(file, &document, plan, last).map_err(|stranger| Impossible::AnotherSpec(stranger.0))?;
-        Ok(Self { file, document, plan, original, omitted: BTreeSet::new() })
+        Ok(Self { file: file.clone(), document, plan, original: Arc::new(original), omitted: BTreeSet::new() })
     }
 
     /// The same, without these steps of the last wave.
@@ -111,9 +118,25 @@ impl<'a> Interrupted<'a> {
         Self { omitted, ..self }
     }
 
+    /// Refuses a step that does not determine which other steps of its wave are done.
+    pub(crate) fn assert_outside_of_waves(&self, last: usize) -> Result<(), Impossible> {
+        unsayable(waves::inside(self.plan, last).into_iter().collect())
+    }
+
     /// The nearest steps after which there is a new spec where there is none after this one.
     pub fn nearest(&self, step: usize) -> Nearest {
-        let works = |index: &usize| self.after(*index).is_ok();
+        self.nearest_where(step, |index| self.after(*index).is_ok())
+    }
+
+    /// The same with edits of the target.
+    pub(crate) fn nearest_with(&self, step: usize, edits: &[crate::import::Edit]) -> Nearest {
+        self.nearest_where(step, |index| {
+            let resumed = || self.resume(&Progress::after(self.plan, *index, &BTreeSet::new()), edits);
+            self.assert_outside_of_waves(*index).is_ok() && resumed().is_ok_and(|resumed| resumed.risks.is_none() || !edits.is_empty())
+        })
+    }
+
+    fn nearest_where(&self, step: usize, works: impl Fn(&usize) -> bool + Copy) -> Nearest {
         let id = |index: usize| self.plan.steps.get(index).map(|step| step.id.clone());
         Nearest {
             earlier: (0..step).rev().take(MOST_ATTEMPTS).find(works).and_then(id),
@@ -126,48 +149,54 @@ impl<'a> Interrupted<'a> {
     /// # Errors
     /// Says what is in the way.
     pub fn after(&self, last: usize) -> Result<Continuation, Impossible> {
-        unsayable(waves::inside(self.plan, last).into_iter().collect())?;
-        let steps = self.plan.steps.iter().zip(&self.original.actions).take(last + 1);
-        let done = steps.filter(|(step, _)| !self.omitted.contains(step.id.as_str())).filter_map(|(_, action)| action.as_ref());
-        let reached = verify::reached(&self.original.migration, done);
-        self.is_the_row_of_the_plan(last, &reached.frame())?;
-        let given_up = changes::given_up(&self.document, &self.original.migration, &reached);
+        self.assert_outside_of_waves(last)?;
+        match self.describe(&Progress::after(self.plan, last, &self.omitted).done, false)? {
+            (continuation, None) => Ok(continuation),
+            (continuation, Some(refusal)) => Err(Impossible::refused(continuation.spec, refusal)),
+        }
+    }
+
+    fn actions<'s>(&'s self, steps: &'s BTreeSet<usize>) -> impl Iterator<Item = &'s Action> {
+        steps.iter().filter_map(|index| self.original.actions.get(*index)?.as_ref())
+    }
+
+    /// The spec for the cluster after the steps that are `done`, and why it has no plan. Other steps may have left traces.
+    fn describe(&self, done: &BTreeSet<usize>, has_traces: bool) -> Result<(Continuation, Option<Refusal>), Impossible> {
+        let (document, original) = (&self.document, &self.original.migration);
+        let reached = verify::reached(original, self.actions(done));
+        done.last().map_or(Ok(()), |last| self.is_the_row_of_the_plan(*last, &reached.frame()))?;
+        let given_up = changes::given_up(document, original, &reached);
         unsayable(reached.obstacles(&given_up))?;
         // Until it is known better: what a cluster at rest must fulfil is not asked of it. A plan for workers unsettles nothing.
-        let mut changes = vec![Change::set(UNSETTLED, self.original.migration.architecture().reaches_etcd()).behind("source")];
-        changes.extend(changes::roles(&self.document, &self.original.migration, &reached));
-        changes.extend(given_up.iter().flat_map(|name| changes::without_rebuild(&self.document, &self.original.migration, name)));
-        changes.extend(self.original.backend.continued(&self.document, &self.original.migration, &reached));
+        let may_be_unsettled = original.architecture().reaches_etcd();
+        let mut changes = vec![Change::set(UNSETTLED, may_be_unsettled).behind("source")];
+        changes.extend(changes::roles(document, original, &reached));
+        changes.extend(given_up.iter().flat_map(|name| changes::without_rebuild(document, original, name)));
+        changes.extend(self.original.backend.continued(document, original, &reached));
         let (_, described) = self.described(&changes)?;
-        changes.extend(changes::what_defaults_hide(&described, &reached));
+        changes.extend(changes::what_defaults_hide(document, &described, &reached));
         let (_, described) = self.described(&changes)?;
         let comparison = reached.compare(&described);
         unsayable(comparison.obstacles)?;
-        if !comparison.is_unsettled && !self.was_unsettled(last) {
+        if !(comparison.is_unsettled || self.was_unsettled(done) || has_traces && may_be_unsettled) {
             changes.remove(0);
-            changes.extend(self.document.has(UNSETTLED).then(|| Change::remove(UNSETTLED)));
+            changes.extend(document.has(UNSETTLED).then(|| Change::remove(UNSETTLED)));
         }
         let (spec, new) = self.described(&changes)?;
-        let judged = match pipeline::judge(&spec) {
-            Ok(judged) => judged,
-            Err(refusal) => return Err(Impossible::refused(spec, refusal)),
-        };
-        // Who has failed since had not failed after the step.
-        let (_, then) = self.described(&[changes, original::states(&self.document, self.plan)].concat())?;
+        // A machine that has failed since was running after the step.
+        let (_, then) = self.described(&[changes, original::states(document, self.plan)].concat())?;
         let first = verify::reached(&then, []).frame();
         unsayable(difference(&first, &reached.frame(), comparison.cordoned.len()).into_iter().collect())?;
         let left: BTreeSet<&MachineName> = reached.left(&new).collect();
-        Ok(Continuation {
-            spec,
-            cordoned: comparison.cordoned,
-            clean_up: self.steps(|action| matches!(action, Action::Host(HostAction::CleanUp { machine }) if left.contains(machine))),
-            hooks: self.hooks_again(last, &judged.plan),
-        })
+        let clean_up = self.steps(|action| matches!(action, Action::Host(HostAction::CleanUp { machine }) if left.contains(machine)));
+        let hooks = crate::plan::plan(&new).map(|plan| self.hooks_again(done, &plan)).unwrap_or_default();
+        let refusal = pipeline::judge(&spec).err();
+        Ok((Continuation { spec, cordoned: comparison.cordoned, clean_up, hooks }, refusal))
     }
 
     /// The text with these changes, and what it means.
     fn described(&self, changes: &[Change]) -> Result<(SourceFile, model::Migration), Impossible> {
-        let text = spec::edited(&self.document, self.file, changes).map_err(Impossible::NotEditable)?;
+        let text = spec::edited(&self.document, &self.file, changes).map_err(Impossible::NotEditable)?;
         let spec = self.file.with_text(text);
         let resolved = spec::read(&spec).and_then(|document| distribution::resolve(&document));
         match resolved {
@@ -189,11 +218,11 @@ impl<'a> Interrupted<'a> {
     }
 
     /// A cluster that was not settled before is settled by the last step that changes anything but what is cleaned up.
-    fn was_unsettled(&self, last: usize) -> bool {
+    fn was_unsettled(&self, done: &BTreeSet<usize>) -> bool {
         let is_work = |action: &Option<Action>| {
             action.as_ref().is_some_and(|action| !matches!(action, Action::Host(HostAction::CleanUp { .. }) | Action::RunHook { .. }))
         };
-        self.original.migration.unsettled && self.original.actions.iter().skip(last + 1).any(is_work)
+        self.original.migration.unsettled && self.original.actions.iter().skip(done.last().map_or(0, |last| last + 1)).any(is_work)
     }
 
     fn steps(&self, is_meant: impl Fn(&Action) -> bool) -> Vec<String> {
@@ -201,8 +230,8 @@ impl<'a> Interrupted<'a> {
         steps.filter(|(_, action)| action.as_ref().is_some_and(&is_meant)).map(|(step, _)| step.id.clone()).collect()
     }
 
-    fn hooks_again(&self, last: usize, new: &Plan) -> Vec<String> {
-        let done: BTreeSet<String> = self.original.actions.iter().take(last + 1).flatten().filter_map(hook).collect();
+    fn hooks_again(&self, done: &BTreeSet<usize>, new: &Plan) -> Vec<String> {
+        let done: BTreeSet<String> = self.actions(done).filter_map(hook).collect();
         new.steps.iter().filter_map(|step| hook(&step.action)).filter(|hook| done.contains(hook)).collect()
     }
 }

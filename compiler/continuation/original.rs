@@ -74,7 +74,8 @@ pub fn states(document: &Document, plan: &PlanDocument) -> Vec<Change> {
             (StateDocument::Running, false) => None,
         }
     };
-    plan.machines.iter().map(|(name, machine)| (name, machine.state)).filter_map(change).collect()
+    let declared = plan.machines.iter().filter(|(name, _)| document.has(&format!("/spec/machines/{name}")));
+    declared.map(|(name, machine)| (name, machine.state)).filter_map(change).collect()
 }
 
 /// The lists of one end. What is not written and empty stays so.

@@ -42,3 +42,17 @@ pub fn omitted<'p, 'e>(plan: &'p PlanDocument, last: usize, except: &'e [String]
     }
     Ok(omitted)
 }
+
+/// The steps that only verify an operation of their wave which is done: their machines have joined or left.
+pub fn verifying(plan: &PlanDocument, done: &BTreeSet<usize>) -> Vec<usize> {
+    let (mut operation, mut found) = (None, Vec::new());
+    for ((step, place), index) in plan.steps.iter().zip(plan.places_in_waves(&plan.steps)).zip(0..) {
+        let Some(wave) = place.map(|place| place.wave) else { continue };
+        if wave.operations.contains(&step.id) {
+            operation = done.contains(&index).then_some((wave.number, step.verb()));
+        } else if operation == Some((wave.number, step.verb())) {
+            found.push(index);
+        }
+    }
+    found
+}

@@ -94,10 +94,11 @@ impl Migration {
 
     /// The machines that run a load balancer at one end.
     pub fn balancers<'t>(&self, end: &'t Topology) -> &'t [Located<MachineName>] {
-        match &self.cluster.balancer {
-            Some(balancer) if balancer.has_own_machines || end.virtual_ip.is_empty() => &end.virtual_ip,
-            Some(_) => &end.control_plane,
-            None => &[],
+        match (&self.cluster.balancer, &end.balancers) {
+            (Some(_), Some(listed)) => listed,
+            (Some(balancer), None) if balancer.has_own_machines || end.virtual_ip.is_empty() => &end.virtual_ip,
+            (Some(_), None) => &end.control_plane,
+            (None, _) => &[],
         }
     }
 
@@ -106,11 +107,11 @@ impl Migration {
     }
 
     /// Whether a load balancer is known to run on a machine of the source. An earlier plan may have stopped those of candidates that left: of an
-    /// unsettled cluster only those count to which the virtual IP leads, and those that stay.
+    /// unsettled cluster only those count to which the virtual IP leads, and those that stay, unless the spec lists them.
     pub fn has_balancer(&self, machine: &MachineName) -> bool {
         let (source, target) = (&self.source, &self.target);
-        self.is_balancer(source, machine)
-            && (!self.unsettled || source.is_virtual_ip_candidate(machine) || target.is_control_plane(machine))
+        let is_known = !self.unsettled || source.balancers.is_some();
+        self.is_balancer(source, machine) && (is_known || source.is_virtual_ip_candidate(machine) || target.is_control_plane(machine))
     }
 
     /// Whether load balancers and the virtual IP are changed with each control plane that joins or leaves, instead of once for all.

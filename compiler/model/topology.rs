@@ -23,6 +23,8 @@ pub struct Topology {
     node_names: BTreeSet<MachineName>,
     /// Of the target.
     pub(crate) inheritance: Inheritance,
+    /// Of the source: the machines that run a load balancer, if the spec lists them.
+    pub(crate) balancers: Option<Vec<Located<MachineName>>>,
 }
 
 /// An address that clients are given for the API.
@@ -46,7 +48,17 @@ impl Topology {
         place: Place,
     ) -> Self {
         let node_names = control_plane.iter().chain(&workers).map(|role| role.value.clone()).collect();
-        Self { control_plane, workers, etcd, virtual_ip, join_address, place, node_names, inheritance: Inheritance::default() }
+        Self {
+            control_plane,
+            workers,
+            etcd,
+            virtual_ip,
+            join_address,
+            place,
+            node_names,
+            inheritance: Inheritance::default(),
+            balancers: None,
+        }
     }
 
     /// Control planes first, then workers: everything that is a Kubernetes node.

@@ -15,6 +15,8 @@ pub(crate) struct AddedKeys {
     pub edits_keepalived: bool,
     /// `loadBalancer.configuration: edited`. The released type has `whole` in its place.
     pub edits_load_balancer: bool,
+    /// `loadBalancer.sourceMachines`.
+    pub source_balancers: Option<Vec<String>>,
 }
 
 impl AddedKeys {
@@ -22,13 +24,14 @@ impl AddedKeys {
     pub(super) fn take(migration: &mut Value) -> Self {
         let mut take = |parent: &str, key: &str| migration.pointer_mut(parent)?.as_object_mut()?.shift_remove(key);
         let edits_keepalived = take("/spec/cluster/virtualIp", "configuration").is_some_and(|value| value == EDITED);
+        let source_balancers = take("/spec/cluster/loadBalancer", "sourceMachines").and_then(|names| serde_json::from_value(names).ok());
         let edited = migration.pointer_mut("/spec/cluster/loadBalancer/configuration").filter(|value| *value == EDITED);
         let edits_load_balancer = edited.map(|value| *value = json!("whole")).is_some();
         let machines = migration.pointer_mut("/spec/machines").and_then(Value::as_object_mut).into_iter().flatten();
         let replaced = |(name, machine): (&String, &mut Value)| {
             Some((name.clone(), machine.as_object_mut()?.shift_remove("replaces")?.as_str()?.to_owned()))
         };
-        Self { replaces: machines.filter_map(replaced).collect(), edits_keepalived, edits_load_balancer }
+        Self { replaces: machines.filter_map(replaced).collect(), edits_keepalived, edits_load_balancer, source_balancers }
     }
 }
 
@@ -50,7 +53,16 @@ pub(super) fn extend_schema(schema: &mut Value) {
                           addresses and interfaces. It needs `sourcePriorities`, and neither `password` nor equal interface names."),
         ],
     });
-    for (definition, key, property) in [("Machine", "replaces", replaces), ("VirtualIp", "configuration", keepalived)] {
+    let balancers = json!({
+        "description": "The machines on which it runs today, where an earlier plan has not started it on all of them, or has started it on \
+                        a machine that is no candidate yet. `replank continue` writes this. Default: the control planes of `source`, or its \
+                        candidates if they are machines of their own.",
+        "type": "array",
+        "items": { "$ref": "#/$defs/MachineName" },
+        "uniqueItems": true,
+    });
+    let added = [("Machine", "replaces", replaces), ("VirtualIp", "configuration", keepalived), ("Balancer", "sourceMachines", balancers)];
+    for (definition, key, property) in added {
         let properties = schema.pointer_mut(&format!("/$defs/{definition}/properties")).and_then(Value::as_object_mut);
         properties.into_iter().for_each(|properties| drop(properties.insert(key.to_owned(), property.clone())));
     }

@@ -103,6 +103,11 @@ impl Document {
         self.root.find(pointer).is_some()
     }
 
+    /// The value as it is written.
+    pub(crate) fn value(&self, pointer: &str) -> Option<serde_json::Value> {
+        self.root.find(pointer).map(|(_, node)| node.to_value())
+    }
+
     /// What must not be quoted, as the start of the next room's findings.
     pub fn concealed(&self) -> Findings {
         self.concealed.clone()

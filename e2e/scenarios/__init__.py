@@ -6,7 +6,7 @@ from collections.abc import Callable
 
 from ..lab.machines import Lab
 from ..migration import Figures
-from . import addresses, external, hardened, k3s, kube_vip, kubeadm, kubean, kubespray, lived_in, metallb, own_units, sqlite, waves
+from . import addresses, deaths, external, hardened, k3s, kube_vip, kubeadm, kubean, kubespray, lived_in, metallb, own_units, sqlite, waves
 
 Scenario = Callable[[Lab], Figures]
 
@@ -20,6 +20,7 @@ SCENARIOS: dict[str, Scenario] = {
     "kubeadm-external-etcd": kubeadm.external_etcd,
     "kubeadm-external-rebuild": external.kubeadm_rebuild,
     "kubeadm-rollback-and-continue": kubeadm.rollback_and_continue,
+    "kubeadm-three-deaths": deaths.three_control_planes,
     "kubeadm-roles-and-reinstall": kubeadm.roles_and_reinstall,
     "kubeadm-new-subnet": addresses.new_subnet,
     "kubeadm-virtual-ip-and-runtime": addresses.virtual_ip_and_runtime,

@@ -1,6 +1,13 @@
 # shellcheck shell=bash
 # A machine that has failed. Nothing runs on it; the operator confirms that it is off. The workstation calls these.
 
+# machine_print_if_silent NAME: a machine that refuses the connection or the login is running. The texts are those of strerror(3) and of OpenSSH.
+machine_print_if_silent() {
+  local message
+  if message=$(ssh_to "$1" true 2>&1); then return; fi
+  case $message in *'timed out'* | *'No route to host'* | *'Host is down'*) echo "$1" ;; esac
+}
+
 # fence_file NAME: prints the path of the confirmation.
 fence_file() { echo "$(record_directory)/$1.is-off"; }
 

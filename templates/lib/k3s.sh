@@ -151,8 +151,8 @@ k3s_server_is_ready() { [ "$(/usr/local/bin/k3s kubectl --request-timeout=5s get
 # controller (k3s v1.36, pkg/agent/netpol/netpol.go). If the report comes just before, the next is due within 450 s (kubelet, `calculateDelay`).
 k3s_wait_for_agent() {
   if wait_until "$2" 2 service_runs "$1"; then return; fi
-  if ! curl -sf --noproxy '*' --max-time 5 -o /dev/null http://127.0.0.1:10248/healthz; then
-    unit_fail "$1" "$1 to be active within $2 s" "the state $(systemctl is-active "$1" || true), and no healthy kubelet"
+  if ! tcp_connects 127.0.0.1 10248 2> /dev/null; then
+    unit_fail "$1" "$1 to be active within $2 s" "the state $(systemctl is-active "$1" || true), and no kubelet at its health port"
   fi
   echo "the kubelet runs, and $1 waits for its next status report; that can take eight minutes"
   unit_wait_active "$1" 480

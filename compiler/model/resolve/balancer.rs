@@ -2,11 +2,13 @@
 //!
 //! Does not know the endpoint that clients are given.
 
-use super::context::Context;
+use super::context::{Context, Machines};
 use super::endpoint_pods;
 use super::rules::BalancerPlacement;
+use super::topology::Roles;
 use crate::diag::{Code, Diagnostic};
-use crate::model::{AbsolutePath, Balancer, BalancerConfiguration, BalancerProgram, NameError, Port};
+use crate::model::{AbsolutePath, Balancer, BalancerConfiguration, BalancerProgram, MachineName, NameError, Port};
+use crate::source::Located;
 use crate::spec::v1alpha1 as spec;
 
 const BALANCER: &str = "/spec/cluster/loadBalancer";
@@ -48,6 +50,25 @@ pub fn resolve(context: &mut Context<'_>) -> Option<Balancer> {
         manifest,
         place: context.key(BALANCER),
     })
+}
+
+/// `sourceMachines`: every candidate, and besides them only machines that can have a load balancer.
+pub(super) fn source_machines(context: &mut Context<'_>, machines: &Machines, ends: [&Roles; 2]) -> Option<Vec<Located<MachineName>>> {
+    let (names, [source, target]) = (context.document.added.source_balancers.as_ref()?, ends);
+    let pointer = format!("{BALANCER}/sourceMachines");
+    let listed: Vec<_> =
+        names.iter().zip(0..).filter_map(|(name, index)| context.machine(&format!("{pointer}/{index}"), name, machines)).collect();
+    let has = |list: &[Located<MachineName>], entry: &Located<MachineName>| list.iter().any(|other| other.value == entry.value);
+    let possible = if has_own_machines(context) { &target.virtual_ip } else { &source.control_plane };
+    if let Some(entry) = listed.iter().find(|entry| !has(&source.virtual_ip, entry) && !has(possible, entry)) {
+        let label = format!("expected a control plane of `source`, or a candidate of its own machines; found `{}`", entry.value);
+        context.find(Diagnostic::at(Code::M706, &entry.place, label).help("stop the load balancer there, and remove the name"));
+    }
+    if let Some(entry) = source.virtual_ip.iter().find(|entry| !has(&listed, entry)) {
+        let label = format!("expected every candidate of `source.virtualIp`, found no `{}`", entry.value);
+        context.find(Diagnostic::at(Code::M706, &context.key(&pointer), label).help("start the load balancer there, and add the name"));
+    }
+    Some(listed)
 }
 
 fn manifest(context: &mut Context<'_>, written: &spec::Balancer, program: &BalancerProgram) -> Option<AbsolutePath> {

@@ -99,7 +99,9 @@ fn resolve_parts<D: Rules>(context: &mut Context<'_>, section: &D::Written) -> O
     let hooks = hooks::resolve(context, &machines);
     let schedule = schedule::resolve(context);
     let storage = storage::resolve(context, &machines);
-    let (source, target) = (source.finish()?, target.finish()?);
+    let balancers = balancer::source_machines(context, &machines, [&source, &target]);
+    let (mut source, target) = (source.finish()?, target.finish()?);
+    source.balancers = balancers;
     storage::check(context, &storage, &source);
     // A map has no order; what is listed later must not depend on how the spec was sorted.
     machines.sort_unstable_keys();

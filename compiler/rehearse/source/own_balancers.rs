@@ -2,7 +2,7 @@
 
 use std::net::SocketAddr;
 
-use crate::format::LoadBalancerDocument;
+use crate::format::{LoadBalancerDocument, StepDocument};
 use crate::rehearse::finding::Result;
 use crate::rehearse::stage::Stage;
 use crate::rehearse::together;
@@ -25,7 +25,15 @@ pub fn start(stage: &Stage<'_>) -> Result<()> {
     let configuration = configuration(balancer, &servers.collect::<Result<Vec<_>>>()?);
     together::each(stage.world.machines(), |machine| install(stage, machine))?;
     let machines = if balancer.has_own_machines || source.virtual_ip.is_empty() { &source.virtual_ip } else { &source.control_plane };
-    let started = together::each(machines, |machine| {
+    // With `sourceMachines`, the first step about the load balancer of a machine may start it.
+    let lacks_one = |machine: &&String| {
+        let own = |step: &&StepDocument| {
+            step.id.ends_with(&format!("/{machine}.load-balancer")) || step.id.ends_with(&format!("/{machine}/remove"))
+        };
+        !source.virtual_ip.contains(machine) && stage.plan.steps.iter().find(own).is_some_and(|step| step.verb().ends_with(".start"))
+    };
+    let machines: Vec<String> = machines.iter().filter(|machine| !lacks_one(machine)).cloned().collect();
+    let started = together::each(&machines, |machine| {
         stage.world.write(machine, &balancer.file, "0644", &configuration)?;
         let mounts = [(balancer.file.as_str(), "/usr/local/etc/haproxy/haproxy.cfg")];
         match &balancer.manifest {

@@ -19,10 +19,12 @@ const MIGRATION: &str = "PLAN_MIGRATION";
 const OF_THE_RUNNER: [&str; 3] = ["process_run", "machine_assert_identity", "machine_lock"];
 
 /// The library functions that run.sh calls through `call.sh`.
-const OF_RUN_SH: [&str; 11] = [
+const OF_RUN_SH: [&str; 13] = [
+    "for_each_machine",
     "kubeconfig_is_chosen",
     "kubeconfig_select",
     "machine_identity",
+    "machine_print_if_silent",
     "record_prepare",
     "record_print_unfinished",
     "shared_begin",

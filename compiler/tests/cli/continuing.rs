@@ -57,9 +57,9 @@ fn a_plan_that_was_edited_is_not_trusted() {
 
 #[test]
 fn what_no_spec_can_say_is_named_with_the_nearest_steps() {
-    let folder = concat!(env!("CARGO_MANIFEST_DIR"), "/examples/kubeadm-relocate-masters");
-    let (spec, plan) = (format!("{folder}/migration.yaml"), crate::examples::plan("kubeadm-relocate-masters").display().to_string());
-    let ran = replank(&["continue", &spec, "--plan", &plan, "--after", "40-add-control-plane/master-1"]);
+    let folder = concat!(env!("CARGO_MANIFEST_DIR"), "/examples/kubeadm-only-control-plane");
+    let (spec, plan) = (format!("{folder}/migration.yaml"), crate::examples::plan("kubeadm-only-control-plane").display().to_string());
+    let ran = replank(&["continue", &spec, "--plan", &plan, "--after", "75-swap-control-plane/control-1.aside/cluster"]);
     assert_eq!((ran.exit, ran.out.as_str()), (4, ""));
     assert_in_gallery("C101-not-describable", &ran.err.replace(&format!("{folder}/"), "").replace(&plan, "plan"));
 }
@@ -77,4 +77,33 @@ fn a_value_that_is_shared_is_named() {
     let ran = after(&story, "40-add-control-plane/phy-1", &[]);
     assert_eq!((ran.exit, ran.out.as_str()), (3, ""), "{}", ran.err);
     assert_in_gallery("C102-not-editable", &ran.err);
+}
+
+#[test]
+fn the_record_of_another_run_is_not_used() {
+    let story = Story::new();
+    let record = story.path().join("records").join(crate::examples::document("k3s-external-etcd").migration);
+    let refusal = || {
+        let mut command = std::process::Command::new(env!("CARGO_BIN_EXE_replank"));
+        command.args(["continue", "migration.yaml", "--plan", "plan"]).current_dir(story.path()).env("REPLANK_RECORD", "records");
+        let ran = super::run(&mut command, b"");
+        assert!(ran.out.is_empty() && ran.err.contains("--after STEP"), "{}", ran.err);
+        ran.exit
+    };
+    assert_eq!(refusal(), 64);
+    fs::create_dir_all(&record).unwrap();
+    fs::write(record.join("run"), "plan 0123456789ab\n").unwrap();
+    assert_eq!(refusal(), 5);
+}
+
+#[test]
+fn with_an_edit_the_spec_is_written_although_it_has_a_risk_to_accept() {
+    let story = Story::new();
+    let ran = after(&story, "87-settle-etcd/etcd", &["--failed", "phy-2", "--remove", "phy-3", "-o", "rest.yaml"]);
+    assert!(
+        ran.exit == 4 && ran.err.contains("accept these risks") && ran.err.contains("replank compile rest.yaml -o rest"),
+        "{}",
+        ran.err
+    );
+    assert!(fs::read_to_string(story.path().join("rest.yaml")).unwrap().contains("controlPlane: [phy-1]"));
 }

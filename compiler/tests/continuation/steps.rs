@@ -18,8 +18,8 @@ const SAYABLE: &[(&str, usize, usize)] = &[
     ("k3s-replace-dead-server", 9, 13),
     ("k3s-replace-one", 20, 20),
     ("kubeadm-only-control-plane", 11, 16),
-    ("kubeadm-relocate-masters", 33, 38),
-    ("kubeadm-stacked-replace", 16, 20),
+    ("kubeadm-relocate-masters", 38, 38),
+    ("kubeadm-stacked-replace", 20, 20),
     ("kubeadm-workers", 5, 5),
     ("kubean-os-in-place", 16, 27),
     ("kubean-replace-nodes", 32, 35),
@@ -82,12 +82,12 @@ fn after_every_step_there_is_a_true_spec_or_a_reason() {
 }
 
 #[test]
-fn a_plan_with_the_configuration_of_the_team_can_be_continued_after_as_many_steps() {
+fn a_plan_with_the_configuration_of_the_team_can_be_continued_after_every_step() {
     let priorities = "configuration: edited\n      sourcePriorities: {control-1: 120, control-2: 110, control-3: 100}\n      routerId:";
     let text = Example::named("kubeadm-stacked-replace").spec.text().replace("routerId:", priorities);
     let example = Example::compiled("edited", &text.replace("port: 8443}", "port: 8443, configuration: edited}"));
     let interrupted = Interrupted::read(&example.spec, &example.plan, example.plan.steps.len() - 1).ok().unwrap();
-    assert_eq!((0..example.plan.steps.len()).filter(|step| !is_sayable(&example, &interrupted, *step)).count(), 4);
+    assert_eq!((0..example.plan.steps.len()).filter(|step| !is_sayable(&example, &interrupted, *step)).count(), 0);
 }
 
 #[test]

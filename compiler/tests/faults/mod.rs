@@ -34,6 +34,7 @@ cases! {
     as_root_detached_playbook_keeps_lock
     as_root_docker_does_not_respond
     as_root_every_query_fails
+    as_root_failed_machine_is_named
     as_root_failed_rollback_stays_done
     as_root_failure_is_short
     as_root_fence_ready_node

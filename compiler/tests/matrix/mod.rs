@@ -99,7 +99,7 @@ fn table(cases: &[Case]) -> String {
     text
 }
 
-fn assert_snapshot(name: &str, table: &str) {
+pub fn assert_snapshot(name: &str, table: &str) {
     insta::with_settings!({ snapshot_path => "../../../snapshots/matrix", prepend_module_to_snapshot => false, omit_expression => true }, {
         insta::assert_snapshot!(name, table);
     });

@@ -92,18 +92,18 @@ fn nothing_is_copied_without_a_backup() {
 }
 
 #[test]
-fn an_agent_with_a_healthy_kubelet_gets_the_time_until_its_next_status_report() {
+fn an_agent_with_a_running_kubelet_gets_the_time_until_its_next_status_report() {
     // The clock advances only in `sleep`. The unit becomes active after `seconds`.
     let wait = |seconds: u32, kubelet: &str| {
         let mocks = format!(
-            "sleep() {{ SECONDS=$((SECONDS + $1)); }}\nservice_runs() {{ [ $SECONDS -ge {seconds} ]; }}\ncurl() {{ {kubelet}; }}\n\
+            "sleep() {{ SECONDS=$((SECONDS + $1)); }}\nservice_runs() {{ [ $SECONDS -ge {seconds} ]; }}\ntcp_connects() {{ {kubelet}; }}\n\
              journalctl() {{ :; }}\nsystemctl() {{ echo activating; }}"
         );
         Shell::new(&mocks).run("k3s_wait_for_agent k3s-agent 180")
     };
     let late = wait(460, "true");
     assert!(late.status == 0 && late.out.contains("waits for its next status report"), "{}", late.err);
-    assert!(wait(460, "false").err.contains("found the state activating, and no healthy kubelet"));
+    assert!(wait(460, "false").err.contains("found the state activating, and no kubelet"));
     assert!(wait(900, "true").err.contains("expected k3s-agent to be active"));
     assert_eq!(wait(20, "false").status, 0);
 }

@@ -30,7 +30,6 @@ impl Reached<'_> {
             self.between_leaving_and_joining(given_up),
             self.not_started(),
             self.between_endpoints(),
-            self.balancer_without_the_address(),
             self.listed_and_gone(),
             self.bootstrap_is_gone(),
             self.volumes_on_no_node(),
@@ -42,7 +41,6 @@ impl Reached<'_> {
     pub fn compare(&self, described: &Migration) -> Comparison {
         let source = State::source(described);
         let obstacles = [
-            self.without_balancer(described),
             self.dns(&source),
             self.certificates(described, &source),
             self.volumes_that_heal(&source),
@@ -90,25 +88,12 @@ impl Reached<'_> {
         (has_begun && !self.endpoint_is_changed()).then(|| "the change of the endpoint and the certificates is half done".to_owned())
     }
 
-    /// A machine that only runs a load balancer is listed as a candidate, or not at all.
-    fn balancer_without_the_address(&self) -> Option<String> {
-        let (name, _) = self.state.balancers.iter().find(|(name, _)| self.state.role_of(name).is_none())?;
-        Some(format!("{name} runs a load balancer, and is not a candidate for the virtual IP yet"))
-    }
-
     fn not_started(&self) -> Option<String> {
         let writers = self.state.writers.as_ref()?;
         if let Some(installed) = writers.installed.keys().find(|name| !self.state.serves(name)) {
             return Some(format!("the control plane {installed} is installed and not started"));
         }
         writers.controllers.is_none().then(|| "no controller manager and no scheduler runs".to_owned())
-    }
-
-    fn without_balancer(&self, described: &Migration) -> Option<String> {
-        described.cluster.balancer.as_ref()?;
-        let lacks = |name: &&MachineName| described.has_balancer(name) && self.state.balancers.upstreams(name).is_none();
-        let without: Vec<_> = running_servers(described).filter(lacks).collect();
-        (!without.is_empty()).then(|| format!("no load balancer runs yet on {}", listed(without)))
     }
 
     fn dns(&self, source: &State) -> Option<String> {

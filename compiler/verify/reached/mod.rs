@@ -100,6 +100,11 @@ impl Reached<'_> {
         candidates
     }
 
+    /// The machines on which a load balancer runs.
+    pub(crate) fn balancers(&self) -> impl Iterator<Item = &MachineName> {
+        self.state.balancers.iter().map(|(name, _)| name)
+    }
+
     /// The priority of a candidate, where it is known.
     pub fn priority(&self, candidate: &MachineName) -> Option<u8> {
         let declared = || self.migration.cluster.virtual_ip.as_ref()?.source_priorities.get(candidate).copied();

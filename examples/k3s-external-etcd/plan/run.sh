@@ -527,6 +527,48 @@ explain_troubles() {
     }' part=troubles - part=output "$work/output"
 }
 
+# ---- A machine that has failed ----
+
+# Prints the rows of the first step for the machines that the step or the output of its last command names. Those whose address or system the plan
+# has begun to change are left out, unless a command of the step runs there.
+list_named_machines() {
+  local line id on reach moved=' '
+  for id in "${!states[@]}"; do case $id in */*/address | */*/reinstall) id=${id%/*}; moved+="${id##*/} " ;; esac; done
+  for line in "${commands[@]}"; do
+    IFS=$'\t' read -r _ on reach _ <<< "$line"
+    case $on:$step in workstation:* | */"$on"/address | */"$on"/reinstall) ;; *) echo "$on - $reach" ;; esac
+  done > "$work/operated"
+  cat "${files[$step]}" "$work/output" 2> /dev/null | tr -cs 'A-Za-z0-9.-' '\n' | awk -v moved="$moved" '
+    part == "words" { named[$1] = 1; next }
+    !seen[$1]++ && (part == "operated" || (($1 in named || $2 in named) && !index(moved, " " $1 " "))) && ++count <= 24
+  ' part=words - part=operated "$work/operated" part=first steps/10-prepare/workstation/machines
+}
+
+# Prints the spec of this plan, if it is beside the plan directory.
+find_spec() {
+  local file
+  for file in "${PWD%/*}"/*.y*ml; do
+    if [ -f "$file" ] && grep -qF "\"sha256:$(sha256sum < "$file" | cut -c 1-64)\"" plan.json; then echo "$file"; return; fi
+  done
+  echo migration.yaml
+}
+
+# After a failure: if some machines of the step do not respond while others do, prints the command that plans the rest without them.
+explain_failed_machines() {
+  local name names='' options='' output=${PWD%/*}/rest number=1
+  list_named_machines > "$work/named" 2> /dev/null && library for_each_machine "$work/named" machine_print_if_silent || return 0
+  while read -r name; do names+=${names:+, }$name options+=" --failed $name"; done < <(sort "$work/result")
+  [ -n "$names" ] || return 0
+  if [[ $names == *,* ]] && [ "$(wc -l < "$work/result")" = "$(wc -l < "$work/named")" ]; then
+    echo "No machine of this step responds to ssh: check the network of this workstation"
+    return
+  fi
+  while [ -e "$output.yaml" ] || [ -e "$output" ]; do output=${PWD%/*}/rest-$((number += 1)); done
+  echo "No response to ssh from $names. If that is a lasting failure, plan the rest of the migration:"
+  printf '  replank continue %q --plan %q%s -o %q\n' "$(find_spec)" "$PWD" "$options" "$output.yaml"
+  echo 'Add --replace OLD=NEW:ADDRESS if another machine takes its place in the target.'
+}
+
 explain_failure() {
   echo
   echo "$step is not done. Do not continue with another step."
@@ -534,6 +576,7 @@ explain_failure() {
   printf 'When the cause is fixed, run it again: bash run.sh %s\n' "$step"
   case "${commands[*]}" in *rollback.1*) printf 'Or roll it back: bash run.sh back %s\n' "$step" ;; esac
   if [ -n "$logged" ]; then printf 'Everything that was printed is in %s\n' "$record/log"; fi
+  if [ -z "$in_wave" ]; then explain_failed_machines; fi
 }
 
 # ---- What people ask for ----
@@ -592,6 +635,7 @@ undo() {
     echo
     explain_troubles
     echo "$step is not rolled back. When the cause is fixed: bash run.sh back $step"
+    if [ -z "$in_wave" ]; then explain_failed_machines; fi
     return 1
   fi
   remember undone "$step"

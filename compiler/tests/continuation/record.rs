@@ -1,0 +1,170 @@
+//! The progress from the record of run.sh, with steps that are begun.
+
+use std::fmt::Write;
+
+use replank::continuation::{Impossible, Interrupted, NotResumed, Progress, Resumption};
+use replank::format::{PlanDocument, StepDocument};
+use replank::import::{Edit, NewMachine, Role};
+use replank::pipeline::judge;
+use serde_json::{Value, json};
+
+use super::Example;
+
+const NOW: &str = "2026-01-01T00:00:00Z";
+const JOIN: &str = "40-add-control-plane/control-4";
+const REMOVAL: &str = "75-swap-control-plane/control-1";
+
+/// The files `steps-…` and `log`. `faults/failed-machine-is-named.sh` reads those of the real run.sh.
+#[derive(Default)]
+pub struct Record {
+    pub states: String,
+    pub log: String,
+}
+
+impl Record {
+    /// All steps before this one are done.
+    pub fn before(plan: &PlanDocument, next: usize) -> Self {
+        plan.steps[..next].iter().fold(Self::default(), |record, step| record.state(step, "begun").state(step, "done"))
+    }
+
+    fn state(mut self, step: &StepDocument, state: &str) -> Self {
+        writeln!(self.states, "{state} {} {NOW} by root on desk", step.id).unwrap();
+        writeln!(self.log, "{NOW} {}: {state}, by root on desk", step.id).unwrap();
+        self
+    }
+
+    /// So many commands succeed, and the next one is killed.
+    pub fn attempt(self, step: &StepDocument, succeeded: usize) -> Self {
+        let mut record = self.state(step, "begun");
+        let parts = [("preconditions", &step.preconditions), ("run", &step.run), ("verify", &step.verify)];
+        for (part, number) in
+            parts.into_iter().flat_map(|(part, commands)| (1..=commands.len()).map(move |number| (part, number))).take(succeeded)
+        {
+            writeln!(record.log, "{NOW} {} {part}.{number} on a (x: y): done in 1 s, by root on desk\n    {NOW} output", step.id).unwrap();
+        }
+        record
+    }
+
+    pub fn progress(&self, plan: &PlanDocument) -> Progress {
+        Progress::read(plan, &self.states, &self.log)
+    }
+}
+
+fn failed(name: &str) -> Edit {
+    Edit::Fail(name.to_owned())
+}
+
+fn new(name: &str) -> NewMachine {
+    NewMachine { name: name.to_owned(), address: [10, 40, 0, 99].into() }
+}
+
+fn resume(example: &Example, id: &str, edits: &[Edit], then: impl Fn(Record, &StepDocument) -> Record) -> Result<Resumption, NotResumed> {
+    let (plan, index) = (&example.plan, example.step(id));
+    let record = then(Record::before(plan, index), &plan.steps[index]);
+    Interrupted::read(&example.spec, plan, index).ok().unwrap().resume(&record.progress(plan), edits)
+}
+
+fn spec(resumption: &Resumption) -> Value {
+    serde_yaml::from_str::<Value>(resumption.continuation.spec.text()).unwrap()["spec"].clone()
+}
+
+fn servers(resumption: &Resumption) -> usize {
+    spec(resumption)["source"]["controlPlane"].as_array().unwrap().len()
+}
+
+fn readme() -> Example {
+    Example::named("kubeadm-stacked-replace")
+}
+
+#[test]
+fn a_control_plane_that_dies_just_after_a_join_leaves_the_new_one_without_a_load_balancer() {
+    let rest = resume(&readme(), JOIN, &[failed("control-1")], |record, step| record.state(step, "done")).unwrap();
+    assert_eq!(spec(&rest)["cluster"]["loadBalancer"]["sourceMachines"], json!(["control-1", "control-2", "control-3"]));
+    let actions: Vec<String> = judge(&rest.continuation.spec).unwrap().plan.steps.iter().map(|step| step.action.to_string()).collect();
+    let starts: Vec<_> = actions.iter().filter(|action| action.contains(".start(")).collect();
+    assert!(starts.len() == 2 && starts.iter().all(|action| action.contains("(control-4")), "{actions:?}");
+}
+
+#[test]
+fn the_log_decides_whether_a_begun_join_counts() {
+    let after = |count: fn(&StepDocument) -> usize, machine: &str| {
+        let rest = resume(&readme(), JOIN, &[failed(machine)], |record, step| record.attempt(step, count(step)).attempt(step, 0)).unwrap();
+        (servers(&rest), rest.roll_back)
+    };
+    assert_eq!(after(|step| step.preconditions.len() - 1, "control-1"), (3, vec![]));
+    assert_eq!(after(|step| step.preconditions.len(), "control-1"), (3, vec![JOIN.to_owned()]));
+    assert_eq!(after(|step| step.preconditions.len(), "control-4"), (4, vec![]));
+    assert_eq!(after(|step| step.preconditions.len() + step.run.len(), "control-1"), (4, vec![]));
+}
+
+#[test]
+fn a_rollback_ends_the_attempts_before_it_and_a_lost_log_proves_nothing() {
+    let rolls_back = |then: fn(Record, &StepDocument) -> Record| !resume(&readme(), JOIN, &[], then).unwrap().roll_back.is_empty();
+    assert!(!rolls_back(|record, step| record.attempt(step, 5).state(step, "undoing").state(step, "undone").attempt(step, 0)));
+    assert!(rolls_back(|record, step| record.attempt(step, 0).state(step, "undoing")));
+    assert!(rolls_back(|record, step| Record { log: String::new(), ..record.attempt(step, 0) }));
+    assert!(rolls_back(|record, step| {
+        let record = record.attempt(step, 5);
+        Record { states: format!("{}done {} {NOW}", record.states, step.id), ..record }
+    }));
+}
+
+#[test]
+fn a_removal_counts_as_not_begun_up_to_its_drain() {
+    let inside = |function: &'static str, machine: &str| {
+        resume(&readme(), REMOVAL, &[failed(machine)], |record, step| {
+            let index = step.run.iter().position(|command| command.call.as_ref().unwrap()[0] == function).unwrap();
+            record.attempt(step, step.preconditions.len() + index)
+        })
+    };
+    let drained = inside("node_drain", "control-2").unwrap();
+    assert_eq!((servers(&drained), drained.continuation.cordoned[0].as_str()), (4, "control-1"));
+    assert_eq!(servers(&inside("etcd_remove_member", "control-1").unwrap()), 4);
+    let Err(NotResumed::Impossible(Impossible::Unsayable(obstacles))) = inside("etcd_remove_member", "control-2") else { panic!() };
+    assert!(obstacles[0].0.contains("has removed control-1 in part"), "{obstacles:?}");
+}
+
+#[test]
+fn a_machine_that_is_away_gets_its_address_from_the_old_plan_unless_it_has_failed() {
+    let example = Example::compiled("moves", &crate::moves::Spec::k3s("embedded", "abc/uvw", "abc/uvw").moving("v").text());
+    let away = |edits: &[Edit]| resume(&example, "62-rebuild-workers/m-v/clean-up", edits, |record, _| record).unwrap();
+    let rest = away(&[failed("m-w")]);
+    assert_eq!(rest.finish, ["62-rebuild-workers/m-v/clean-up", "62-rebuild-workers/m-v/address"]);
+    assert_eq!(
+        (&spec(&rest)["machines"]["m-v"]["address"], &spec(&rest)["source"]["workers"]),
+        (&json!("10.41.0.32"), &json!(["m-u", "m-w"]))
+    );
+    let rest = away(&[failed("m-v")]);
+    assert_eq!((rest.finish.len(), &spec(&rest)["target"]["workers"]), (0, &json!(["m-u", "m-w"])));
+}
+
+#[test]
+fn edits_change_every_list_of_the_target() {
+    let edited = |edits: &[Edit]| resume(&readme(), REMOVAL, edits, |record, _| record).map(|rest| spec(&rest));
+    let replaced = edited(&[failed("control-2"), Edit::Replace { old: "control-2".to_owned(), new: new("control-5") }]).unwrap();
+    assert_eq!(replaced["machines"]["control-5"], json!({"address": "10.40.0.99", "replaces": "control-2"}));
+    let added =
+        edited(&[Edit::Add { roles: vec![Role::ControlPlane], new: new("control-5") }, Edit::Remove("control-2".to_owned())]).unwrap();
+    for (spec, list) in [&replaced, &added].into_iter().flat_map(|spec| ["controlPlane", "virtualIp"].map(|list| (spec, list))) {
+        let names = spec["target"][list].as_array().unwrap();
+        assert!(names.contains(&json!("control-5")) && !names.contains(&json!("control-2")), "{names:?}");
+    }
+    for (edit, message) in [
+        (failed("control2"), "did you mean `control-2`?"),
+        (Edit::Remove("control-1".to_owned()), "which leaves anyway"),
+        (Edit::Replace { old: "control-2".to_owned(), new: new("worker-1") }, "expected a new name"),
+    ] {
+        assert!(matches!(edited(&[edit]), Err(NotResumed::Edit(found)) if found.contains(message)), "{message}");
+    }
+}
+
+#[test]
+fn the_machines_of_a_load_balancer_are_checked() {
+    let codes = |names: &str| {
+        crate::kubeadm::workers::codes(&readme().spec.text().replace("port: 8443}", &format!("port: 8443, sourceMachines: [{names}]}}")))
+    };
+    assert_eq!(codes("control-1, control-2, control-3"), "");
+    assert_eq!(codes("control-1, control-2"), "M706");
+    assert_eq!(codes("control-1, control-2, control-3, worker-1"), "M706");
+    assert_eq!(codes("control-1, control-2, control-3, control-9"), "M101");
+}
