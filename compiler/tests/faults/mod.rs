@@ -46,6 +46,7 @@ cases! {
     as_root_lease_gate_fails_open
     as_root_member_is_not_reset
     as_root_mounts_and_links
+    as_root_next_plan_of_the_same_name
     as_root_only_key_of_a_ca
     as_root_other_cluster_ends_record
     as_root_output_becomes_code
