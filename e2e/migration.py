@@ -163,6 +163,12 @@ class Plan:
         self.migration.cluster.lab.workstation.write("/root/confirm", script)
         self.migration.cluster.lab.workstation.run("systemd-run -q --collect bash /root/confirm")
 
+    def confirm_every_power_off(self) -> None:
+        """The same for all machines, and all later plans."""
+        script = 'tail -n 0 -F /plans/output.log | grep --line-buffered -o "echo [a-z0-9-]* > /.*[.]is-off" | while read -r line; do eval "$line"; done'
+        self.migration.cluster.lab.workstation.write("/root/confirm-all", f"touch /plans/output.log; {script}")
+        self.migration.cluster.lab.workstation.run("systemd-run -q --collect bash /root/confirm-all")
+
     @contextmanager
     def operator(self, chores: dict[str, Callable[[], None]]) -> Iterator[None]:
         """While the block runs, does the chore for each of these steps some seconds after it has begun. The step must still be waiting then."""

@@ -107,7 +107,7 @@ Examples:
 
 Use it when a machine fails during the migration, or the target must change. The new spec is yours, with `source` as the cluster is now. \
 Compile it to another directory. If the cluster cannot be described, the message names the nearest steps after which it can.")]
-    Continue(ContinueArguments),
+    Continue(super::continuing::ContinueArguments),
     /// Run a plan on this machine, with real kubectl, etcd, keepalived and nginx, and one network namespace per host
     #[cfg(feature = "rehearse")]
     #[command(after_help = "\
@@ -253,33 +253,6 @@ pub struct VerifyArguments {
     /// Compile this spec, and compare every byte of the directory with the result
     #[arg(long, value_name = "SPEC")]
     pub spec: Option<PathBuf>,
-    #[command(flatten)]
-    pub diagnostics: Diagnostics,
-}
-
-#[derive(Debug, Args)]
-pub struct ContinueArguments {
-    /// The spec from which the plan was compiled; `-` reads standard input. Its target, and the `state` of machines, may have been edited since
-    #[arg(value_name = "SPEC")]
-    pub spec: PathBuf,
-    /// The directory of the plan that was carried out in part
-    #[arg(long, value_name = "DIR")]
-    pub plan: PathBuf,
-    /// The last step that was carried out to its end, such as 30-grow-etcd/phy-1. Default: the progress in the record of run.sh, which is in
-    /// ~/replank-backups or in the folder that REPLANK_RECORD names
-    #[arg(long, value_name = "STEP")]
-    pub after: Option<String>,
-    /// Where `--after` is the last step of a wave: a step of that wave that is not done, nor any later one of its worker. May be repeated
-    #[arg(long, value_name = "STEP", requires = "after")]
-    pub except: Vec<String>,
-    #[command(flatten)]
-    pub edits: super::start_arguments::Edits,
-    /// The file for the new spec. Default: standard output
-    #[arg(short, long, value_name = "FILE")]
-    pub output: Option<PathBuf>,
-    /// Replace the file of `--output` if it exists with other content
-    #[arg(long, requires = "output")]
-    pub force: bool,
     #[command(flatten)]
     pub diagnostics: Diagnostics,
 }

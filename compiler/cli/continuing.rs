@@ -3,7 +3,9 @@
 //! Says what a person must do besides. Does not know what a spec says of a cluster.
 
 use std::collections::BTreeSet;
-use std::path::Path;
+use std::path::{Path, PathBuf};
+
+use clap::Args;
 
 use crate::continuation::{self, Continuation, Impossible, Interrupted, Nearest, NotResumed, Progress, Refused, Resumption};
 use crate::diag::render::clean;
@@ -14,9 +16,37 @@ use crate::source::{SourceFile, Span};
 use crate::spec::NotEditable;
 use crate::write::{self, Condition};
 
-use super::arguments::ContinueArguments;
+use super::arguments::Diagnostics;
+use super::start_arguments::Edits;
 use super::verify::quoted;
 use super::{Exit, Output, compile, input, progress, record, report, save};
+
+#[derive(Debug, Args)]
+pub struct ContinueArguments {
+    /// The spec from which the plan was compiled; `-` reads standard input. Its target, and the `state` of machines, may have been edited since
+    #[arg(value_name = "SPEC")]
+    pub spec: PathBuf,
+    /// The directory of the plan that was carried out in part
+    #[arg(long, value_name = "DIR")]
+    pub plan: PathBuf,
+    /// The last step that was carried out to its end, such as 30-grow-etcd/phy-1. Default: the progress in the record of run.sh, which is in
+    /// ~/replank-backups or in the folder that REPLANK_RECORD names
+    #[arg(long, value_name = "STEP")]
+    pub after: Option<String>,
+    /// Where `--after` is the last step of a wave: a step of that wave that is not done, nor any later one of its worker. May be repeated
+    #[arg(long, value_name = "STEP", requires = "after")]
+    pub except: Vec<String>,
+    #[command(flatten)]
+    pub edits: Edits,
+    /// The file for the new spec. Default: standard output
+    #[arg(short, long, value_name = "FILE")]
+    pub output: Option<PathBuf>,
+    /// Replace the file of `--output` if it exists with other content
+    #[arg(long, requires = "output")]
+    pub force: bool,
+    #[command(flatten)]
+    pub diagnostics: Diagnostics,
+}
 
 pub fn run(arguments: &ContinueArguments, output: &Output) -> Exit {
     let file = match input::read(&arguments.spec, output) {

@@ -32,7 +32,8 @@ pub fn read(plan: &PlanDocument, directory: &Path, output: &Output) -> Result<Pr
     }
     let states = record.join(format!("steps-{id}"));
     let states = text(&states)?.ok_or_else(|| refuse(Exit::Stale, format!("no `{}`", states.display())))?;
-    Ok(Progress::read(plan, &states, &text(&record.join("log"))?.unwrap_or_default()))
+    let [log, recovered] = ["log", "recovered"].map(|name| text(&record.join(name)).map(Option::unwrap_or_default));
+    Ok(Progress::read(plan, &states, &log?).recovered(&recovered?))
 }
 
 fn folder() -> PathBuf {

@@ -46,6 +46,16 @@ pub fn roles(document: &Document, original: &Migration, reached: &Reached<'_>) -
     changes
 }
 
+/// After a recovery, etcd does not have the `lost` members any more. Their nodes are still there.
+pub fn remove_members(changes: &mut Vec<Change>, reached: &Reached<'_>, lost: &[String]) {
+    const MEMBERS: &str = "/spec/source/etcd";
+    if !lost.is_empty() {
+        let members = reached.roles().etcd.into_iter().filter(|name| !lost.iter().any(|other| other == name.as_str()));
+        changes.retain(|change| change.pointer != MEMBERS);
+        changes.push(Change::set(MEMBERS, names(&members.collect::<Vec<_>>())).behind("controlPlane"));
+    }
+}
+
 /// The machines that have left to be rebuilt, and that the edited target does not list any more. An inventory would still list them.
 pub fn given_up<'m>(document: &Document, original: &'m Migration, reached: &Reached<'_>) -> Vec<&'m MachineName> {
     let (target, now) = (&document.migration.spec.target, reached.roles());

@@ -150,7 +150,7 @@ impl<'a> Interrupted<'a> {
     /// Says what is in the way.
     pub fn after(&self, last: usize) -> Result<Continuation, Impossible> {
         self.assert_outside_of_waves(last)?;
-        match self.describe(&Progress::after(self.plan, last, &self.omitted).done, false)? {
+        match self.describe(&Progress::after(self.plan, last, &self.omitted).done, false, &[])? {
             (continuation, None) => Ok(continuation),
             (continuation, Some(refusal)) => Err(Impossible::refused(continuation.spec, refusal)),
         }
@@ -160,8 +160,9 @@ impl<'a> Interrupted<'a> {
         steps.iter().filter_map(|index| self.original.actions.get(*index)?.as_ref())
     }
 
-    /// The spec for the cluster after the steps that are `done`, and why it has no plan. Other steps may have left traces.
-    fn describe(&self, done: &BTreeSet<usize>, has_traces: bool) -> Result<(Continuation, Option<Refusal>), Impossible> {
+    /// The spec for the cluster after the steps that are `done`, and why it has no plan. Other steps may have left traces, and a
+    /// recovery may have removed the `lost` etcd members.
+    fn describe(&self, done: &BTreeSet<usize>, has_traces: bool, lost: &[String]) -> Result<(Continuation, Option<Refusal>), Impossible> {
         let (document, original) = (&self.document, &self.original.migration);
         let reached = verify::reached(original, self.actions(done));
         done.last().map_or(Ok(()), |last| self.is_the_row_of_the_plan(*last, &reached.frame()))?;
@@ -178,15 +179,16 @@ impl<'a> Interrupted<'a> {
         let (_, described) = self.described(&changes)?;
         let comparison = reached.compare(&described);
         unsayable(comparison.obstacles)?;
-        if !(comparison.is_unsettled || self.was_unsettled(done) || has_traces && may_be_unsettled) {
+        if !(comparison.is_unsettled || self.was_unsettled(done) || (has_traces || !lost.is_empty()) && may_be_unsettled) {
             changes.remove(0);
             changes.extend(document.has(UNSETTLED).then(|| Change::remove(UNSETTLED)));
         }
-        let (spec, new) = self.described(&changes)?;
         // A machine that has failed since was running after the step.
-        let (_, then) = self.described(&[changes, original::states(document, self.plan)].concat())?;
+        let (_, then) = self.described(&[changes.clone(), original::states(document, self.plan)].concat())?;
         let first = verify::reached(&then, []).frame();
         unsayable(difference(&first, &reached.frame(), comparison.cordoned.len()).into_iter().collect())?;
+        changes::remove_members(&mut changes, &reached, lost);
+        let (spec, new) = self.described(&changes)?;
         let left: BTreeSet<&MachineName> = reached.left(&new).collect();
         let clean_up = self.steps(|action| matches!(action, Action::Host(HostAction::CleanUp { machine }) if left.contains(machine)));
         let hooks = crate::plan::plan(&new).map(|plan| self.hooks_again(done, &plan)).unwrap_or_default();

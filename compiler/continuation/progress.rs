@@ -25,6 +25,9 @@ pub(super) enum Position {
 pub struct Progress {
     pub(super) done: BTreeSet<usize>,
     pub(super) begun: BTreeMap<usize, Position>,
+    /// The etcd members that `run.sh recover` has given up, and those that it has kept.
+    pub(super) lost: Vec<String>,
+    pub(super) kept: Vec<String>,
 }
 
 impl Progress {
@@ -32,10 +35,7 @@ impl Progress {
     #[must_use]
     pub fn after(plan: &PlanDocument, last: usize, omitted: &BTreeSet<&str>) -> Self {
         let steps = plan.steps.iter().take(last + 1).enumerate();
-        Self {
-            done: steps.filter(|(_, step)| !omitted.contains(step.id.as_str())).map(|(index, _)| index).collect(),
-            begun: BTreeMap::new(),
-        }
+        Self { done: steps.filter(|(_, step)| !omitted.contains(step.id.as_str())).map(|(index, _)| index).collect(), ..Self::default() }
     }
 
     /// From the files `steps-…` and `log` of a record. A line without its end is the rest of a write that failed.
@@ -64,6 +64,14 @@ impl Progress {
         progress.done.extend(waves::verifying(plan, &progress.done));
         progress.begun.retain(|index, _| !progress.done.contains(index));
         progress
+    }
+
+    /// With the file `recovered` of the record (templates/lib/recovery.sh).
+    #[must_use]
+    pub fn recovered(self, text: &str) -> Self {
+        let names =
+            |kind: &str| text.lines().filter_map(|line| line.strip_prefix(kind)?.split_whitespace().next()).map(str::to_owned).collect();
+        Self { lost: names("lost "), kept: names("member "), ..self }
     }
 
     /// The last step that is done.

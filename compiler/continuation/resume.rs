@@ -46,9 +46,10 @@ impl Interrupted<'_> {
     /// # Errors
     /// An edit does not fit, or the cluster has no description, or that has no plan.
     pub fn resume(&self, progress: &Progress, edits: &[Edit]) -> Result<Resumption, NotResumed> {
+        let edits = &edits.iter().cloned().chain(progress.lost.iter().cloned().map(Edit::Fail)).collect::<Vec<_>>();
         let settlement = self.settle(progress, edits)?;
         let edited = self.edited(&settlement, edits)?;
-        let (mut continuation, refusal) = edited.describe(&settlement.done, settlement.has_traces)?;
+        let (mut continuation, refusal) = edited.describe(&settlement.done, settlement.has_traces, &progress.lost)?;
         if let Some(refusal) = refusal.as_ref().filter(|refusal| !has_only_risks(refusal)) {
             return Err(Impossible::refused(continuation.spec, refusal.clone()).into());
         }

@@ -36,9 +36,11 @@ pub(super) fn settle(steps: &Steps<'_>, progress: &Progress, migration: &Migrati
     let mut settlement = Settlement { done: progress.done.clone(), ..Settlement::default() };
     for (&index, &position) in &progress.begun {
         let Some((step, Some(action))) = steps.get(index) else { continue };
+        let is_member = action.machine().is_some_and(|machine| progress.kept.iter().any(|name| name == machine.as_str()));
         match position {
             Position::Preconditions => {}
             Position::Verification => drop(settlement.done.insert(index)),
+            Position::Run(_) | Position::Unknown if is_member && adds_a_member(action) => drop(settlement.done.insert(index)),
             Position::Run(_) | Position::Unknown => settlement.add_partial(index, step, action, position, fates)?,
         }
     }
@@ -99,6 +101,10 @@ impl Settlement {
             }
         }
     }
+}
+
+fn adds_a_member(action: &Action) -> bool {
+    matches!(action, Action::Node(NodeAction::Join { .. }) | Action::Etcd(EtcdAction::AddMember { .. }))
 }
 
 fn adds_a_role(action: &Action) -> bool {

@@ -4,7 +4,7 @@ use indexmap::IndexMap;
 
 use super::moment::Moment;
 use super::shared;
-use crate::model::{EtcdApi, EtcdProcess, Machine, MachineName, Migration, SecretReference, StaticPod, Topology};
+use crate::model::{EtcdApi, EtcdProcess, Machine, MachineName, Membership, Migration, SecretReference, StaticPod, Topology};
 
 /// Names of bash variables, and their values. The empty string stands for false, and for a part that the cluster does not have.
 pub type Settings = Vec<(&'static str, String)>;
@@ -94,7 +94,21 @@ fn etcd(moment: &Moment<'_>) -> Settings {
         ("PLAN_ETCD_MANIFEST", optional(pod.map(|pod| &pod.manifest))),
         ("PLAN_ETCD_STAGED", optional(pod.map(StaticPod::staged))),
         ("PLAN_ETCD_OWN_FLAGS", shared::etcd_flags::own(etcd).join(" ")),
+        ("PLAN_RECOVERY", optional(recovery(moment.migration))),
     ]
+}
+
+/// The prefix of the functions in `lib/recovery-member.sh`. An installer has a playbook for a lost quorum.
+fn recovery(migration: &Migration) -> Option<&'static str> {
+    let (architecture, etcd) = (migration.architecture(), &migration.cluster.etcd);
+    let is_supported = architecture.reaches_etcd() && etcd.api == EtcdApi::V3 && !architecture.has_single_api_server();
+    let prefix = match (architecture.membership(), &etcd.process) {
+        (Membership::Inventory, _) => return None,
+        (Membership::Stacked, _) if !architecture.control_planes_use_endpoint() => "recovery_k3s",
+        (Membership::Stacked, _) | (Membership::Separate, EtcdProcess::StaticPod(_)) => "recovery_pod",
+        (Membership::Separate, EtcdProcess::Service) => "recovery_service",
+    };
+    is_supported.then_some(prefix)
 }
 
 fn keepalived(moment: &Moment<'_>) -> Settings {

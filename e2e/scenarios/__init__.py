@@ -6,7 +6,7 @@ from collections.abc import Callable
 
 from ..lab.machines import Lab
 from ..migration import Figures
-from . import addresses, deaths, external, hardened, k3s, kube_vip, kubeadm, kubean, kubespray, lived_in, metallb, own_units, sqlite, waves
+from . import addresses, deaths, external, hardened, k3s, kube_vip, kubeadm, kubean, kubespray, lived_in, metallb, own_units, quorum, sqlite, waves
 
 Scenario = Callable[[Lab], Figures]
 
@@ -21,6 +21,8 @@ SCENARIOS: dict[str, Scenario] = {
     "kubeadm-external-rebuild": external.kubeadm_rebuild,
     "kubeadm-rollback-and-continue": kubeadm.rollback_and_continue,
     "kubeadm-three-deaths": deaths.three_control_planes,
+    "kubeadm-lost-quorum": quorum.stacked,
+    "kubeadm-external-lost-quorum": quorum.external,
     "kubeadm-roles-and-reinstall": kubeadm.roles_and_reinstall,
     "kubeadm-new-subnet": addresses.new_subnet,
     "kubeadm-virtual-ip-and-runtime": addresses.virtual_ip_and_runtime,
@@ -34,6 +36,7 @@ SCENARIOS: dict[str, Scenario] = {
     "k3s-embedded-replace": k3s.embedded_replace,
     "k3s-interrupted": k3s.interrupted,
     "k3s-dead-server": k3s.dead_server,
+    "k3s-lost-quorum": quorum.embedded,
     "k3s-external-etcd": k3s.external_etcd,
     "k3s-external-rebuild": external.k3s_rebuild,
     "k3s-sqlite-to-three": sqlite.to_three_servers,

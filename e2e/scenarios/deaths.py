@@ -10,16 +10,16 @@ from concurrent.futures import ThreadPoolExecutor
 
 from ..clusters import kubeadm
 from ..clusters.kubeadm_image import newest
-from ..lab.machines import Lab, eventually, require
-from ..migration import REPLANK, Figures, Migration, Plan, load
+from ..lab.machines import Lab, eventually, require, require_equal
+from ..migration import REPLANK, Figures, Migration, Plan, Spec, load
 from .kubeadm import REPLACE_CONTROL_1, add_control_plane_machines
 
 
-def _continue(plan: Plan, failed: str, edits: str = "") -> Plan:
+def continue_as_printed(plan: Plan, failed: list[str], edits: str = "") -> Plan:
     """Runs the printed `replank continue` with a copy of the record, then the commands that it prints, and accepts the risks that it lists."""
     lab = plan.migration.cluster.lab
     printed = re.findall(r"^  replank (continue .*)$", (lab.results / "output.log").read_text(), re.MULTILINE)[-1]
-    require(printed.count("--failed") == 1 and f"--failed {failed} " in printed, f"expected a command for {failed}, found: {printed}")
+    require_equal("the failed machines in the printed command", re.findall(r"--failed (\S+)", printed), failed)
     lab.workstation.run("rm -rf /plans/records; cp -r replank-backups /plans/records")
     arguments = shlex.split(f"{printed} {edits}".replace("/plans/", f"{lab.results}/"))
     print(f"  replank {printed} {edits}", flush=True)
@@ -31,12 +31,14 @@ def _continue(plan: Plan, failed: str, edits: str = "") -> Plan:
     for nodes in re.findall(r"^  kubectl uncordon (.*)$", ran.stderr, re.MULTILINE):
         lab.kubectl(f"uncordon {nodes}")
     file = lab.results / arguments[arguments.index("-o") + 1]
-    spec = load(file)
-    risks = re.findall(r"risk: ([\w-]+),?\s+at: \"?([\w./-]+)", ran.stderr)
-    spec["spec"].setdefault("accept", []).extend({"risk": risk, "at": step, "reason": "A machine has failed."} for risk, step in dict.fromkeys(risks))
-    rest = plan.migration.compile(spec, file.stem)
-    rest.confirm_power_off(failed)
-    return rest
+    return plan.migration.compile(with_listed_risks(load(file), ran.stderr), file.stem)
+
+
+def with_listed_risks(spec: Spec, findings: str) -> Spec:
+    risks = dict.fromkeys(re.findall(r"risk: ([\w-]+), at: ([\w./-]+)", findings))
+    if risks:
+        spec["spec"].setdefault("accept", []).extend({"risk": risk, "at": step, "reason": "A machine has failed."} for risk, step in risks)
+    return spec
 
 
 def _lose_power_during_the_join(plan: Plan, name: str) -> None:
@@ -60,17 +62,18 @@ def three_control_planes(lab: Lab) -> Figures:
     migration = Migration(kubeadm.stacked(lab, version))
     add_control_plane_machines(lab, version, "haproxy", "control-4", "control-5", "control-6")
     plan = migration.compile(migration.imported(REPLACE_CONTROL_1))
+    plan.confirm_every_power_off()
     plan.run_until(plan.steps[plan.steps.index("40-add-control-plane/control-4") + 1])
     migration.lose_power("control-1")
     plan.expect_stop("next --yes", "--failed control-1")
-    plan = _continue(plan, "control-1", "--replace control-2=control-5:10.40.0.15")
+    plan = continue_as_printed(plan, ["control-1"], "--replace control-2=control-5:10.40.0.15")
     plan.run_sh("check")
     plan.run_until(plan.steps[plan.steps.index("40-add-control-plane/control-5") - 1])
     _lose_power_during_the_join(plan, "control-5")
-    plan = _continue(plan, "control-5", "--replace control-5=control-6:10.40.0.16")
+    plan = continue_as_printed(plan, ["control-5"], "--replace control-5=control-6:10.40.0.16")
     plan.run_until(plan.steps[plan.steps.index("75-swap-control-plane/control-2") - 1])
     migration.lose_power("control-2")
     plan.expect_stop("next --yes", "--failed control-2")
-    plan = _continue(plan, "control-2")
+    plan = continue_as_printed(plan, ["control-2"])
     plan.carry_out()
     return migration.check_end(plan.spec, removed=[])

@@ -35,7 +35,7 @@ def provide_etcd_programs(machine: Machine) -> None:
         machine.write(f"/usr/local/bin/{name}", programs.current(name).read_bytes(), "0755")
 
 
-def _embedded(lab: Lab, client_of: str) -> Migration:
+def embedded_cluster(lab: Lab, client_of: str) -> Migration:
     version = k3s.release()
     k3s.add_workstation(lab, version, "10.0.0.2")
     *servers, new, agent = lab.add(version.image, {**SERVERS, "agent-1": "10.0.0.21"})
@@ -47,7 +47,7 @@ def _embedded(lab: Lab, client_of: str) -> Migration:
 
 def embedded_replace(lab: Lab) -> Figures:
     """The commands of docs/getting-started.md. The new server joins, is rolled back, and joins again."""
-    migration = _embedded(lab, client_of="server-1")
+    migration = embedded_cluster(lab, client_of="server-1")
     spec = with_risk_of_release(migration.imported("--replace server-3=server-4:10.0.0.14"))
     plan = migration.compile(spec)
     plan.run_sh("check")
@@ -60,7 +60,7 @@ def embedded_replace(lab: Lab) -> Figures:
 
 def interrupted(lab: Lab) -> Figures:
     """A server and the agent are replaced, and every step is interrupted. REPLANK_E2E_SEED selects the moments."""
-    migration, version = _embedded(lab, client_of="server-1"), k3s.release()
+    migration, version = embedded_cluster(lab, client_of="server-1"), k3s.release()
     provide_media(lab.add(version.image, {"agent-2": "10.0.0.22"})[0], version)
     spec = with_risk_of_release(migration.imported("--replace server-3=server-4:10.0.0.14 --replace agent-1=agent-2:10.0.0.22"))
     Interrupter(migration.compile(spec), Random(seed())).carry_out()
@@ -69,7 +69,7 @@ def interrupted(lab: Lab) -> Figures:
 
 def dead_server(lab: Lab) -> Figures:
     """The server through which all others have joined loses power, and is replaced."""
-    migration = _embedded(lab, client_of="server-2")
+    migration = embedded_cluster(lab, client_of="server-2")
     migration.lose_power("server-1")
     spec = with_risk_of_release(migration.imported("--failed server-1 --replace server-1=server-4:10.0.0.14"))
     plan = migration.compile(spec)

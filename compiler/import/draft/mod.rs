@@ -73,7 +73,7 @@ pub fn draft(evidence: &Evidence, edits: &[Edit]) -> Result<Draft, DraftError> {
         evidence.inventories.iter().map(|one| Variables::new(one, &evidence.inventories, &evidence.variable_files)).collect();
     let (distribution, machines) = (distribution(evidence)?, Machines::new(evidence, &variables));
     let mut cluster = Cluster { evidence, distribution, variables, machines, remarks: Vec::new() };
-    let mut source = roles::source(&mut cluster);
+    let mut source = roles::source(&mut cluster, edits);
     edits::mark_failed(edits, &mut cluster.machines).map_err(DraftError::Edit)?;
     let keepalived = endpoint::keepalived(&mut cluster, &source);
     let keepalived_is_used = keepalived.is_some();

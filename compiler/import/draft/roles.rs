@@ -6,7 +6,7 @@ use indexmap::IndexSet;
 
 use super::machines::{Id, Machines};
 use super::outline::{Item, Outline};
-use super::{Cluster, etcd, ocboot};
+use super::{Cluster, Edit, etcd, ocboot};
 use crate::external::inventory::Inventory;
 use crate::external::origin::Found;
 use crate::import::evidence::Node;
@@ -49,11 +49,13 @@ pub struct Topology {
     pub etcd: Option<Holders>,
     pub virtual_ip: Option<Holders>,
     pub join_address: Option<Item>,
+    /// The members of a stacked etcd, if control planes that have failed are not among them any more.
+    pub remaining_members: Option<Holders>,
 }
 
 impl Topology {
     pub fn roles(&self) -> [(&'static str, Option<&Holders>); 4] {
-        let Self { control_plane, workers, etcd, virtual_ip, join_address: _ } = self;
+        let Self { control_plane, workers, etcd, virtual_ip, join_address: _, remaining_members: _ } = self;
         [("controlPlane", control_plane), ("workers", workers), ("etcd", etcd), ("virtualIp", virtual_ip)]
             .map(|(key, role)| (key, role.as_ref()))
     }
@@ -77,7 +79,8 @@ impl Topology {
 
     pub fn outline(&self, machines: &Machines, is_source: bool) -> Outline {
         let mut outline = Outline::default();
-        for (key, role) in self.roles() {
+        let remaining = ("etcd", self.remaining_members.as_ref().filter(|_| is_source));
+        for (key, role) in self.roles().into_iter().chain([remaining]) {
             match role {
                 Some(Holders::Known(list)) if !list.value.is_empty() || key == "controlPlane" => {
                     let names: Vec<&str> = list.value.iter().map(|id| machines.get(*id).name.as_str()).collect();
@@ -103,7 +106,7 @@ pub fn listed(count: usize, ends: [&Topology; 2]) -> BTreeSet<Id> {
 }
 
 /// Inventories come first: kubespray treats the first host of a group specially.
-pub fn source(cluster: &mut Cluster<'_>) -> Topology {
+pub fn source(cluster: &mut Cluster<'_>, edits: &[Edit]) -> Topology {
     let member_lists = etcd::member_lists(cluster);
     let (mut control_planes, mut workers, mut members) = (Vec::new(), Vec::new(), Vec::new());
     for inventory in &cluster.evidence.inventories {
@@ -125,11 +128,17 @@ pub fn source(cluster: &mut Cluster<'_>) -> Topology {
         control_planes.push(with_role(true));
         workers.push(with_role(false));
     }
+    let is_failed = |id: &&Id| edits.iter().any(|edit| matches!(edit, Edit::Fail(name) if cluster.machines.id(name) == Some(**id)));
+    let failed: Vec<Id> = control_planes.iter().take(1).flat_map(|list| &list.value).filter(is_failed).copied().collect();
+    let with_failed = |list: &Found<IndexSet<Id>>| list.origin.with(list.value.iter().chain(&failed).copied().collect());
+    let if_stacked: Vec<Found<IndexSet<Id>>> = member_lists.iter().map(with_failed).collect();
     let has_own_list = cluster.has_playbooks() || etcd::is_external(cluster, &member_lists, control_planes.first());
+    let is_recovered = !has_own_list && member_lists.iter().any(|list| failed.iter().any(|id| !list.value.contains(id)));
+    let remaining_members = Holders::settle(member_lists.clone(), &cluster.machines).filter(|_| is_recovered);
     if has_own_list {
         members.extend(member_lists)
     } else {
-        control_planes.extend(member_lists)
+        control_planes.extend(if_stacked)
     }
     let open = |text: &str| Some(Holders::Open(text.to_owned()));
     let workers = Holders::settle(workers, &cluster.machines);
@@ -139,6 +148,7 @@ pub fn source(cluster: &mut Cluster<'_>) -> Topology {
             .or_else(|| open("No file shows which machines run an API server. List them.")),
         workers: workers.or_else(|| open("No file shows which machines are workers. List them, or remove this key.")),
         etcd: members.or_else(|| has_own_list.then(|| etcd::members_by_endpoints(cluster))),
+        remaining_members,
         ..Topology::default()
     }
 }

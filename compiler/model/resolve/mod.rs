@@ -106,12 +106,8 @@ fn resolve_parts<D: Rules>(context: &mut Context<'_>, section: &D::Written) -> O
     // A map has no order; what is listed later must not depend on how the spec was sorted.
     machines.sort_unstable_keys();
     let (cluster, distribution) = cluster?;
-    let spec_version = match written.api_version {
-        crate::spec::v1alpha1::ApiVersion::V1 => super::SpecVersion::V1,
-        crate::spec::v1alpha1::ApiVersion::V1alpha1 => super::SpecVersion::V1alpha1,
-    };
     let mut migration = Migration {
-        spec_version,
+        spec_version: spec_version(context.document),
         name: name?,
         title,
         cluster,
@@ -130,4 +126,11 @@ fn resolve_parts<D: Rules>(context: &mut Context<'_>, section: &D::Written) -> O
     };
     migration.target.inheritance = inheritance::resolve(context, &migration);
     Some((migration, distribution))
+}
+
+fn spec_version(document: &Document) -> super::SpecVersion {
+    match document.migration.api_version {
+        crate::spec::v1alpha1::ApiVersion::V1 => super::SpecVersion::V1,
+        crate::spec::v1alpha1::ApiVersion::V1alpha1 => super::SpecVersion::V1alpha1,
+    }
 }

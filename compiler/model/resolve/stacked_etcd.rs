@@ -49,7 +49,7 @@ pub fn settings(context: &mut Context<'_>, data_dir: AbsolutePath, tls: EtcdTls,
 }
 
 /// The members at one end, or among the machines that help out: the control planes, whether the spec lists them or not. `word` is the key of
-/// the lists.
+/// the lists. After a recovery, the list of the source lacks the control planes that have failed.
 pub fn members(
     context: &mut Context<'_>,
     word: &str,
@@ -60,7 +60,12 @@ pub fn members(
     let differs = |one: &[Located<MachineName>], other: &[Located<MachineName>]| {
         one.iter().find(|role| !other.iter().any(|there| there.value == role.value)).cloned()
     };
-    if let Some(role) = differs(&listed, control_plane).or_else(|| differs(control_plane, &listed).filter(|_| !listed.is_empty())) {
+    let is_removed = |role: &Located<MachineName>| {
+        let state = context.document.value(&format!("/spec/machines/{}/state", role.value));
+        word == "source" && state.is_some_and(|state| state == "failed") && listed.iter().all(|other| other.value != role.value)
+    };
+    let members: Vec<_> = control_plane.iter().filter(|role| listed.is_empty() || !is_removed(role)).cloned().collect();
+    if let Some(role) = differs(&listed, &members).or_else(|| differs(&members, &listed).filter(|_| !listed.is_empty())) {
         let label =
             format!("expected `{word}.etcd` to list the same machines as `{word}.controlPlane`; `{}` is only in one of them", role.value);
         let diagnostic = Diagnostic::at(stacked.code, &role.place, label)
@@ -68,7 +73,7 @@ pub fn members(
         let diagnostic = diagnostic.help(format!("remove `etcd`: every machine of `{word}.controlPlane` is a member"));
         context.find(stacked.help.into_iter().fold(diagnostic, Diagnostic::help));
     }
-    control_plane.to_vec()
+    members
 }
 
 /// For `Rules::etcd_join`, where kubeadm adds the members.

@@ -2,6 +2,7 @@
 
 mod advance;
 mod alike;
+mod recovery;
 mod review;
 mod run;
 mod runbook;

@@ -12,7 +12,7 @@ use super::advance::Advance;
 use super::alike::Said;
 use super::sections::Section;
 use super::step_script::{self, Script};
-use super::waves;
+use super::{recovery, waves};
 use crate::format::{MachineDocument, PlanDocument, StepDocument, WavePlace};
 use crate::render::engine::{Context, Engine};
 use crate::render::{RenderError, library, yaml};
@@ -70,7 +70,7 @@ pub fn scripts(steps: &[StepDocument], sections: &[Section]) -> IndexMap<String,
 
 /// Whether a file below `steps/` is one that a step installs or applies: those that carry the plan out are made from plan.json.
 pub fn is_artifact(path: &str) -> bool {
-    path.starts_with("steps/") && ![INDEX, HELP, CHECKS, PROGRAMS].contains(&path) && !path.ends_with("/step.sh")
+    path.starts_with("steps/") && ![INDEX, HELP, CHECKS, PROGRAMS, recovery::MEMBERS].contains(&path) && !path.ends_with("/step.sh")
 }
 
 /// Every file, by path.
@@ -106,6 +106,7 @@ pub fn render(
         INDEX.to_owned(),
         engine.render("run/index.j2", &Context::new(&json!({ "lines": index(said, sections, &places) })).over(&head))?,
     );
+    files.extend(recovery::render(engine, plan, said, &head)?);
     let advance = Context::new(advance);
     files.insert(CHECKS.to_owned(), engine.render("run/checks.j2", &advance)?);
     files.insert(PROGRAMS.to_owned(), engine.render("run/programs.j2", &advance)?);

@@ -95,7 +95,8 @@ pub fn render(engine: &Engine, plan: &PlanDocument, steps: &[Said<'_>], head: &C
 /// `call.sh`, which belongs to no step.
 pub(super) fn render_caller(engine: &Engine, plan: &PlanDocument, head: &Context) -> Result<Script, RenderError> {
     let mut linked = Linked::default();
-    linked.add(WORKSTATION, &OF_RUN_SH.map(str::to_owned), &plan.settings);
+    let functions: Vec<String> = OF_RUN_SH.iter().chain(super::recovery::functions(plan)).map(ToString::to_string).collect();
+    linked.add(WORKSTATION, &functions, &plan.settings);
     let mut values = json!({ "library": "" });
     if !loads_library(plan) {
         let names = plan.setting(RECORD_MACHINES).unwrap_or_default().split(' ');

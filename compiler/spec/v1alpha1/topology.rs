@@ -201,7 +201,7 @@ pub struct End {
     #[serde(default)]
     pub workers: Vec<word::MachineName>,
     /// The machines that run a member of etcd. Leave it out with k3s and `datastore: embedded`, and with kubeadm's stacked etcd: every
-    /// control plane is a member.
+    /// control plane is a member. After a recovery of the quorum, list those that are left under `source`.
     #[serde(default)]
     pub etcd: Vec<word::MachineName>,
     /// The control planes on which keepalived may hold the virtual IP, the one with the highest priority first. Needed where

@@ -70,7 +70,8 @@ fn recent_keys_of_k3s_are_known_and_snapshots_get_their_directory() {
     let version = spec.split_whitespace().find(|word| word.starts_with("v1.") && word.contains("+k3s")).unwrap();
     let tree = example("k3s-embedded-grow", &[("datastore: embedded", keys), (&format!("version: {version}"), "version: v1.33.4+k3s1")]);
     assert!(tree.document().unwrap().settings["PLAN_RECIPE_CONTROL_PLANE"].contains("directory:/srv/snapshots"));
-    assert!(tree.files.values().any(|text| text.contains("--cluster-reset --etcd-s3=false --cluster-reset-restore-path=")));
+    // It restores a local file, whatever `etcd-s3` is.
+    assert_eq!(tree.document().unwrap().settings["PLAN_RECOVERY"], "recovery_k3s");
 }
 
 #[test]

@@ -168,3 +168,17 @@ fn the_machines_of_a_load_balancer_are_checked() {
     assert_eq!(codes("control-1, control-2, control-3, worker-1"), "M706");
     assert_eq!(codes("control-1, control-2, control-3, control-9"), "M101");
 }
+
+#[test]
+fn after_a_recovery_the_lost_control_planes_are_nodes_without_members() {
+    let (example, failures) = (readme(), [failed("control-1"), failed("control-2")]);
+    let index = example.step(JOIN);
+    let progress = Record::before(&example.plan, index).attempt(&example.plan.steps[index], 5).progress(&example.plan);
+    let interrupted = Interrupted::read(&example.spec, &example.plan, index).ok().unwrap();
+    assert!(format!("{:?}", interrupted.resume(&progress, &failures).unwrap_err()).contains("V201"));
+    let progress = progress.recovered("lost control-1\nlost control-2\nmember control-3  \nmember control-4  \n");
+    let rest = interrupted.resume(&progress, &[]).unwrap();
+    assert_eq!((servers(&rest), &spec(&rest)["source"]["etcd"], rest.roll_back.len()), (4, &json!(["control-3", "control-4"]), 0));
+    let running = rest.continuation.spec.text().replacen(", state: failed", "", 1);
+    assert!(crate::kubeadm::workers::codes(&running).contains("M705"), "{running}");
+}

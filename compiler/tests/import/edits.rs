@@ -87,3 +87,15 @@ fn an_added_k3s_node_is_asked_for_what_each_of_the_others_has_for_itself() {
     assert_asks(&own["a-2"]["node-external-ip"], &["its own value"]);
     assert_eq!(own.get("s-4"), None);
 }
+
+#[test]
+fn a_failed_control_plane_that_etcd_no_longer_lists_is_no_member() {
+    let member = r#",{"id":13410167868442969074,"peerURLs":["https://10.40.0.11:2380"],"name":"control-1","clientURLs":["https://10.40.0.11:2379"]}"#;
+    let mut files = Files::of(&["collected/"]);
+    files.0.retain(|(path, _)| !path.ends_with("control-1.txt"));
+    files.0.iter_mut().for_each(|(_, text)| *text = text.replace(member, ""));
+    let draft = files.draft(&[replace("control-1", "control-4", "10.40.0.14"), Edit::Fail("control-1".to_owned())]);
+    let spec = spec_of(&draft);
+    assert_eq!((spec["source"]["etcd"].as_array().map(Vec::len), spec["target"].get("etcd")), (Some(2), None), "{}", draft.text);
+    assert_has_plan(&draft.text);
+}

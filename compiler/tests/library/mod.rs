@@ -10,6 +10,7 @@ mod files;
 mod keepalived_edited;
 mod linking;
 mod messages;
+mod recovery;
 mod safety;
 mod source;
 

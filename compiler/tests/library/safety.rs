@@ -136,6 +136,7 @@ fn only_the_transport_runs_commands_on_machines() {
         "ocboot_assert_logins",
         "collect_ssh_setting",
         "kubespray_close_connections",
+        "machine_print_if_silent",
     ];
     assert_none(&lines_with(&allowed, connects), "it would bypass the identity and the lock of the machine", "call on_machine");
 }

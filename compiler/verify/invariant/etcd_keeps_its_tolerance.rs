@@ -70,7 +70,8 @@ fn policy<'s>(scene: &Scene<'s>) -> (&'s Place, String) {
 fn advise(scene: &Scene<'_>, finding: Diagnostic) -> Diagnostic {
     let action = &scene.step.action;
     if scene.index == 0 && scene.moment != Moment::Before && scene.state.etcd.tolerance() < 0 {
-        return finding.help("etcd has no quorum before the first step: restore it first. A migration cannot do this.");
+        return finding.help("etcd has no quorum before the first step. If a plan has begun, run `bash run.sh recover` there. If quorum is restored already, \
+             list the members that remain as `source.etcd`.");
     }
     let joins_as_voter = matches!(action, Action::Node(NodeAction::Join { join: EtcdJoin::Voter, .. }));
     if joins_as_voter && scene.state.etcd.tolerance() < 0 {

@@ -2,15 +2,16 @@
 # The values that the functions in lib/ read. `yes` and the empty string are true and false.
 # shellcheck shell=bash disable=SC2034,SC2088,SC2209
 
-LIBRARY='adaptation.sh backup.sh configuration.sh core.sh deletion.sh etcd.sh fence.sh files.sh findings.sh host.sh identity.sh k3s-embedded.sh '\
-'k3s-recipe.sh k3s-removal.sh k3s-settings.sh k3s-sqlite.sh k3s-token.sh k3s-unit.sh k3s.sh keepalived-settings.sh keepalived.sh kube-vip-leases.sh '\
-'kubeconfig.sh kubectl.sh link.sh models.sh network.sh node-deletion.sh node-join.sh node.sh process.sh query.sh recipe.sh record.sh service.sh services.sh '\
-'shared-record.sh ssh.sh step.sh virtual-ip.sh workload-health.sh workstation.sh'
+LIBRARY='adaptation.sh backup.sh configuration.sh core.sh deletion.sh etcd-process.sh etcd.sh fence.sh files.sh findings.sh host.sh identity.sh '\
+'k3s-embedded.sh k3s-recipe.sh k3s-removal.sh k3s-settings.sh k3s-sqlite.sh k3s-token.sh k3s-unit.sh k3s.sh keepalived-settings.sh keepalived.sh '\
+'kube-vip-leases.sh kubeconfig.sh kubectl.sh link.sh models.sh network.sh node-deletion.sh node-join.sh node.sh process.sh query.sh recipe.sh record.sh '\
+'recovery-member.sh recovery.sh service.sh services.sh shared-record.sh ssh.sh step.sh virtual-ip.sh workload-health.sh workstation.sh'
 
 PLAN_MIGRATION=one-becomes-three
 PLAN_CLUSTER=edge
 PLAN_API_PORT=6443
 PLAN_API_REFUSES_ANONYMOUS=yes
+PLAN_API_UNIT=k3s
 PLAN_CERTIFICATES=/var/lib/rancher/k3s/server/tls
 PLAN_ACCEPTED_FINDINGS=''
 PLAN_FAILED_MACHINES=''
@@ -21,6 +22,7 @@ PLAN_KUBE_CONTEXT=''
 PLAN_KUBECTL_IS_OLD=''
 PLAN_ETCD_BIN=/usr/local/bin
 PLAN_ETCD_DATA_DIR=/var/lib/rancher/k3s/server/db/etcd
+PLAN_ETCD_USER=root
 PLAN_ETCD_SCHEME=https
 PLAN_ETCD_CLIENT_PORT=2379
 PLAN_ETCD_PEER_PORT=2380
@@ -28,6 +30,7 @@ PLAN_ETCD_CA=/var/lib/rancher/k3s/server/tls/etcd/server-ca.crt
 PLAN_ETCD_CLIENT_CERT=/var/lib/rancher/k3s/server/tls/etcd/client.crt
 PLAN_ETCD_CLIENT_KEY=/var/lib/rancher/k3s/server/tls/etcd/client.key
 PLAN_ETCD_CLIENT=etcd
+PLAN_RECOVERY=recovery_k3s
 PLAN_VIP=10.30.0.100
 PLAN_VIP_LOCAL_URL=https://127.0.0.1:6443
 PLAN_KEEPALIVED_RUNNER=service

@@ -22,12 +22,14 @@ bash run.sh done STEP    verify a step that was run by hand, and record it as do
 bash run.sh show STEP    print the commands of a step, and run none
 bash run.sh check        check machines, cluster and workloads for the whole plan, and change nothing
 bash run.sh take-over    go on with a run that another workstation has begun
+bash run.sh recover      start etcd again on the members that are left, when it has lost its quorum
 bash run.sh log          print the record: steps, times, users and all output
 
 STEP is the id of a step, or its number in the runbook.
 
   --yes        do not prompt before a step that destroys something or cannot be rolled back
   --dry-run    list the commands that would run; run none, and record nothing
+  --from-snapshot  with recover: if no member has its data, restore the newest snapshot
 
 The record, the lock and the backups are in ~/replank-backups, or in the folder that REPLANK_RECORD names.
 USAGE
@@ -529,8 +531,20 @@ explain_troubles() {
 
 # ---- A machine that has failed ----
 
-# Prints the rows of the first step for the machines that the step or the output of its last command names. Those whose address or system the plan
-# has begun to change are left out, unless a command of the step runs there.
+# Prints the rows of steps/members, without their step, for the last step that is done and for one that is begun.
+list_members() {
+  local id reached=' '
+  [ -e steps/members ] || return 0
+  for id in "${!states[@]}"; do case ${states[$id]} in done) reached+="$id=done " ;; begun | undoing) reached+="$id=begun " ;; esac; done
+  awk -v reached="$reached" '
+    /^#/ { next }
+    $1 != step { is_done = step == "" || index(reached, " " $1 "=done "); step = $1; if (is_done) { split("", row); split("", roles) } }
+    is_done || index(reached, " " $1 "=begun ") { row[$2] = $2 " " $3 " " $4 " " $5; roles[$2] = roles[$2] "," $6 }
+    END { for (name in row) print row[name], substr(roles[name], 2) }' steps/members | LC_ALL=C sort
+}
+
+# Prints the rows of the members, and those of the first step for the machines that the step or the output of its last command names. Those whose
+# address or system the plan has begun to change are left out, unless a command of the step runs there.
 list_named_machines() {
   local line id on reach moved=' '
   for id in "${!states[@]}"; do case $id in */*/address | */*/reinstall) id=${id%/*}; moved+="${id##*/} " ;; esac; done
@@ -538,6 +552,7 @@ list_named_machines() {
     IFS=$'\t' read -r _ on reach _ <<< "$line"
     case $on:$step in workstation:* | */"$on"/address | */"$on"/reinstall) ;; *) echo "$on - $reach" ;; esac
   done > "$work/operated"
+  list_members | cut -d ' ' -f 1-4 >> "$work/operated"
   cat "${files[$step]}" "$work/output" 2> /dev/null | tr -cs 'A-Za-z0-9.-' '\n' | awk -v moved="$moved" '
     part == "words" { named[$1] = 1; next }
     !seen[$1]++ && (part == "operated" || (($1 in named || $2 in named) && !index(moved, " " $1 " "))) && ++count <= 24
@@ -553,20 +568,34 @@ find_spec() {
   echo migration.yaml
 }
 
-# After a failure: if some machines of the step do not respond while others do, prints the command that plans the rest without them.
-explain_failed_machines() {
-  local name names='' options='' output=${PWD%/*}/rest number=1
-  list_named_machines > "$work/named" 2> /dev/null && library for_each_machine "$work/named" machine_print_if_silent || return 0
-  while read -r name; do names+=${names:+, }$name options+=" --failed $name"; done < <(sort "$work/result")
-  [ -n "$names" ] || return 0
-  if [[ $names == *,* ]] && [ "$(wc -l < "$work/result")" = "$(wc -l < "$work/named")" ]; then
-    echo "No machine of this step responds to ssh: check the network of this workstation"
-    return
-  fi
+# print_continuation NAME...: the command that plans the rest without these machines.
+print_continuation() {
+  local output=${PWD%/*}/rest number=1
   while [ -e "$output.yaml" ] || [ -e "$output" ]; do output=${PWD%/*}/rest-$((number += 1)); done
-  echo "No response to ssh from $names. If that is a lasting failure, plan the rest of the migration:"
-  printf '  replank continue %q --plan %q%s -o %q\n' "$(find_spec)" "$PWD" "$options" "$output.yaml"
+  printf '  replank continue %q --plan %q%s -o %q\n' "$(find_spec)" "$PWD" "$(printf ' --failed %s' "$@")" "$output.yaml"
   echo 'Add --replace OLD=NEW:ADDRESS if another machine takes its place in the target.'
+}
+
+# Succeeds if half of the etcd members or more are among the machines in $work/result.
+quorum_is_lost() {
+  list_members | awk 'part == "silent" { silent[$1] = 1; next } $5 ~ /etcd/ { all++; lost += $1 in silent } END { exit !(lost && 2 * lost >= all) }' \
+    part=silent "$work/result" part=members -
+}
+
+# After a failure: if some machines of the step do not respond while others do, prints the command that goes on without them.
+explain_failed_machines() {
+  local names=()
+  list_named_machines > "$work/named" 2> /dev/null && library for_each_machine "$work/named" machine_print_if_silent || return 0
+  mapfile -t names < <(sort "$work/result")
+  [ "${#names[@]}" -gt 0 ] || return 0
+  if [ "${#names[@]}" -gt 1 ] && [ "${#names[@]}" = "$(wc -l < "$work/named")" ]; then
+    echo 'No machine of this step responds to ssh: check the network of this workstation'
+  elif quorum_is_lost; then
+    echo "No response to ssh from ${names[*]}, so etcd may have lost its quorum. Start them; if that is not possible: bash run.sh recover"
+  else
+    echo "No response to ssh from ${names[*]}. If that is a lasting failure, plan the rest of the migration:"
+    print_continuation "${names[@]}"
+  fi
 }
 
 explain_failure() {
@@ -706,6 +735,13 @@ load_check() {
   source ./check.sh
 }
 
+load_recovery() {
+  [ -e recover.sh ] || stop 'this plan has no recovery for its kind of cluster: replank explain V201 has the procedure'
+  check_files recover.sh steps/members
+  # shellcheck source=/dev/null
+  source ./recover.sh
+}
+
 show() {
   find_step "$1"
   bash "${files[$1]}" show "${1##*/}"
@@ -714,18 +750,20 @@ show() {
 # Sets `action` and its `operand`. A word that is unknown or surplus could be meant to prevent the action, so it stops the script.
 read_arguments() {
   local word words=() expected=1
-  yes='' dry_run='' action=${1:-} operand=''
+  yes='' dry_run='' from_snapshot='' action=${1:-} operand=''
   if [ "$action" = for-a-playbook ]; then return; fi
   for word in "$@"; do
     case $word in
       --yes) yes=yes ;;
       --dry-run) dry_run=yes ;;
+      --from-snapshot) from_snapshot=yes ;;
       -h | --help | help) usage; exit ;;
       -*) wrong_usage "run.sh has no option $word" ;;
       *) words+=("$word") ;;
     esac
   done
   action=${words[0]:-} operand=${words[1]:-}
+  if [ -n "$from_snapshot" ] && [ "$action" != recover ]; then wrong_usage 'only recover has the option --from-snapshot'; fi
   case $action in until | back | show | done) expected=2 ;; esac
   if [ "$expected" = 2 ] && [ -z "$operand" ]; then wrong_usage "$action needs a step: bash run.sh $action STEP"; fi
   if [ "${#words[@]}" -gt "$expected" ]; then wrong_usage "expected nothing after '${words[*]:0:expected}', found '${words[expected]}'"; fi
@@ -776,7 +814,7 @@ main() {
   case $action in
     '' | status | check) if [ -z "$dry_run" ]; then find_run_elsewhere; fi ;;
     show | log | take-over | for-a-playbook) ;;
-    next) assert_no_run_elsewhere ;;
+    next | recover) assert_no_run_elsewhere ;;
     *) find_step "${operand:-$action}"; assert_no_run_elsewhere ;;
   esac
   case $action in
@@ -788,6 +826,7 @@ main() {
     show) show "$operand"; return ;;
     done) record_done "$operand" ;;
     check) load_check; check ;;
+    recover) load_recovery; recover ;;
     log) log; return ;;
     for-a-playbook) for_a_playbook "${@:2}"; return ;;
     *) carry_out "$action"; finished ;;

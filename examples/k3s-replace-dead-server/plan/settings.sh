@@ -2,14 +2,15 @@
 # The values that the functions in lib/ read. `yes` and the empty string are true and false.
 # shellcheck shell=bash disable=SC2034,SC2088,SC2209
 
-LIBRARY='backup.sh core.sh deletion.sh etcd.sh fence.sh files.sh findings.sh host.sh identity.sh k3s-embedded.sh k3s-recipe.sh k3s-removal.sh '\
-'k3s-settings.sh k3s-unit.sh k3s.sh keepalived-settings.sh kube-vip-leases.sh kubectl.sh link.sh node-deletion.sh node-join.sh node.sh ocboot-server.sh '\
-'ocboot.sh onecloud.sh process.sh query.sh recipe.sh record.sh references.sh service.sh services.sh shared-record.sh ssh.sh step.sh virtual-ip.sh volume.sh '\
-'workload-health.sh workloads.sh workstation.sh'
+LIBRARY='backup.sh core.sh deletion.sh etcd-process.sh etcd.sh fence.sh files.sh findings.sh host.sh identity.sh k3s-embedded.sh k3s-recipe.sh '\
+'k3s-removal.sh k3s-settings.sh k3s-unit.sh k3s.sh keepalived-settings.sh kube-vip-leases.sh kubectl.sh link.sh node-deletion.sh node-join.sh node.sh '\
+'ocboot-server.sh ocboot.sh onecloud.sh process.sh query.sh recipe.sh record.sh recovery-member.sh recovery.sh references.sh service.sh services.sh '\
+'shared-record.sh ssh.sh step.sh virtual-ip.sh volume.sh workload-health.sh workloads.sh workstation.sh'
 
 PLAN_MIGRATION=replace-dead-server
 PLAN_CLUSTER=cloudpods
 PLAN_API_PORT=6443
+PLAN_API_UNIT=k3s
 PLAN_CERTIFICATES=/var/lib/rancher/k3s/server/tls
 PLAN_ACCEPTED_FINDINGS=''
 PLAN_FAILED_MACHINES=lzx-ha-env
@@ -20,6 +21,7 @@ PLAN_KUBE_CONTEXT=''
 PLAN_KUBECTL_IS_OLD=''
 PLAN_ETCD_BIN=/usr/local/bin
 PLAN_ETCD_DATA_DIR=/var/lib/rancher/k3s/server/db/etcd
+PLAN_ETCD_USER=root
 PLAN_ETCD_SCHEME=https
 PLAN_ETCD_CLIENT_PORT=2379
 PLAN_ETCD_PEER_PORT=2380
@@ -27,6 +29,7 @@ PLAN_ETCD_CA=/var/lib/rancher/k3s/server/tls/etcd/server-ca.crt
 PLAN_ETCD_CLIENT_CERT=/var/lib/rancher/k3s/server/tls/etcd/client.crt
 PLAN_ETCD_CLIENT_KEY=/var/lib/rancher/k3s/server/tls/etcd/client.key
 PLAN_ETCD_CLIENT=etcd
+PLAN_RECOVERY=recovery_k3s
 PLAN_VIP=192.168.0.66
 PLAN_RECIPE_CONTROL_PLANE='optional:/var/lib/rancher/k3s/server/manifests shared:/etc/rancher/k3s/registries.yaml '\
 'pod:/var/lib/rancher/k3s/agent/pod-manifests adapted:/var/lib/rancher/k3s/agent/etc adapted:/etc/systemd/system/k3s.service.d adapted:/etc/default/k3s '\

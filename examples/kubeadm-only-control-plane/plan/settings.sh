@@ -5,13 +5,14 @@
 LIBRARY='adaptation.sh backup.sh configuration.sh core.sh cri.sh deletion.sh etcd-process.sh etcd.sh fence.sh files.sh findings.sh home.sh host.sh '\
 'identity.sh k3s-unit.sh keepalived-settings.sh kube-vip-leases.sh kubeadm-clients.sh kubeadm-cluster.sh kubeadm-control-plane.sh kubeadm-endpoint.sh '\
 'kubeadm-recipe.sh kubeadm-route.sh kubeadm-stacked.sh kubeadm.sh kubeconfig.sh kubectl.sh kubelet-settings.sh link.sh models.sh network.sh node-join.sh '\
-'node.sh process.sh query.sh recipe.sh record.sh references.sh service.sh services.sh shared-record.sh ssh.sh step.sh workload-health.sh workloads.sh '\
-'workstation.sh'
+'node.sh process.sh query.sh recipe.sh record.sh recovery-member.sh recovery.sh references.sh service.sh services.sh shared-record.sh ssh.sh step.sh '\
+'workload-health.sh workloads.sh workstation.sh'
 
 PLAN_MIGRATION=new-control-plane
 PLAN_CLUSTER=shop
 PLAN_API_PORT=6443
 PLAN_API_REFUSES_ANONYMOUS=''
+PLAN_API_UNIT=''
 PLAN_CERTIFICATES=/etc/kubernetes/pki
 PLAN_ACCEPTED_FINDINGS=''
 PLAN_FAILED_MACHINES=''
@@ -22,6 +23,7 @@ PLAN_KUBE_CONTEXT=''
 PLAN_KUBECTL_IS_OLD=''
 PLAN_ETCD_BIN=/opt/replank/bin
 PLAN_ETCD_DATA_DIR=/var/lib/etcd
+PLAN_ETCD_USER=root
 PLAN_ETCD_SCHEME=https
 PLAN_ETCD_CLIENT_PORT=2379
 PLAN_ETCD_PEER_PORT=2380
@@ -29,10 +31,12 @@ PLAN_ETCD_CA=/etc/kubernetes/pki/etcd/ca.crt
 PLAN_ETCD_CLIENT_CERT=/etc/kubernetes/pki/etcd/healthcheck-client.crt
 PLAN_ETCD_CLIENT_KEY=/etc/kubernetes/pki/etcd/healthcheck-client.key
 PLAN_ETCD_CLIENT=etcd
+PLAN_ETCD_MANIFEST=''
 PLAN_ETCD_OWN_FLAGS='name data-dir listen-peer-urls listen-client-urls initial-advertise-peer-urls advertise-client-urls initial-cluster '\
 'initial-cluster-state initial-cluster-token cert-file key-file trusted-ca-file client-cert-auth peer-cert-file peer-key-file peer-trusted-ca-file '\
 'peer-client-cert-auth config-file debug discovery discovery-fallback discovery-proxy discovery-srv discovery-srv-name enable-log-rotation '\
 'experimental-initial-corrupt-check log-level log-output log-outputs log-package-levels log-rotation-config-json logger strict-reconfig-check wal-dir'
+PLAN_RECOVERY=recovery_pod
 PLAN_VIP=''
 PLAN_RECIPE_CONTROL_PLANE='pod:/etc/kubernetes/manifests adapted:/etc/systemd/system/kubelet.service.d keys:/etc/kubernetes/pki tree:/etc/kubernetes '\
 'archived:/etc/containerd archived:/etc/crio archived:/etc/docker'

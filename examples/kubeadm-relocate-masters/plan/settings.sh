@@ -6,7 +6,8 @@ LIBRARY='adaptation.sh backup.sh balancer-servers.sh calico.sh configuration.sh 
 'etcd-process.sh etcd-service.sh etcd.sh fence.sh files.sh findings.sh host.sh identity.sh k3s-unit.sh keepalived-edited.sh keepalived-hand-over.sh '\
 'keepalived-settings.sh keepalived.sh kube-vip-leases.sh kubeadm-clients.sh kubeadm-cluster.sh kubeadm-control-plane.sh kubeadm-external.sh '\
 'kubeadm-recipe.sh kubeconfig.sh kubectl.sh kubelet-settings.sh link.sh load-balancer.sh models.sh network.sh nginx.sh node.sh process.sh query.sh '\
-'recipe.sh record.sh references.sh service.sh services.sh shared-record.sh ssh.sh step.sh virtual-ip.sh workload-health.sh workloads.sh workstation.sh'
+'recipe.sh record.sh recovery-member.sh recovery.sh references.sh service.sh services.sh shared-record.sh ssh.sh step.sh virtual-ip.sh workload-health.sh '\
+'workloads.sh workstation.sh'
 
 PLAN_MIGRATION=relocate-masters
 PLAN_CLUSTER=test
@@ -39,6 +40,7 @@ PLAN_ETCD_OWN_FLAGS='name data-dir listen-peer-urls listen-client-urls initial-a
 'initial-cluster-state initial-cluster-token config-file debug discovery discovery-fallback discovery-proxy discovery-srv discovery-srv-name '\
 'enable-log-rotation experimental-initial-corrupt-check log-level log-output log-outputs log-package-levels log-rotation-config-json logger '\
 'strict-reconfig-check wal-dir'
+PLAN_RECOVERY=recovery_service
 PLAN_VIP=10.200.20.241
 PLAN_VIP_LOCAL_URL=https://127.0.0.1:443
 PLAN_KEEPALIVED_RUNNER=service

@@ -5,8 +5,8 @@
 LIBRARY='adaptation.sh backup.sh balancer-servers.sh configuration.sh core.sh cri.sh deletion.sh etcd-process.sh etcd.sh fence.sh files.sh findings.sh '\
 'haproxy.sh home.sh host.sh identity.sh k3s-unit.sh keepalived-edited.sh keepalived-hand-over.sh keepalived-settings.sh keepalived.sh kube-vip-leases.sh '\
 'kubeadm-cluster.sh kubeadm-control-plane.sh kubeadm-recipe.sh kubeadm-route.sh kubeadm-stacked.sh kubeadm.sh kubectl.sh kubelet-settings.sh link.sh '\
-'load-balancer.sh models.sh network.sh node-join.sh node.sh process.sh query.sh recipe.sh record.sh references.sh service.sh services.sh shared-record.sh '\
-'ssh.sh step.sh virtual-ip.sh workload-health.sh workloads.sh workstation.sh'
+'load-balancer.sh models.sh network.sh node-join.sh node.sh process.sh query.sh recipe.sh record.sh recovery-member.sh recovery.sh references.sh service.sh '\
+'services.sh shared-record.sh ssh.sh step.sh virtual-ip.sh workload-health.sh workloads.sh workstation.sh'
 
 PLAN_MIGRATION=replace-control-1
 PLAN_CLUSTER=shop
@@ -23,6 +23,7 @@ PLAN_KUBE_CONTEXT=''
 PLAN_KUBECTL_IS_OLD=''
 PLAN_ETCD_BIN=/opt/replank/bin
 PLAN_ETCD_DATA_DIR=/var/lib/etcd
+PLAN_ETCD_USER=root
 PLAN_ETCD_SCHEME=https
 PLAN_ETCD_CLIENT_PORT=2379
 PLAN_ETCD_PEER_PORT=2380
@@ -30,10 +31,12 @@ PLAN_ETCD_CA=/etc/kubernetes/pki/etcd/ca.crt
 PLAN_ETCD_CLIENT_CERT=/etc/kubernetes/pki/etcd/healthcheck-client.crt
 PLAN_ETCD_CLIENT_KEY=/etc/kubernetes/pki/etcd/healthcheck-client.key
 PLAN_ETCD_CLIENT=etcd
+PLAN_ETCD_MANIFEST=''
 PLAN_ETCD_OWN_FLAGS='name data-dir listen-peer-urls listen-client-urls initial-advertise-peer-urls advertise-client-urls initial-cluster '\
 'initial-cluster-state initial-cluster-token cert-file key-file trusted-ca-file client-cert-auth peer-cert-file peer-key-file peer-trusted-ca-file '\
 'peer-client-cert-auth config-file debug discovery discovery-fallback discovery-proxy discovery-srv discovery-srv-name enable-log-rotation '\
 'experimental-initial-corrupt-check log-level log-output log-outputs log-package-levels log-rotation-config-json logger strict-reconfig-check wal-dir'
+PLAN_RECOVERY=recovery_pod
 PLAN_VIP=10.40.0.100
 PLAN_VIP_LOCAL_URL=https://127.0.0.1:8443
 PLAN_KEEPALIVED_RUNNER=service

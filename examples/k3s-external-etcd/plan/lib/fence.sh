@@ -41,11 +41,12 @@ fence_assert_not_ready() {
   [ "$ready" != True ] || fail "$1 to be off" 'its node Ready' 'the machine runs, but has the state failed in the spec'
 }
 
-# fence_assert_silent NAME: its node is not Ready, and nothing responds at its address: neither to a ping nor at the ports of ssh, the kubelet, the
-# API server and etcd.
-fence_assert_silent() {
+# fence_assert_silent NAME
+fence_assert_silent() { fence_assert_not_ready "$1"; fence_assert_no_response "$1"; }
+
+# fence_assert_no_response NAME: nothing responds at its address: neither to a ping nor at the ports of ssh, the kubelet, the API server and etcd.
+fence_assert_no_response() {
   local address port open
-  fence_assert_not_ready "$1"
   if grep -qsx 'its address belongs to another machine' "$(fence_file "$1")"; then return; fi
   address=$(machine_address "$1")
   open=$(for port in "${PLAN_MACHINES[$1]##* }" 10250 6443 2379 2380; do

@@ -56,17 +56,25 @@ shared_pack() {
 # shared_owner: identifies this copy of the record. Its own lock on the workstation keeps a second run.sh from using it.
 shared_owner() { echo "$HOSTNAME $(machine_id) $(ls -di "$(record_directory)")" | cksum | cut -d ' ' -f 1; }
 
+# shared_machines: prints those on which this plan has begun its run. Before that, record and machines may have the run of an earlier plan of this name.
+shared_machines() {
+  local name
+  grep -qsx "$(record_plan)" "$(record_directory)/run" || return 0
+  for name in $PLAN_RECORD_MACHINES; do if grep -qs "^$name " "$(record_directory)/machine-ids"; then echo "$name"; fi; done
+}
+
 # shared_write SECONDS HOLDER: takes, renews or releases the lock on all machines that respond, and writes the record there. Exits with 75 if one refuses.
 # The lock is not released while the file `detached` of the record names an operation.
 shared_write() {
-  local name run owner finished refusal REPLANK_ATTEMPT=read-only
-  if [ -z "$PLAN_RECORD_MACHINES" ] || [ ! -e "$(record_directory)/machine-ids" ]; then return; fi
+  local name names run owner finished refusal REPLANK_ATTEMPT=read-only
+  names=$(shared_machines)
+  [ -n "$names" ] || return 0
   if [ "$1" = 0 ] && [ -s "$(record_directory)/detached" ]; then set -- 90 "$(cat "$(record_directory)/detached")"; fi
   SHARED_FILES=$(mktemp -d)
   trap 'delete_temporary "$SHARED_FILES"' EXIT
   shared_pack "$SHARED_FILES/record" > "$SHARED_FILES/archive"
   run=$(cat "$(record_directory)/run") owner=$(shared_owner) finished=$(existing_paths "$(record_directory)/finished")
-  for name in $PLAN_RECORD_MACHINES; do
+  for name in $names; do
     into_machine "$name" shared_update "$run" "$owner" "$1" "$2" "${finished:+yes}" < "$SHARED_FILES/archive" > "$SHARED_FILES/$name.result" 2>&1 &
   done
   wait
