@@ -57,7 +57,10 @@ fn a_worker_is_replaced() {
         &["20-back-up/etcd", "25-recover-failed/w-1.fence", "25-recover-failed/w-1.node", "60-add-workers/w-3", "90-clean-up/w-1"],
     );
     let removal = plan.calls("25-recover-failed/w-1.node", "run");
-    assert_eq!(removal, "workstation: node_delete_with_password w-1\nworkstation: node_wait_deleted w-1\n");
+    assert_eq!(
+        removal,
+        "workstation: node_delete_with_password w-1\nworkstation: node_wait_deleted w-1\nworkstation: bootstrap_revoke_token w-1\n"
+    );
     assert!(plan.steps().all(|step| step["id"] != "25-recover-failed/w-1"), "it was no member of etcd");
 }
 

@@ -40,7 +40,10 @@ fn the_first_master_died_before_the_others_move() {
     );
     assert_eq!(["20-back-up/etcd", "25-recover-failed/oldmaster-1", "30-grow-etcd/master-1"].map(|step| tolerance(&plan, step)), [0, 0, 1]);
     let removal = plan.calls("25-recover-failed/oldmaster-1.node", "run");
-    assert_eq!(removal, "workstation: node_start_deletion oldmaster-1\nworkstation: node_wait_deleted oldmaster-1\n");
+    assert_eq!(
+        removal,
+        "workstation: node_start_deletion oldmaster-1\nworkstation: node_wait_deleted oldmaster-1\nworkstation: bootstrap_revoke_token oldmaster-1\n"
+    );
 }
 
 #[test]

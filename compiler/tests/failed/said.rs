@@ -20,6 +20,7 @@ fn is_only_named(function: &str, position: usize) -> bool {
         | "node_start_deletion"
         | "node_delete_with_password"
         | "node_wait_deleted"
+        | "bootstrap_revoke_token"
         | "etcd_assert_not_member"
         | "etcd_remove_member"
         | "k3s_await_member_removal" => position == 1,

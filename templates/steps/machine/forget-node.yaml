@@ -50,6 +50,8 @@ run:
     on: workstation
     call: node_wait_deleted {{ here.name }}
     timeoutSeconds: 300
+  # The machine may have failed in its own join, in an earlier plan of this migration.
+  - include: node/revoke-token
 verify:
   - note: {en: "The Node object is gone, and the node has not registered again", zh: "节点已删除，且没有重新注册"}
     on: workstation
