@@ -182,3 +182,11 @@ fn after_a_recovery_the_lost_control_planes_are_nodes_without_members() {
     let running = rest.continuation.spec.text().replacen(", state: failed", "", 1);
     assert!(crate::kubeadm::workers::codes(&running).contains("M705"), "{running}");
 }
+
+#[test]
+fn a_failed_candidate_leaves_without_a_replacement_also_where_keepalived_is_edited() {
+    let priorities = "configuration: edited\n      sourcePriorities: {control-1: 120, control-2: 110, control-3: 100}\n      routerId:";
+    let example = Example::compiled("edited", &readme().spec.text().replace("routerId:", priorities));
+    let rest = resume(&example, "90-clean-up/control-1", &[failed("control-2")], |record, _| record).unwrap();
+    assert_eq!(spec(&rest)["target"]["virtualIp"].as_array().unwrap().len(), 2);
+}
