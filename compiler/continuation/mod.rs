@@ -189,7 +189,7 @@ impl<'a> Interrupted<'a> {
         unsayable(difference(&first, &reached.frame(), comparison.cordoned.len()).into_iter().collect())?;
         changes::remove_members(&mut changes, &reached, lost);
         let (spec, new) = self.described(&changes)?;
-        let left: BTreeSet<&MachineName> = reached.left(&new).collect();
+        let left: BTreeSet<&MachineName> = reached.left(&new).filter(|name| !original.is_failed(name)).collect();
         let clean_up = self.steps(|action| matches!(action, Action::Host(HostAction::CleanUp { machine }) if left.contains(machine)));
         let hooks = crate::plan::plan(&new).map(|plan| self.hooks_again(done, &plan)).unwrap_or_default();
         let refusal = pipeline::judge(&spec).err();

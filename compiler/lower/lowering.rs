@@ -70,7 +70,9 @@ pub trait Lowering: Sync {
 /// The step, with the marks by which a machine that leaves and returns is recognized.
 pub(super) fn step(moment: &Moment<'_>, distribution: &dyn Lowering) -> Option<Sheet> {
     let marks = shared::machine::mark_installation(moment).join(shared::address::before_the_change(moment));
-    Some(action(moment, distribution)?.join(marks).join(shared::address::after_the_join(moment)))
+    let added = shared::machine::added(moment.migration, &moment.step.action);
+    let unmark = added.map(|machine| shared::address::after_the_join(moment, machine)).unwrap_or_default();
+    Some(action(moment, distribution)?.join(marks).join(unmark))
 }
 
 fn action(moment: &Moment<'_>, distribution: &dyn Lowering) -> Option<Sheet> {

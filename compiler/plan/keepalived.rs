@@ -112,7 +112,8 @@ impl<'a> Priorities<'a> {
     /// candidate gets an unused priority first. If that does not resolve the conflict, the verifier reports the equal priorities.
     fn finalize_staying(&mut self, change: &Change<'_>, draft: &mut Draft) {
         let mut waiting = change.virtual_ip.staying.clone();
-        while let Some(first) = waiting.first() {
+        for _ in 0..waiting.len() {
+            let Some(first) = waiting.first() else { break };
             let next = |priorities: &Self| waiting.iter().position(|entry| priorities.is_free_for(change, &entry.value));
             if next(self).is_none() {
                 self.reconfigure(draft, first, self.unused(change), ".aside");

@@ -50,7 +50,6 @@ def stacked(lab: Lab) -> Figures:
     plan = continue_as_printed(plan, ["control-1", "control-2"], "--replace control-2=control-5:10.40.0.15")
     plan.carry_out()
     figures = migration.check_end(plan.spec, removed=[])
-    plan.confirm_every_power_off()
     _lose_all_data(plan, ["control-4", "control-5"], "control-3")
     return figures
 

@@ -39,9 +39,8 @@ pub fn after_the_change(moment: &Moment<'_>, machine: &MachineName) -> Sheet {
 }
 
 /// Part of the step that adds the machine again.
-pub fn after_the_join(moment: &Moment<'_>) -> Sheet {
-    let added = super::machine::added(moment.migration, &moment.step.action);
-    let is_marked = added.and_then(|machine| moving(moment, machine)).is_some_and(|moving| !moving.is_installed_anew());
+pub fn after_the_join(moment: &Moment<'_>, machine: &MachineName) -> Sheet {
+    let is_marked = moving(moment, machine).is_some_and(|moving| !moving.is_installed_anew());
     if is_marked { Sheet::new("machine/unmark-address", Map::new()) } else { Sheet::default() }
 }
 

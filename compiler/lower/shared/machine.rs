@@ -71,7 +71,7 @@ pub(super) fn removed<'m>(moment: &Moment<'m>) -> Vec<&'m MachineName> {
 }
 
 /// The machine that has all its roles after this step.
-pub(super) fn added<'m>(migration: &Migration, action: &'m Action) -> Option<&'m MachineName> {
+pub(crate) fn added<'m>(migration: &Migration, action: &'m Action) -> Option<&'m MachineName> {
     match action {
         Action::Node(
             NodeAction::Join { machine, .. } | NodeAction::AddWorker { machine, .. } | NodeAction::AddControlPlane { machine, .. },

@@ -13,7 +13,7 @@ pub fn apply(change: &Change<'_>, draft: &mut Draft) {
     let is_separate = change.has_separate_members();
     let (phase, roles) = if is_separate { (Phase::SwapEtcd, Enter::EtcdMember) } else { (Phase::SwapControlPlane, Enter::AllRoles) };
     let (mut joining, mut leaving) = remaining(change, draft);
-    while !joining.is_empty() || !leaving.is_empty() {
+    while draft.has_room() && !(joining.is_empty() && leaving.is_empty()) {
         if joining.is_empty() {
             release_delegates(change, draft, phase, &leaving);
         }

@@ -14,7 +14,7 @@ fn refused(text: &str, says: &[&str]) {
 #[test]
 fn a_lost_quorum_is_restored_first() {
     let text = k3s::spec(&["a", "b"], "{controlPlane: [c, d], workers: [w-1, w-2], etcd: [c, d], virtualIp: [c]}");
-    refused(&text, &["V201", "etcd has no quorum before the first step: restore it first"]);
+    refused(&text, &["V201", "etcd has no quorum before the first step", "run.sh recover", "source.etcd"]);
 }
 
 #[test]

@@ -9,7 +9,7 @@ spec:
       kubeadm:
         version: v1.34.4
         clusterConfiguration: {apiVersion: kubeadm.k8s.io/v1beta4, kind: ClusterConfiguration, kubernetesVersion: v1.34.4, controlPlaneEndpoint: "10.20.0.100:8443"}
-    loadBalancer: {program: haproxy, port: 8443, configuration: edited}
+    loadBalancer: {program: haproxy, port: 8443, configuration: edited, sourceMachines: [old-1]}
     virtualIp: {address: 10.20.0.100/24, interface: eth0, routerId: 51, configuration: edited, sourcePriorities: {old-1: 101}}
   machines:
     old-1: {address: 10.20.0.11}

@@ -113,7 +113,7 @@ fn shared(source: &str, target: &str) -> (Story, Vec<Draft>) {
 
 #[test]
 fn a_worker_that_is_a_member_of_etcd_is_rebuilt_once_and_with_the_members() {
-    let lists = "    controlPlane: [m-1]\n    etcd: [e-2, e-3, worker-1]\n    workers: [worker-1, worker-2]\n";
+    let lists = "    controlPlane: [m-1, e-1]\n    etcd: [e-2, e-3, worker-1]\n    workers: [worker-1, worker-2]\n";
     let (_, drafts) = shared(&format!("    os: rocky-8\n{lists}"), &format!("    os: rocky-9\n{lists}"));
     let rebuilt: Vec<_> = ids(&drafts).into_iter().filter(|id| id.ends_with("worker-1/reinstall")).collect();
     assert_eq!(rebuilt, ["68-rebuild-control-plane/worker-1/reinstall"]);

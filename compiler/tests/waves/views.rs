@@ -69,7 +69,7 @@ fn a_wave_is_continued_from_its_end_without_the_steps_that_are_not_done() {
     after("m-g/add").says(4, &["C101", "--after 62-rebuild-workers/m-i/add"]);
     after("m-i/add --except m-f/add").says(64, &["expected `--except` to name a step in the wave"]);
     let two_failed = "m-i/add --except m-g/reinstall --except m-h/remove";
-    after(two_failed).says(4, &["m-g has left the cluster to be reinstalled"]);
+    after(two_failed).says(0, &["First run:\n  bash plan/run.sh 62-rebuild-workers/m-g/reinstall"]);
     directory.save("spec.yaml", &spec.with("target/workers", json!(["m-f", "m-h", "m-i", "m-x", "m-y"])));
     let rest = after(two_failed);
     rest.says(0, &["kubectl uncordon m-h"]);

@@ -49,7 +49,8 @@ recover() {
   read -r -a choice < "$work/result"
   recover_read_survey
   recover_describe "${choice[@]}"
-  if [ -n "$dry_run" ]; then echo "$question"; return; fi
+  if [ -n "$question" ] && [ -n "$dry_run$yes" ]; then echo "$question"; fi
+  if [ -n "$dry_run" ]; then return; fi
   confirm
   take_lock "$step"
   lock_cluster 90

@@ -27,6 +27,8 @@ run on=lzx-ha-env-2 within=420 note='Wait until k3s has removed its member from 
   -- k3s_await_member_removal lzx-ha-env lzx-ha-env-2,lzx-ha-env-3
 run on=workstation within=300 note='Wait until the Node object is gone' \
   -- node_wait_deleted lzx-ha-env
+run on=workstation within=60 every=5 note='Delete the bootstrap token of the join' \
+  -- bootstrap_revoke_token lzx-ha-env
 
 verify on=workstation within=60 every=5 note='The Node object is gone, and the node has not registered again' \
   -- node_assert_stays_absent lzx-ha-env
