@@ -5,7 +5,7 @@
 collect_machine() {
   local section name=${1:-${HOSTNAME%%.*}}
   printf '%s\n' '== machine' "name=${name,,}" "address=$THIS_ADDRESS"
-  for section in collect_networks collect_endpoints collect_static_pods collect_kubelet collect_k3s collect_etcd; do soft "$section"; done
+  for section in collect_networks collect_endpoints collect_static_pods collect_kubelet collect_k3s collect_k3s_members collect_etcd; do soft "$section"; done
   for section in collect_keepalived collect_nginx collect_haproxy; do soft "$section"; done
   echo '== end'
 }
@@ -62,6 +62,17 @@ collect_k3s() {
     echo "== $unit"
     k3s_running_settings "$unit" | sed -E '/^!/d; s/^t=/token=/; s/^s=/server=/; /^datastore-endpoint=[^h]/s|(://).*|\1|' | collect_hide_named_secrets
   done
+}
+
+# collect_k3s_members: of an embedded etcd, which after a recovery lacks servers that are still nodes. Without the list, those count as members.
+collect_k3s_members() {
+  local directory tls settings
+  service_runs "$(k3s_unit)" || return 0
+  directory=$(k3s_running_setting k3s 'data-dir\|d') directory=${directory:-/var/lib/rancher/k3s} tls=$directory/server/tls/etcd
+  [ -d "$directory/server/db/etcd/member" ] || return 0
+  settings=$(printf '%s\n' "initial-advertise-peer-urls=https://$(machine_host "$THIS_HOST"):2380" "peer-trusted-ca-file=$tls/peer-ca.crt" \
+    "peer-cert-file=$tls/peer-server-client.crt" "peer-key-file=$tls/peer-server-client.key")
+  (collect_etcd_members '' "$settings") 2> /dev/null || true
 }
 
 # collect_etcd_pid: that of etcd.service, or of a static pod. Other pods have networks of their own.
