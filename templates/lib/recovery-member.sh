@@ -32,11 +32,15 @@ recovery_save_data() {
   fi
 }
 
-# recovery_describe: prints `member` if etcd is configured here, and then `quorum`, or `data` with the revision, and the snapshots. A read needs a quorum,
-# and unlike `endpoint health` passes while etcd has an alarm.
+# recovery_has_api_server
+recovery_has_api_server() { if [ -n "$PLAN_API_UNIT" ]; then recovery_k3s_is_configured; else [ -e /etc/kubernetes/manifests/kube-apiserver.yaml ]; fi; }
+
+# recovery_describe ROLES: a step that is begun may not have given the machine its roles. Prints `server` and `member` for those that it has. For a member
+# it then prints `quorum`, or `data` with the revision, and the snapshots. A read needs a quorum, and unlike `endpoint health` passes with an alarm.
 recovery_describe() {
   local revision copy
-  "${PLAN_RECOVERY}_is_configured" || return 0
+  if [[ $1 == *api* ]] && recovery_has_api_server; then echo server; fi
+  if [[ $1 != *etcd* ]] || ! "${PLAN_RECOVERY}_is_configured"; then return 0; fi
   echo member
   [ -x "$PLAN_ETCD_BIN/etcdctl" ] || fail "etcdctl in $PLAN_ETCD_BIN" 'none' 'copy etcdctl and etcdutl there from another member'
   etcd_assert_snapshot_tool

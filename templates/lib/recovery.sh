@@ -23,11 +23,9 @@ recovery_survey() {
       if [[ $roles == *etcd* ]]; then echo "lost $name"; else echo "silent $name"; fi
       continue
     fi
-    if [[ $roles == *api* ]]; then echo "server $name"; fi
-    if [[ $roles != *etcd* ]]; then continue; fi
-    found=$(with_prefix "on $name: " on_machine "$name" recovery_describe) ||
+    found=$(with_prefix "on $name: " on_machine "$name" recovery_describe "$roles") ||
       fail "the state of etcd on $name" 'the error above' 'if the machine is broken, switch it off, and run this again'
-    awk -v name="$name" '$1 ~ /^(member|quorum|data|snapshot)$/ && (NF == 1 || $2 ~ /^[0-9]+$/) { print $1, name, $2, $3 }' <<< "$found"
+    awk -v name="$name" '$1 ~ /^(server|member|quorum|data|snapshot)$/ && (NF == 1 || $2 ~ /^[0-9]+$/) { print $1, name, $2, $3 }' <<< "$found"
   done < "$1"
   recovery_snapshots "$(record_directory)" | sed 's/^snapshot/& workstation/'
 }
@@ -109,14 +107,14 @@ recovery_replace_data() {
   on_machines "$1" recovery_restore "${cluster#,}" "recovered-$(date +%s)-$RANDOM"
 }
 
-# recovery_wait_for_api SERVERS
+# recovery_wait_for_api SERVERS: one must become ready. Another may have been in its join.
 recovery_wait_for_api() {
-  local name url
+  local name ready='' deadline=$((SECONDS + 300))
   for name in ${1//,/ }; do
-    url=https://$(machine_host "$name"):$PLAN_API_PORT
-    wait_until 300 3 api_assert_ready "$url" 2> /dev/null || fail "a ready API server on $name within 5 minutes" 'none' \
-      "etcd works. Check that this API server has one of its remaining members as an endpoint, and run this again"
+    if wait_until "$((deadline - SECONDS))" 3 api_assert_ready "https://$(machine_host "$name"):$PLAN_API_PORT" 2> /dev/null; then ready=yes; continue; fi
+    echo "note: the API server on $name is not ready"
   done
+  [ -n "$ready" ] || fail 'a ready API server within 5 minutes' 'none' 'etcd works: give an API server its members as endpoints, and run this again'
 }
 
 # recovery_run MACHINES SURVEY CHOICE...: notes the result in the file `recovered` of the record, which `replank continue` reads.
