@@ -15,6 +15,7 @@ const JOIN_ADDRESS: &str = "/spec/target/joinAddress";
 
 struct Editor<'e> {
     now: &'e Roles,
+    failed: Vec<&'e str>,
     /// By their pointers.
     lists: Vec<(String, Vec<Value>)>,
     machines: Map<String, Value>,
@@ -31,7 +32,8 @@ pub(super) fn changes(document: &Document, edits: &[Edit], now: &Roles) -> Resul
         .filter_map(|pointer| Some((document.value(&pointer)?.as_array()?.clone(), pointer)))
         .map(|(list, pointer)| (pointer, list));
     let before = document.value("/spec/machines").and_then(|machines| machines.as_object().cloned()).unwrap_or_default();
-    let mut editor = Editor { now, lists: lists.collect(), machines: before.clone(), join_address: document.value(JOIN_ADDRESS) };
+    let failed = edits.iter().filter_map(|edit| if let Edit::Fail(name) = edit { Some(name.as_str()) } else { None }).collect();
+    let mut editor = Editor { now, failed, lists: lists.collect(), machines: before.clone(), join_address: document.value(JOIN_ADDRESS) };
     let (failures, others): (Vec<_>, Vec<_>) = edits.iter().partition(|edit| matches!(edit, Edit::Fail(_)));
     others.into_iter().chain(failures).try_for_each(|edit| editor.apply(edit))?;
     let mut changes: Vec<Change> = editor.lists.into_iter().map(|(pointer, list)| Change::set(pointer, list)).collect();
@@ -55,6 +57,9 @@ pub(super) fn changes(document: &Document, edits: &[Edit], now: &Roles) -> Resul
 impl Editor<'_> {
     fn apply(&mut self, edit: &Edit) -> Result<(), String> {
         match edit {
+            Edit::Replace { old, new } if *old == new.name && self.failed.contains(&old.as_str()) => Err(format!(
+                "expected another name in --replace for `{old}`, which has failed; found its own. Give the new machine another name"
+            )),
             Edit::Replace { old, new } if *old == new.name => self.readdress(new),
             Edit::Replace { old, new } => self.replace(old, new),
             Edit::Add { roles, new } => self.add(roles, new),
@@ -96,14 +101,25 @@ impl Editor<'_> {
         Err(format!("expected a machine of the target for {option}, found `{name}`, which leaves anyway; leave that option out"))
     }
 
-    fn declare(&mut self, new: &NewMachine, mut keys: Map<String, Value>) -> Result<(), String> {
+    /// Only `replaced` may have the address.
+    fn declare(&mut self, new: &NewMachine, replaced: Option<&str>, mut keys: Map<String, Value>) -> Result<(), String> {
         if self.machines.contains_key(&new.name) {
             return Err(format!(
                 "expected a new name, found `{}`, which the spec has; choose another, or edit the target in the new spec",
                 new.name
             ));
         }
-        keys.shift_insert(0, "address".to_owned(), json!(new.address));
+        let address = json!(new.address);
+        let has_it =
+            |written: &Value| *written == address || written.as_object().is_some_and(|ends| ends.values().any(|end| *end == address));
+        let mut others = self.machines.iter().filter(|(name, _)| Some(name.as_str()) != replaced);
+        if let Some((owner, _)) = others.find(|(_, machine)| machine.get("address").is_some_and(has_it)) {
+            return Err(format!(
+                "expected a new address for `{}`, found {}, which belongs to `{owner}`; choose another",
+                new.name, new.address
+            ));
+        }
+        keys.shift_insert(0, "address".to_owned(), address);
         self.machines.insert(new.name.clone(), Value::Object(keys));
         Ok(())
     }
@@ -116,7 +132,7 @@ impl Editor<'_> {
         keys.get_mut("ssh").and_then(Value::as_object_mut).into_iter().for_each(|login| drop(login.shift_remove("address")));
         keys.get_mut("os").into_iter().for_each(|os| keep_one_end(os, "target"));
         keys.extend(self.has_its_role(old).then(|| ("replaces".to_owned(), json!(old))));
-        self.declare(new, keys)?;
+        self.declare(new, Some(old), keys)?;
         self.take_out(old, Some(&new.name));
         Ok(())
     }
@@ -133,7 +149,7 @@ impl Editor<'_> {
 
     /// A new control plane also joins each list that has exactly the control planes.
     fn add(&mut self, roles: &[Role], new: &NewMachine) -> Result<(), String> {
-        self.declare(new, Map::new())?;
+        self.declare(new, None, Map::new())?;
         let pointers = KEYS.map(|key| format!("/spec/target/{key}"));
         let names = |list: &[Value]| list.iter().map(Value::to_string).collect::<std::collections::BTreeSet<_>>();
         let servers = self.lists.first().filter(|_| roles.contains(&Role::ControlPlane)).map(|(_, list)| names(list));

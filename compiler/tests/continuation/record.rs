@@ -153,9 +153,15 @@ fn edits_change_every_list_of_the_target() {
         (failed("control2"), "did you mean `control-2`?"),
         (Edit::Remove("control-1".to_owned()), "which leaves anyway"),
         (Edit::Replace { old: "control-2".to_owned(), new: new("worker-1") }, "expected a new name"),
+        (
+            Edit::Add { roles: vec![Role::Worker], new: NewMachine { address: [10, 40, 0, 11].into(), ..new("w") } },
+            "belongs to `control-1`",
+        ),
     ] {
         assert!(matches!(edited(&[edit]), Err(NotResumed::Edit(found)) if found.contains(message)), "{message}");
     }
+    let same_name = edited(&[failed("control-2"), Edit::Replace { old: "control-2".to_owned(), new: new("control-2") }]);
+    assert!(matches!(same_name, Err(NotResumed::Edit(found)) if found.contains("expected another name")));
 }
 
 #[test]
