@@ -64,6 +64,7 @@ def k3s_rebuild(lab: Lab) -> Figures:
     endpoint.keepalived_without_check(servers, "10.0.0.100", "eth0", 51)
     files = f"--datastore-cafile {etcd.PKI}/ca.crt --datastore-certfile {etcd.PKI}/member.crt --datastore-keyfile {etcd.PKI}/member.key"
     migration = Migration(k3s.external(version, datastore, f"--tls-san 10.0.0.100 {files}", "https://10.0.0.100:6443", servers))
+    provide_media(lab["server-2"], version)
     spec = migration.imported("--replace etcd-1=etcd-1:10.0.0.35")
     spec["spec"]["machines"]["server-1"].update(os="debian-13", reinstall=True)
     spec["spec"]["accept"] = [{"risk": "etcd-no-tolerance", "at": "68-rebuild-control-plane", "reason": "There is no spare machine."}]
