@@ -39,6 +39,8 @@ pub(super) fn settle(steps: &Steps<'_>, progress: &Progress, migration: &Migrati
         let is_member = action.machine().is_some_and(|machine| progress.kept.iter().any(|name| name == machine.as_str()));
         match position {
             Position::Preconditions => {}
+            // The new plan repeats the removal of a machine that had failed before.
+            Position::Run(_) | Position::Unknown if removed_machine(action).is_some_and(|machine| migration.is_failed(machine)) => {}
             Position::Verification => drop(settlement.done.insert(index)),
             Position::Run(_) | Position::Unknown if is_member && adds_a_member(action) => drop(settlement.done.insert(index)),
             Position::Run(_) | Position::Unknown => settlement.add_partial(index, step, action, position, fates)?,

@@ -25,6 +25,7 @@ fn resume(example: &Example, interrupted: &Interrupted<'_>, progress: &Progress,
     let edits = [Edit::Fail(machine.to_owned()), Edit::Replace { old: machine.to_owned(), new: spare(example, machine) }];
     let mut edits = edits.to_vec();
     loop {
+        assert!(edits.len() < 9, "the advice leads in a circle: {edits:?}");
         match interrupted.resume(progress, &edits) {
             // It leaves anyway.
             Err(NotResumed::Edit(_)) => drop(edits.remove(1)),
