@@ -136,7 +136,8 @@ def check_cluster(cluster: Cluster, topology: Topology, started_after: float = 0
     """The cluster is `topology` and nothing else, and every workload is Ready."""
     lab = cluster.lab
     eventually(lambda: check_nodes(lab, topology))
-    eventually(lambda: check_etcd(cluster, topology))
+    if cluster.has_etcd:
+        eventually(lambda: check_etcd(cluster, topology))
     eventually(lambda: check_api(cluster, topology))
     eventually(lambda: check_workloads(lab, topology, started_after))
     eventually(lambda: check_no_token_is_left(lab), seconds=30)

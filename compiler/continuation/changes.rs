@@ -2,10 +2,11 @@
 //!
 //! Does not know how a text is edited.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use serde_json::{Value, json};
 
+use crate::model::resolve::addresses::texts;
 use crate::model::{JoinAddress, Machine, MachineName, Migration, VirtualIp};
 use crate::spec::{Change, Document};
 use crate::verify::Reached;
@@ -34,9 +35,9 @@ pub fn roles(document: &Document, original: &Migration, reached: &Reached<'_>) -
     let in_use: BTreeSet<_> = roles.control_plane.iter().chain(&roles.workers).chain(&roles.etcd).collect();
     let leftovers = in_use.into_iter().map(|machine| format!("/spec/machines/{machine}/leftovers"));
     changes.extend(leftovers.filter(|pointer| document.has(pointer)).map(Change::remove));
-    let reinstalled = reached.reinstalled().map(|machine| format!("/spec/machines/{machine}/reinstall"));
-    changes.extend(reinstalled.filter(|pointer| document.has(pointer)).map(Change::remove));
+    changes.extend(installations(document, reached));
     changes.extend(addresses(original, reached));
+    changes.extend(settings_with_addresses(document, original, reached));
     changes.extend(runtimes(original, reached));
     changes.extend(reached.moved_virtual_ip().into_iter().flat_map(virtual_ip));
     changes.extend(helpers(document, reached));
@@ -44,6 +45,25 @@ pub fn roles(document: &Document, original: &Migration, reached: &Reached<'_>) -
     changes.extend(priorities(document, reached, &roles.virtual_ip));
     changes.extend(volumes(document, reached));
     changes
+}
+
+/// A machine that was reinstalled has one operating system. One that had failed, and was reinstalled or cleaned up, runs again, unless the
+/// operator has taken it out of the target.
+fn installations(document: &Document, reached: &Reached<'_>) -> Vec<Change> {
+    let key = |machine: &MachineName, key: &str| Some(format!("/spec/machines/{machine}/{key}")).filter(|pointer| document.has(pointer));
+    let mut changes = Vec::new();
+    for machine in reached.reinstalled() {
+        changes.extend(key(machine, "reinstall").map(Change::remove));
+        changes.extend(key(machine, "os").zip(reached.os(machine)).map(|(pointer, os)| Change::set(pointer, os.to_string())));
+    }
+    let running = reached.repaired().filter(|machine| is_in_target(document, machine));
+    changes.extend(running.filter_map(|machine| key(machine, "state")).map(Change::remove));
+    changes
+}
+
+pub fn is_in_target(document: &Document, name: &MachineName) -> bool {
+    let target = &document.migration.spec.target;
+    [&target.control_plane, &target.workers, &target.etcd].into_iter().flatten().any(|other| other.0 == name.as_str())
 }
 
 /// After a recovery, etcd does not have the `lost` members any more. Their nodes are still there.
@@ -128,6 +148,25 @@ fn addresses(original: &Migration, reached: &Reached<'_>) -> Vec<Change> {
         None => Change::set(format!("/spec/machines/{}/address", machine.name), machine.target_address().to_string()),
     };
     machines.map(change).collect()
+}
+
+/// A change in place has also replaced the addresses in the settings of the cluster.
+fn settings_with_addresses(document: &Document, original: &Migration, reached: &Reached<'_>) -> Vec<Change> {
+    const SETTINGS: &str = "/spec/cluster/distribution";
+    let machines = reached.readdressed().filter(|_| original.in_place().is_some()).filter_map(|name| original.machines.get(name));
+    let moves: BTreeMap<String, String> =
+        machines.map(|machine| (machine.address.to_string(), machine.target_address().to_string())).collect();
+    let Some(settings) = document.value(SETTINGS).filter(|_| !moves.is_empty()) else { return Vec::new() };
+    let is_separator = |letter: char| !letter.is_ascii_alphanumeric() && letter != '.';
+    let replace = |piece: &str| {
+        let (word, separator) = piece.split_at(piece.trim_end_matches(is_separator).len());
+        format!("{}{separator}", moves.get(word).map_or(word, String::as_str))
+    };
+    let change = |(pointer, text): (String, &str)| {
+        let new: String = text.split_inclusive(is_separator).map(replace).collect();
+        (new != text).then(|| Change::set(pointer, new))
+    };
+    texts(SETTINGS, &settings).into_iter().filter_map(change).collect()
 }
 
 /// A machine that has joined again uses its new container runtime.

@@ -184,7 +184,8 @@ impl<'a> Interrupted<'a> {
             changes.extend(document.has(UNSETTLED).then(|| Change::remove(UNSETTLED)));
         }
         // A machine that has failed since was running after the step.
-        let (_, then) = self.described(&[changes.clone(), original::states(document, self.plan)].concat())?;
+        let repaired = reached.repaired().map(|name| Change::remove(format!("/spec/machines/{name}/state"))).collect();
+        let (_, then) = self.described(&[changes.clone(), original::states(document, self.plan), repaired].concat())?;
         let first = verify::reached(&then, []).frame();
         unsayable(difference(&first, &reached.frame(), comparison.cordoned.len()).into_iter().collect())?;
         changes::remove_members(&mut changes, &reached, lost);

@@ -2,6 +2,7 @@
 
 use std::collections::BTreeSet;
 
+use super::changes::is_in_target;
 use super::progress::Progress;
 use super::unfinished::{self, Settlement};
 use super::{Continuation, Impossible, Interrupted, edits};
@@ -9,7 +10,7 @@ use crate::diag::Severity;
 use crate::import::Edit;
 use crate::model::MachineName;
 use crate::pipeline::Refusal;
-use crate::spec::{self, Document};
+use crate::spec;
 use crate::verify::{self, acceptance};
 
 /// A new spec, and what the operator does before its plan begins.
@@ -91,11 +92,6 @@ impl Interrupted<'_> {
         let document = spec::read(&file).map_err(|findings| Impossible::refused(file.clone(), Refusal::Spec(findings)))?;
         Ok(Self { file, document, plan: self.plan, original: self.original.clone(), omitted: BTreeSet::new() })
     }
-}
-
-fn is_in_target(document: &Document, name: &MachineName) -> bool {
-    let target = &document.migration.spec.target;
-    [&target.control_plane, &target.workers, &target.etcd].into_iter().flatten().any(|other| other.0 == name.as_str())
 }
 
 fn has_only_risks(refusal: &Refusal) -> bool {

@@ -41,6 +41,10 @@ pub(super) fn settle(steps: &Steps<'_>, progress: &Progress, migration: &Migrati
             Position::Preconditions => {}
             // The new plan repeats the removal of a machine that had failed before.
             Position::Run(_) | Position::Unknown if removed_machine(action).is_some_and(|machine| migration.is_failed(machine)) => {}
+            Position::Run(_) | Position::Unknown if migration.in_place().is_some() && action.readdressed().is_some() => {
+                let id = &step.id;
+                return Err(Obstacle(format!("{id} has changed addresses in part: run it again, or roll it back with `run.sh back {id}`")));
+            }
             Position::Verification => drop(settlement.done.insert(index)),
             Position::Run(_) | Position::Unknown if is_member && adds_a_member(action) => drop(settlement.done.insert(index)),
             Position::Run(_) | Position::Unknown => settlement.add_partial(index, step, action, position, fates)?,

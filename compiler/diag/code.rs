@@ -97,6 +97,7 @@ codes! {
     M125 Warning "setting-has-old-address" "a setting contains an address that a machine gives up",
     M126 Error "only-control-plane-away" "the only control plane or etcd member would be out of the cluster",
     M127 Error "replaces-another-role" "a machine replaces one that does not give up its role",
+    M128 Error "address-changed-already" "an address has changed already, and the cluster cannot be repaired in place",
     // Distribution, k3s and ports.
     M203 Error "k3s-too-old" "this k3s release is too old for the plan",
     M204 Warning "k3s-agent-deadlock" "agents of this k3s may hang when a server is removed",

@@ -49,10 +49,14 @@ impl StepDocument {
     /// Whether the step waits until a person has switched a machine off, reinstalled it, changed its address, or changed an unmanaged load
     /// balancer.
     pub fn waits_for_a_person(&self) -> bool {
-        matches!(
-            self.verb(),
-            "machine.fence" | "machine.reinstall" | "machine.change-address" | "machine.take-over-address" | "load-balancer.await"
-        )
+        const FOUR_HOURS: u32 = 14_400;
+        match self.verb() {
+            // Not for a machine that has its address already, or whose node the step stops. An outline has no commands.
+            "machine.fence" | "machine.change-address" => {
+                self.run.is_empty() || self.run.iter().any(|command| command.timeout_seconds >= FOUR_HOURS)
+            }
+            verb => matches!(verb, "machine.reinstall" | "machine.take-over-address" | "load-balancer.await"),
+        }
     }
 }
 

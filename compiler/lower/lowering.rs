@@ -69,6 +69,9 @@ pub trait Lowering: Sync {
 
 /// The step, with the marks by which a machine that leaves and returns is recognized.
 pub(super) fn step(moment: &Moment<'_>, distribution: &dyn Lowering) -> Option<Sheet> {
+    if let Some(sheet) = shared::in_place::step(moment) {
+        return Some(sheet);
+    }
     let marks = shared::machine::mark_installation(moment).join(shared::address::before_the_change(moment));
     let added = shared::machine::added(moment.migration, &moment.step.action);
     let unmark = added.map(|machine| shared::address::after_the_join(moment, machine)).unwrap_or_default();

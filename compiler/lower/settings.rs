@@ -37,7 +37,8 @@ pub fn of(moment: &Moment<'_>, own: Settings) -> IndexMap<String, String> {
         ("PLAN_KUBECTL_IS_OLD", flag(!architecture.supports_current_kubectl())),
     ];
     let recipe = [shared::recipe::Recipe::default().settings(), vec![("PLAN_RECIPE_FACTS", String::new())]].concat();
-    let all = [general, etcd(moment), keepalived(moment), balancer(moment), shared::edited::settings(migration), recipe, own];
+    let in_place = vec![("PLAN_READDRESS", optional(shared::in_place::functions(migration)))];
+    let all = [general, in_place, etcd(moment), keepalived(moment), balancer(moment), shared::edited::settings(migration), recipe, own];
     all.into_iter().flatten().map(|(name, value)| (name.to_owned(), value)).collect()
 }
 
@@ -61,7 +62,9 @@ fn record_machines(migration: &Migration) -> String {
 
 /// The shared variables that change in the course of the plan.
 pub fn of_the_step(moment: &Moment<'_>) -> Settings {
-    if moment.migration.moves_virtual_ip() { keepalived(moment) } else { Settings::new() }
+    let mut settings = if moment.migration.moves_virtual_ip() { keepalived(moment) } else { Settings::new() };
+    settings.extend(shared::virtual_ip::keeps_api_server(moment).then(|| ("PLAN_API_UNIT", String::new())));
+    settings
 }
 
 fn etcd(moment: &Moment<'_>) -> Settings {
@@ -108,7 +111,7 @@ fn recovery(migration: &Migration) -> Option<&'static str> {
         (Membership::Stacked, _) | (Membership::Separate, EtcdProcess::StaticPod(_)) => "recovery_pod",
         (Membership::Separate, EtcdProcess::Service) => "recovery_service",
     };
-    is_supported.then_some(prefix)
+    (is_supported && migration.in_place().is_none()).then_some(prefix)
 }
 
 fn keepalived(moment: &Moment<'_>) -> Settings {

@@ -277,6 +277,11 @@ impl Architecture {
         !self.control_planes_use_endpoint()
     }
 
+    /// Whether that restart is left out, because it would also stop one of so few etcd members that the others have no quorum.
+    pub(crate) fn restart_would_lose_quorum(&self, members: usize) -> bool {
+        self.membership() == Membership::Stacked && members < 3
+    }
+
     pub fn publishes_control_plane(&self) -> bool {
         self.installer == Installer::Discovery { publishes_control_plane: true }
     }

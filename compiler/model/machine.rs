@@ -75,7 +75,12 @@ impl Machine {
 
     /// Whether it must leave and join again for a new installation, address or container runtime, if it has a role at both ends.
     pub fn is_rebuilt(&self) -> bool {
-        self.is_installed_anew() || self.new_address.is_some() || self.new_runtime().is_some()
+        self.is_installed_anew() || self.new_address.is_some() || self.new_runtime().is_some() || self.is_reset_after_failure()
+    }
+
+    /// Whether only its node has failed, so that the machine can be cleaned up and join again, if it has a role at both ends.
+    pub(crate) fn is_reset_after_failure(&self) -> bool {
+        self.state == MachineState::Failed && self.leftovers == Leftovers::Remove && !self.is_installed_anew()
     }
 
     /// Both sockets, if they differ.

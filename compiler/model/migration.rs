@@ -7,8 +7,8 @@ use std::collections::BTreeMap;
 use indexmap::IndexMap;
 
 use super::{
-    Application, Architecture, Cluster, Expression, HookId, JoinAddress, Machine, MachineName, MachineState, Membership, MigrationName,
-    Policy, Schedule, Topology, WorkerAccess,
+    Application, Architecture, Cluster, Expression, HookId, InPlace, JoinAddress, Machine, MachineName, MachineState, Membership,
+    MigrationName, Policy, Schedule, Topology, WorkerAccess,
 };
 use crate::source::{Located, Place};
 
@@ -60,6 +60,10 @@ impl SpecVersion {
 impl Migration {
     pub fn architecture(&self) -> &Architecture {
         &self.cluster.architecture
+    }
+
+    pub(crate) fn in_place(&self) -> Option<InPlace> {
+        self.source.in_place
     }
 
     /// The spec names another address for clients than they have, and they are told of one by one. Who has the virtual IP keeps it.
@@ -124,12 +128,18 @@ impl Migration {
                 let candidates = if is_new { &self.target.virtual_ip } else { &source.virtual_ip };
                 let may_be_away = |name: &MachineName| is_away(name) || self.predecessor(name).is_some_and(|old| !self.is_failed(old));
                 let rebuilds_a_candidate = candidates.iter().any(|role| may_be_away(&role.value) && !self.is_failed(&role.value));
-                let must = architecture.control_planes_use_endpoint() || self.cluster.balancer.is_some() || rebuilds_a_candidate;
+                // A worker that becomes a control plane waits for new workers, so it cannot take the virtual IP before them.
+                let all_wait = !self.target.virtual_ip.is_empty()
+                    && self.target.virtual_ip.iter().all(|role| self.changes_node_role(&role.value))
+                    && self.target.workers.iter().chain(&self.temporary.workers).any(|role| !source.is_node(&role.value));
+                let must =
+                    architecture.control_planes_use_endpoint() || self.cluster.balancer.is_some() || rebuilds_a_candidate || all_wait;
                 must && !architecture.virtual_ip_comes_with_servers()
             }
             Membership::Separate => {
                 let starts_the_endpoint = is_new && !self.target.virtual_ip.is_empty() && architecture.former_endpoint().is_some();
                 starts_the_endpoint
+                    || architecture.endpoint_moves()
                     || !self.temporary.control_plane.is_empty()
                     || source.control_plane.iter().any(|role| is_away(&role.value))
             }
@@ -150,7 +160,7 @@ impl Migration {
     /// Whether the machine has a role at both ends, and is reinstalled or gets another address or runtime in between. With an installer,
     /// a node also gets another role in this way.
     pub fn is_rebuilt(&self, machine: &MachineName) -> bool {
-        let stays = || self.source.has_role(machine) && self.target.has_role(machine);
+        let stays = || self.source.has_role(machine) && self.target.has_role(machine) && self.in_place().is_none();
         self.machines.get(machine).is_some_and(Machine::is_rebuilt) && stays()
             || self.architecture().has_inventory() && self.changes_node_role(machine)
     }
@@ -198,9 +208,9 @@ impl Migration {
         self.machines.get(machine)?.successor.as_ref()
     }
 
-    /// Whether the API server of this machine of the source is not at its address afterwards.
+    /// Whether the API server of this machine of the source leaves its address, so that steps must repoint its clients.
     pub fn gives_up_api_address(&self, machine: &MachineName) -> bool {
-        !self.target.is_control_plane(machine) || self.changes_address(machine)
+        !self.target.is_control_plane(machine) || self.changes_address(machine) && self.in_place().is_none()
     }
 
     /// Whether that is true of any control plane of the source.
@@ -210,7 +220,8 @@ impl Migration {
 
     /// Whether the machine leaves as a worker and joins as a control plane, or the reverse. With other memberships, roles change in other ways.
     pub fn rejoins_in_another_role(&self, machine: &MachineName) -> bool {
-        self.architecture().membership() == Membership::Stacked && self.changes_node_role(machine)
+        let architecture = self.architecture();
+        (architecture.membership() == Membership::Stacked || architecture.nodes_have_passwords()) && self.changes_node_role(machine)
     }
 
     /// Whether the machine leaves the cluster and joins it again.
@@ -221,6 +232,33 @@ impl Migration {
     /// Whether the machine does not answer from the start.
     pub fn is_failed(&self, machine: &MachineName) -> bool {
         self.machines.get(machine).is_some_and(|machine| machine.state == MachineState::Failed)
+    }
+
+    /// Whether the node has failed, and its machine responds to ssh and joins again with its installation.
+    pub(crate) fn has_dropped_out(&self, machine: &MachineName) -> bool {
+        self.machines.get(machine).is_some_and(Machine::is_reset_after_failure) && self.is_rebuilt(machine)
+    }
+
+    /// Whether the machine holds the virtual IP only during the plan.
+    pub(crate) fn is_temporary_candidate(&self, machine: &MachineName) -> bool {
+        self.target.temporary_candidates.iter().any(|entry| entry.value == *machine)
+    }
+
+    /// Whether the machine is a candidate for the virtual IP in the target, or meanwhile.
+    pub(crate) fn becomes_candidate(&self, machine: &MachineName) -> bool {
+        self.target.is_virtual_ip_candidate(machine) || self.is_temporary_candidate(machine)
+    }
+
+    /// The same for a load balancer.
+    pub(crate) fn becomes_balancer(&self, machine: &MachineName) -> bool {
+        self.is_balancer(&self.target, machine) || self.cluster.balancer.is_some() && self.is_temporary_candidate(machine)
+    }
+
+    /// The failed machine whose address is the endpoint of the source. No client reaches the API then.
+    pub(crate) fn failed_endpoint(&self) -> Option<&MachineName> {
+        let former = self.architecture().former_endpoint();
+        let is_endpoint = |machine: &&Machine| self.moving_endpoint() == Some(&machine.name) || former.is_some_and(|at| at.is_at(machine));
+        self.machines.values().filter(|machine| machine.state == MachineState::Failed).find(is_endpoint).map(|machine| &machine.name)
     }
 
     /// Whether the machine is, at the target or meanwhile, a member of etcd.

@@ -52,4 +52,5 @@ pub use release::Release;
 pub use resolve::is_free_etcd_flag;
 pub use schedule::{ChangeWindow, Schedule, Seconds};
 pub use storage::{Application, Data, Operator, Owner, Volume};
+pub(crate) use topology::InPlace;
 pub use topology::{JoinAddress, Topology};

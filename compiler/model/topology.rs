@@ -25,6 +25,19 @@ pub struct Topology {
     pub(crate) inheritance: Inheritance,
     /// Of the source: the machines that run a load balancer, if the spec lists them.
     pub(crate) balancers: Option<Vec<Located<MachineName>>>,
+    /// Of the target: the control planes that are candidates for the virtual IP only during the plan.
+    pub(crate) temporary_candidates: Vec<Located<MachineName>>,
+    /// Of the source.
+    pub(crate) in_place: Option<InPlace>,
+}
+
+/// The only control plane, and any workers, get other addresses without leaving the cluster. Nothing else changes.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) enum InPlace {
+    /// The operator changes the addresses during the plan.
+    Planned,
+    /// The machines have their new addresses before the first step, and the API does not respond.
+    Changed,
 }
 
 /// An address that clients are given for the API.
@@ -58,6 +71,8 @@ impl Topology {
             node_names,
             inheritance: Inheritance::default(),
             balancers: None,
+            temporary_candidates: Vec::new(),
+            in_place: None,
         }
     }
 

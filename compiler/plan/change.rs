@@ -81,7 +81,7 @@ impl<'m> Change<'m> {
         // A node that changes between worker and control plane neither joins nor leaves.
         workers.joining.retain(|role| !source.is_control_plane(&role.value));
         workers.retain_gone(|name| !target.is_control_plane(name));
-        let mut virtual_ip = between([&source.virtual_ip, &target.virtual_ip, &[]]);
+        let mut virtual_ip = between([&source.virtual_ip, &target.virtual_ip, &target.temporary_candidates]);
         // A failed machine needs no hand-over.
         virtual_ip.retain_gone(|name| !migration.is_failed(name));
         // A failed machine that is reinstalled becomes a candidate again.
@@ -223,6 +223,7 @@ impl<'m> Change<'m> {
         let roles = [&self.control_plane, &self.workers, &self.etcd, &self.virtual_ip, &self.balancers];
         let same = roles.iter().all(|role| role.is_nothing() && role.rebuilt.is_empty());
         same && !self.migration.unsettled
+            && self.migration.in_place().is_none()
             && self.migration.architecture().endpoint_change.is_none()
             && !self.migration.moves_virtual_ip()
             && !self.virtual_ip_is_reordered()

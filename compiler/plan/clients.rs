@@ -46,7 +46,7 @@ pub fn repoint_away_from(change: &Change<'_>, draft: &mut Draft, group: &StepGro
     let address = JoinAddress::Machine(machine.clone());
     let is_used_by_workstation = draft.clients().workstation == address;
     if architecture.endpoint_moves() {
-        let next = next_endpoint(change, draft, machine).filter(|_| is_used_by_workstation);
+        let next = next_endpoint(change, draft, machine).filter(|_| is_used_by_workstation && !change.migration.is_failed(machine));
         return next.into_iter().for_each(|server| move_endpoint(change, draft, group, &server));
     }
     let other = other_server(change, draft, machine);
@@ -73,7 +73,7 @@ pub fn other_server(change: &Change<'_>, draft: &Draft, besides: &MachineName) -
 }
 
 /// Each move of the endpoint restarts every kubelet, so it goes to a control plane that leaves last or not at all.
-fn next_endpoint(change: &Change<'_>, draft: &Draft, besides: &MachineName) -> Option<MachineName> {
+pub fn next_endpoint(change: &Change<'_>, draft: &Draft, besides: &MachineName) -> Option<MachineName> {
     let (migration, machines) = (change.migration, draft.machines());
     let is_final =
         |name: &MachineName| migration.target.is_control_plane(name) && (!migration.is_rebuilt(name) || machines.has_joined(name));

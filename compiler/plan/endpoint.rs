@@ -23,10 +23,11 @@ pub fn before_removal(change: &Change<'_>, draft: &mut Draft, phase: Phase, entr
         return;
     }
     let group = StepGroup { phase, name: &format!("{machine}.withdraw"), because: &entry.place };
-    if migration.is_failed(machine) {
-        update_upstreams(change, draft, &group, &[]);
-    } else {
+    if !migration.is_failed(machine) {
         update(change, draft, &group, std::slice::from_ref(machine));
+    } else if migration.architecture().former_endpoint().is_none() || !migration.source.virtual_ip.is_empty() {
+        // A new endpoint gets its first upstreams after the failed machines are removed.
+        update_upstreams(change, draft, &group, &[]);
     }
 }
 
@@ -36,14 +37,15 @@ pub fn update(change: &Change<'_>, draft: &mut Draft, group: &StepGroup<'_>, lea
     if !migration.endpoint_follows_each_server() {
         return;
     }
-    let is_ready = |name: &&MachineName| upstreams.contains(name) || !migration.target.is_control_plane(name);
-    for machine in migration.balancers(&migration.target).iter().map(|entry| &entry.value).filter(is_ready) {
-        if !draft.load_balancers().runs_on(machine) {
+    let is_ready = |name: &&MachineName| upstreams.contains(name) || !upstreams.is_empty() && !migration.target.is_control_plane(name);
+    let stand_ins = || migration.target.temporary_candidates.iter().map(|entry| &entry.value).filter(|name| upstreams.contains(name));
+    for machine in stand_ins().chain(migration.balancers(&migration.target).iter().map(|entry| &entry.value).filter(is_ready)) {
+        if migration.becomes_balancer(machine) && !draft.load_balancers().runs_on(machine) {
             let action = Action::Endpoint(EndpointAction::StartLoadBalancer { machine: machine.clone(), upstreams: upstreams.clone() });
             group.then(draft, &format!("{machine}.load-balancer"), action);
         }
     }
-    for machine in migration.target.virtual_ip.iter().map(|entry| &entry.value).filter(is_ready) {
+    for machine in migration.target.virtual_ip.iter().map(|entry| &entry.value).filter(is_ready).chain(stand_ins()) {
         let can_start = !is_in_former_network(change, draft, machine) && has_certificate(change, draft, machine);
         if can_start && !draft.standing().virtual_ip.contains(machine) {
             keepalived::assign_priorities(change, draft, group.phase, PRIORITIES);
@@ -56,7 +58,9 @@ pub fn update(change: &Change<'_>, draft: &mut Draft, group: &StepGroup<'_>, lea
 
 /// Gives each load balancer that keeps running all running API servers except `leaving`, and returns that list.
 fn update_upstreams(change: &Change<'_>, draft: &mut Draft, group: &StepGroup<'_>, leaving: &[MachineName]) -> Vec<MachineName> {
-    let upstreams: Vec<MachineName> = draft.standing().api.iter().filter(|name| !leaving.contains(name)).cloned().collect();
+    let is_usable = |name: &&MachineName| change.migration.cluster.balancer.is_none() || has_certificate(change, draft, name);
+    let upstreams: Vec<MachineName> =
+        draft.standing().api.iter().filter(|name| !leaving.contains(name)).filter(is_usable).cloned().collect();
     let stale = draft.load_balancers().managed.iter().filter(|(name, list)| !leaving.contains(name) && **list != upstreams);
     for machine in stale.map(|(name, _)| name.clone()).collect::<Vec<_>>() {
         let step = format!("{machine}.load-balancer");

@@ -17,7 +17,11 @@ pub fn final_priority(change: &Change<'_>, machine: &MachineName) -> u8 {
     }
     let candidates = &change.migration.target.virtual_ip;
     let spacing = if candidates.len() <= 3 { 50 } else { 20 };
-    let rank = candidates.iter().position(|entry| entry.value == *machine).unwrap_or(candidates.len());
+    let rank = candidates
+        .iter()
+        .chain(&change.migration.target.temporary_candidates)
+        .position(|entry| entry.value == *machine)
+        .unwrap_or(candidates.len());
     u8::try_from(250_usize.saturating_sub(rank.saturating_mul(spacing)).max(1)).unwrap_or(1)
 }
 

@@ -49,12 +49,12 @@ use table::Rule;
 /// # Errors
 /// Findings about the spec that only show once the steps are known: a hook that stands at no step.
 pub fn plan(migration: &Migration) -> Result<Plan, Findings> {
-    finish(migration, draft(migration, table::rules(migration.architecture())))
+    finish(migration, draft(migration, table::rules(migration)))
 }
 
 /// As `plan`, which returns the incomplete plan in this case: the outer error is a bug of a rule, which has added too many steps.
 pub(crate) fn plan_within_limit(migration: &Migration) -> Result<Result<Plan, Findings>, String> {
-    within_limit(migration, draft(migration, table::rules(migration.architecture()))).map(|draft| finish(migration, draft))
+    within_limit(migration, draft(migration, table::rules(migration))).map(|draft| finish(migration, draft))
 }
 
 fn draft(migration: &Migration, rules: impl IntoIterator<Item = Rule>) -> Draft {

@@ -3,7 +3,7 @@
 use super::change::Change;
 use super::draft::Draft;
 use super::rule::*;
-use crate::model::{Architecture, Membership};
+use crate::model::{Membership, Migration};
 use Kind::{Binaries, ExternalEtcd, Inventory, StackedEtcd};
 
 /// A rule adds its steps to the draft, or none. It reads the cluster as the earlier rules have left it.
@@ -32,8 +32,11 @@ const TABLE: &[(Rule, &[Kind])] = &[
     (back_up::apply, ALL),
     // 2. Make the cluster ready for joins.
     (change_endpoint::apply, &[StackedEtcd, ExternalEtcd]),
-    (move_endpoint::configure, &[StackedEtcd]),
+    (move_endpoint::configure, &[StackedEtcd, ExternalEtcd]),
     (remove_failed_machines::apply, ALL),
+    (change_endpoint::after_failures, &[StackedEtcd, ExternalEtcd]),
+    (move_endpoint::after_failure, &[StackedEtcd, ExternalEtcd]),
+    (remove_failed_machines::add_again, ALL),
     // 3. Add etcd members and control planes, and send clients to them.
     (add_etcd_members::apply, &[ExternalEtcd, Binaries]),
     (add_control_planes::apply, &[StackedEtcd, ExternalEtcd, Inventory]),
@@ -67,7 +70,7 @@ const TABLE: &[(Rule, &[Kind])] = &[
     (move_virtual_ip::finalize, &[StackedEtcd]),
     (finalize_endpoint::apply, &[StackedEtcd, ExternalEtcd, Inventory]),
     (update_server_join_addresses::finalize, &[StackedEtcd]),
-    (move_endpoint::finalize, &[StackedEtcd]),
+    (move_endpoint::finalize, &[StackedEtcd, ExternalEtcd]),
     (remove_former_virtual_ip::apply, &[StackedEtcd]),
     (publish_control_plane::apply, &[StackedEtcd, ExternalEtcd]),
     (finalize_inventory::apply, &[Inventory]),
@@ -78,13 +81,17 @@ const TABLE: &[(Rule, &[Kind])] = &[
     (clean_up::apply, ALL),
 ];
 
-/// The rules for one cluster, in order.
-pub fn rules(architecture: &Architecture) -> impl Iterator<Item = Rule> {
+/// The only control plane keeps its roles while its address changes. No machine joins or leaves.
+const IN_PLACE: &[(Rule, &[Kind])] = &[(verify_source::apply, ALL), (change_addresses_in_place::apply, ALL)];
+
+/// The rules for one migration, in order.
+pub fn rules(migration: &Migration) -> impl Iterator<Item = Rule> {
+    let (architecture, table) = (migration.architecture(), if migration.in_place().is_some() { IN_PLACE } else { TABLE });
     let kind = match architecture.membership() {
         Membership::Stacked => StackedEtcd,
         Membership::Separate if architecture.has_single_api_server() => Binaries,
         Membership::Separate => ExternalEtcd,
         Membership::Inventory => Inventory,
     };
-    TABLE.iter().filter(move |(_, kinds)| kinds.contains(&kind)).map(|(rule, _)| *rule)
+    table.iter().filter(move |(_, kinds)| kinds.contains(&kind)).map(|(rule, _)| *rule)
 }

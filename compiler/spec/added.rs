@@ -1,7 +1,7 @@
 //! The keys that were added to the spec after the types of `v1alpha1` were released. Those types cannot get a field or a variant
 //! (docs/library.md), so these keys are merged into their schema, and are taken out of a spec before it is deserialized.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use serde_json::{Value, json};
 
@@ -17,6 +17,8 @@ pub(crate) struct AddedKeys {
     pub edits_load_balancer: bool,
     /// `loadBalancer.sourceMachines`.
     pub source_balancers: Option<Vec<String>>,
+    /// The machines with `address.changed: true`.
+    pub changed_addresses: BTreeSet<String>,
 }
 
 impl AddedKeys {
@@ -27,11 +29,13 @@ impl AddedKeys {
         let source_balancers = take("/spec/cluster/loadBalancer", "sourceMachines").and_then(|names| serde_json::from_value(names).ok());
         let edited = migration.pointer_mut("/spec/cluster/loadBalancer/configuration").filter(|value| *value == EDITED);
         let edits_load_balancer = edited.map(|value| *value = json!("whole")).is_some();
-        let machines = migration.pointer_mut("/spec/machines").and_then(Value::as_object_mut).into_iter().flatten();
-        let replaced = |(name, machine): (&String, &mut Value)| {
-            Some((name.clone(), machine.as_object_mut()?.shift_remove("replaces")?.as_str()?.to_owned()))
-        };
-        Self { replaces: machines.filter_map(replaced).collect(), edits_keepalived, edits_load_balancer, source_balancers }
+        let mut keys = Self { edits_keepalived, edits_load_balancer, source_balancers, ..Self::default() };
+        for (name, machine) in migration.pointer_mut("/spec/machines").and_then(Value::as_object_mut).into_iter().flatten() {
+            let mut take = |parent: &str, key: &str| machine.pointer_mut(parent)?.as_object_mut()?.shift_remove(key);
+            keys.replaces.extend(take("", "replaces").and_then(|old| Some((name.clone(), old.as_str()?.to_owned()))));
+            keys.changed_addresses.extend(take("/address", "changed").filter(|value| *value == true).map(|_| name.clone()));
+        }
+        keys
     }
 }
 
@@ -61,7 +65,18 @@ pub(super) fn extend_schema(schema: &mut Value) {
         "items": { "$ref": "#/$defs/MachineName" },
         "uniqueItems": true,
     });
-    let added = [("Machine", "replaces", replaces), ("VirtualIp", "configuration", keepalived), ("Balancer", "sourceMachines", balancers)];
+    let changed = json!({
+        "description": "Whether the machine has the address `target` already, while the cluster is still configured for `source`. Only for a \
+                        cluster with one control plane.",
+        "type": "boolean",
+        "default": false,
+    });
+    let added = [
+        ("Machine", "replaces", replaces),
+        ("ChangedAddress", "changed", changed),
+        ("VirtualIp", "configuration", keepalived),
+        ("Balancer", "sourceMachines", balancers),
+    ];
     for (definition, key, property) in added {
         let properties = schema.pointer_mut(&format!("/$defs/{definition}/properties")).and_then(Value::as_object_mut);
         properties.into_iter().for_each(|properties| drop(properties.insert(key.to_owned(), property.clone())));

@@ -6,7 +6,25 @@ from collections.abc import Callable
 
 from ..lab.machines import Lab
 from ..migration import Figures
-from . import addresses, deaths, external, hardened, k3s, kube_vip, kubeadm, kubean, kubespray, lived_in, metallb, own_units, quorum, sqlite, waves
+from . import (
+    addresses,
+    deaths,
+    endpoints,
+    external,
+    hardened,
+    in_place,
+    k3s,
+    kube_vip,
+    kubeadm,
+    kubean,
+    kubespray,
+    lived_in,
+    metallb,
+    own_units,
+    quorum,
+    sqlite,
+    waves,
+)
 
 Scenario = Callable[[Lab], Figures]
 
@@ -27,6 +45,9 @@ SCENARIOS: dict[str, Scenario] = {
     "kubeadm-new-subnet": addresses.new_subnet,
     "kubeadm-virtual-ip-and-runtime": addresses.virtual_ip_and_runtime,
     "kubeadm-only-control-plane": addresses.only_control_plane,
+    "kubeadm-in-place": in_place.kubeadm_cluster,
+    "kubeadm-dead-endpoint": endpoints.dead_endpoint,
+    "kubeadm-external-only-control-plane": endpoints.external_only_control_plane,
     "kubeadm-old-release": kubeadm.old_release,
     "kubeadm-hardened": hardened.kubeadm_with_faults,
     "kubeadm-lived-in": lived_in.replace_all,
@@ -40,6 +61,10 @@ SCENARIOS: dict[str, Scenario] = {
     "k3s-external-etcd": k3s.external_etcd,
     "k3s-external-rebuild": external.k3s_rebuild,
     "k3s-sqlite-to-three": sqlite.to_three_servers,
+    "k3s-in-place": in_place.k3s_cluster,
+    "k3s-sqlite-in-place": in_place.k3s_single_node,
+    "k3s-spare-and-virtual-ip": endpoints.k3s_spare_holds_virtual_ip,
+    "k3s-external-roles": endpoints.k3s_roles_and_load_balancer,
     "k3s-waves": waves.move_agents,
     "k3s-waves-and-server": waves.replace_agents_and_their_server,
     "k3s-own-units": own_units.replace_nodes,

@@ -11,10 +11,11 @@ cluster_uid() {
   echo "$uid"
 }
 
-# cluster_compare_uid UID: with the record.
+# cluster_compare_uid UID: with the record. A run that began without the API has compared the CA certificate instead, and notes the first UID.
 cluster_compare_uid() {
   local noted
   noted=$(cat "$(record_directory)/cluster-uid") || exit 97
+  if [ "$noted" = unknown ]; then save_output "$(record_directory)/cluster-uid" echo "$1"; return; fi
   [ "$1" = "$noted" ] || fail "the cluster of this run (UID $noted)" "another one (UID $1)" 'check the kubeconfig, its context and the network that you are in'
 }
 

@@ -56,7 +56,7 @@ handover_assert_done() {
   elif [ -n "$PLAN_API_UNIT" ]; then
     service_runs "$("${PLAN_API_UNIT}_unit")" || fail "$PLAN_API_UNIT to run" 'it stopped'
   else
-    service_runs kubelet || fail 'kubelet to run' 'it stopped'
+    service_runs kubelet || api_assert_responds "$PLAN_VIP_LOCAL_URL"
   fi
 }
 

@@ -25,10 +25,13 @@ kubelet_restore() {
   mark_restored "$(backup_file tar.gz)"
 }
 
-# kubeadm_upload_configuration
+# kubeadm_upload_configuration [URL]: at that API server instead of the one in admin.conf, which may have failed.
 kubeadm_upload_configuration() {
+  local kubeconfig=/etc/kubernetes/replank/upload.conf
   cri_configure_kubeadm /etc/kubernetes/replank/kubeadm.yaml
-  kubeadm init phase upload-config kubeadm --config /etc/kubernetes/replank/kubeadm.yaml
+  if [ -n "${1:-}" ]; then save_output "$kubeconfig" sed -E "s#^( *server: ).*#\\1$1#" /etc/kubernetes/admin.conf; fi
+  kubeadm init phase upload-config kubeadm --config /etc/kubernetes/replank/kubeadm.yaml ${1:+"--kubeconfig=$kubeconfig"}
+  rm -f "$kubeconfig"
 }
 
 # object_json NAMESPACE KIND NAME: on the workstation, as all that follow. The API refuses a patch with an older resourceVersion.

@@ -102,11 +102,22 @@ stacked_join() {
   fail "$1 to join as a control plane" 'the error above'
 }
 
+# stacked_assert_not_member NAME MEMBERS: with the programs in the pod until the first step has copied them.
+stacked_assert_not_member() {
+  if [ ! -x "$PLAN_ETCD_BIN/etcdctl" ]; then PLAN_ETCD_BIN=$(stacked_program_directory); fi
+  etcd_assert_not_member "$@"
+}
+
+# stacked_delete_data
+stacked_delete_data() {
+  etcd_delete_data
+  kubeadm_delete_pki {etcd/ca,etcd/server,etcd/peer,etcd/healthcheck-client,apiserver-etcd-client}.{crt,key}
+}
+
 # stacked_delete_member
 stacked_delete_member() {
   kubeadm_leave
-  etcd_delete_data
-  kubeadm_delete_pki {etcd/ca,etcd/server,etcd/peer,etcd/healthcheck-client,apiserver-etcd-client}.{crt,key}
+  stacked_delete_data
 }
 
 # stacked_reset NAME MEMBER: on the workstation. Resets the machine only after another member has confirmed its removal.

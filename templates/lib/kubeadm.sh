@@ -139,6 +139,24 @@ kubeadm_leave() {
   systemctl disable --now kubelet
 }
 
+# kubeadm_assert_can_remove_leftovers [crictl]
+kubeadm_assert_can_remove_leftovers() {
+  soft kubeadm_assert_version
+  soft kubelet_assert_version
+  soft cri_assert_running "$@"
+  soft kubeadm_assert_can_reset
+  kubelet_assert_own_identity
+}
+
+# kubeadm_remove_leftovers: the node of an older cluster. The certificate directory may have files for an external etcd, so only kubeadm's are deleted.
+kubeadm_remove_leftovers() {
+  local name
+  backup_paths etc-kubernetes.tar.gz /etc/kubernetes
+  delete_tree /etc/kubernetes/replank
+  kubeadm_reset
+  for name in $PLAN_KUBEADM_CONTROL_PLANE_FILES; do kubeadm_delete_pki "$name"; done
+}
+
 # kubeadm_undo_join
 kubeadm_undo_join() {
   if ! made_in_this_run /etc/kubernetes/replank/join.yaml; then echo 'nothing to undo: the step had not begun here'; return; fi

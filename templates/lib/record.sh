@@ -49,16 +49,16 @@ record_print_unfinished() {
   record_others "$uid" | while IFS= read -r other; do if record_is_unfinished "$other"; then echo "${other##*/}"; fi; done
 }
 
-# record_start: starts the record of this run.
+# record_start [unknown]: starts the record of this run. With the argument, the API does not respond yet.
 record_start() {
   local record uid now
   umask 077
   record=$(record_directory) now="$(id -un) on $HOSTNAME at $(date -u +%Y-%m-%dT%H:%M:%SZ)"
-  uid=$(cluster_uid "$PLAN_API_SERVER")
-  record_put_aside "$uid"
+  uid=${1:-$(cluster_uid "$PLAN_API_SERVER")}
+  record_put_aside "${uid#unknown}"
   save_once "$record/run" printf '%s\n' "cluster $PLAN_CLUSTER" "$(record_plan)" "begun by $now, run $RANDOM$RANDOM"
   save_once "$record/cluster-uid" echo "$uid"
-  cluster_compare_uid "$uid"
+  [ -n "${1:-}" ] || cluster_compare_uid "$uid"
   echo "$PLAN_MIGRATION: $(tail -n 1 "$record/run"), $(record_plan); now $now" | tee -a "$record/log"
 }
 

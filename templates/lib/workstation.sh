@@ -45,9 +45,9 @@ workstation_assert_programs() {
 # workstation_assert_machines: ssh and sudo work on every machine, and it has its address.
 workstation_assert_machines() { for_each_machine "steps/$PLAN_STEP/machines" on_machine true; }
 
-# workstation_assert_nodes [FAILED]: the nodes are those of the spec, and Ready. Failed machines may be listed or not.
+# workstation_assert_nodes [FAILED [STATUS]]: the nodes are those of the spec, and Ready or in that status. Failed machines may be listed or not.
 workstation_assert_nodes() {
   local nodes
-  nodes=$(kube get nodes --no-headers | awk -v failed=",${1:-}," '!index(failed, "," $1 ",") { print $1, $2 }')
+  nodes=$(kube get nodes --no-headers | awk -v failed=",${1:-}," -v other="${2:-}" '!index(failed, "," $1 ",") { print $1, ($2 == other ? "Ready" : $2) }')
   assert_same_lines 'the nodes' "$(sed '/^#/d' "steps/$PLAN_STEP/nodes")" "$nodes"
 }

@@ -2,10 +2,11 @@
 
 use std::net::SocketAddr;
 
-use serde_json::Value;
+use serde_json::{Value, json};
 
 use super::model::Kubeadm;
 use crate::model::{MachineName, Migration, PodsOnControlPlanes};
+use crate::spec::v1alpha1::word;
 use crate::spec::{Change, Document};
 use crate::verify::Reached;
 
@@ -21,6 +22,10 @@ pub fn changes(kubeadm: &Kubeadm, document: &Document, original: &Migration, rea
         let beside = Some(format!("{KUBEADM}/controlPlaneEndpoint")).filter(|pointer| document.has(pointer));
         let pointers = beside.into_iter().chain([format!("{KUBEADM}/clusterConfiguration/controlPlaneEndpoint")]);
         changes.extend(pointers.map(|pointer| Change::set(pointer, endpoint.as_str())));
+        // The new plan then repoints every client.
+        let stays = |server: &MachineName| !document.migration.spec.control_plane_leaves(&word::MachineName(server.to_string()));
+        let is_unfinished = reached.unfollowed_endpoint().is_some_and(stays);
+        changes.extend(is_unfinished.then(|| Change::set(format!("{KUBEADM}/target"), json!({ "controlPlaneEndpoint": endpoint }))));
     }
     if kubeadm.takes_pods == PodsOnControlPlanes::Source {
         let roles = reached.roles();
@@ -41,15 +46,15 @@ fn published(original: &Migration, reached: &Reached<'_>) -> Option<Change> {
     Some(Change::set(ENDPOINTS, members.iter().filter_map(url).collect::<Value>()))
 }
 
-/// What was the target has become the cluster's own configuration.
+/// What was the target has become the cluster's own configuration. `target` stays until every client has followed.
 fn endpoint(kubeadm: &Kubeadm, document: &Document, reached: &Reached<'_>) -> Vec<Change> {
-    let change = kubeadm.change.as_ref().filter(|_| reached.endpoint_is_changed());
+    let change = kubeadm.change.as_ref().filter(|_| reached.endpoint_is_published());
     let given_up = reached.moved_virtual_ip().and_then(|virtual_ip| virtual_ip.former.as_deref());
     if change.is_none() && given_up.is_none() {
         return Vec::new();
     }
-    let outdated = ["target", "controlPlaneEndpoint"].map(|key| format!("{KUBEADM}/{key}"));
-    let outdated = outdated.into_iter().filter(|pointer| change.is_some() && document.has(pointer));
+    let outdated = reached.endpoint_is_changed().then_some("target").into_iter().chain(["controlPlaneEndpoint"]);
+    let outdated = outdated.map(|key| format!("{KUBEADM}/{key}")).filter(|pointer| change.is_some() && document.has(pointer));
     let mut changes: Vec<_> = outdated.map(Change::remove).collect();
     let configuration = kubeadm.configuration_of_the_target(given_up);
     for key in change.iter().flat_map(|change| &change.former).map(|_| "controlPlaneEndpoint").chain(["apiServer"]) {

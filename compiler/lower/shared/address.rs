@@ -29,6 +29,7 @@ pub fn before_the_change(moment: &Moment<'_>) -> Sheet {
 pub fn change(moment: &Moment<'_>, machine: &MachineName) -> Sheet {
     let mut context = moment.context();
     context.insert("was_member".into(), json!(moment.migration.source.is_etcd_member(machine)));
+    context.insert("has_address".into(), json!(moment.migration.has_dropped_out(machine)));
     Sheet::new("machine/change-address", context).join(after_the_change(moment, machine)).join(super::etcd::at_new_address(moment, machine))
 }
 

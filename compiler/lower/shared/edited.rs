@@ -14,7 +14,7 @@ pub(crate) fn settings(migration: &Migration) -> Settings {
     let (source, target) = (&migration.source, &migration.target);
     let servers = addresses(migration, &[&source.control_plane, &target.control_plane, &migration.temporary.control_plane]);
     let servers = servers.into_iter().filter(|_| migration.edits_load_balancer()).map(|(name, address)| format!("{name}={address}"));
-    let peers = addresses(migration, &[&source.virtual_ip, &target.virtual_ip]);
+    let peers = addresses(migration, &[&source.virtual_ip, &target.virtual_ip, &target.temporary_candidates]);
     let peers = peers.into_iter().filter(|_| migration.edits_keepalived()).map(|(_, address)| address);
     vec![("PLAN_BALANCER_SERVERS", Vec::from_iter(servers).join(" ")), ("PLAN_KEEPALIVED_PEERS", Vec::from_iter(peers).join(" "))]
 }

@@ -15,7 +15,7 @@ use crate::model::{Leftovers, MachineName, Membership, Migration, OperatingSyste
 
 /// Makes a machine ready for the roles that it gets and did not have.
 pub fn prepare(moment: &Moment<'_>, machine: &MachineName) -> Sheet {
-    let (source, target) = (&moment.migration.source, &moment.migration.target);
+    let source = &moment.migration.source;
     let mut context = moment.context();
     let leftovers = moment.migration.machines.get(machine).map_or(Leftovers::Refuse, |machine| machine.leftovers);
     let is_anew = has_left(moment, machine);
@@ -33,10 +33,10 @@ pub fn prepare(moment: &Moment<'_>, machine: &MachineName) -> Sheet {
     }
     let moves = !moment.migration.architecture().virtual_ip_comes_with_servers();
     let was_candidate = source.is_virtual_ip_candidate(machine) && !is_anew;
-    if moves && target.is_virtual_ip_candidate(machine) && !was_candidate {
+    if moves && moment.migration.becomes_candidate(machine) && !was_candidate {
         sheet = sheet.join(virtual_ip::prepare(moment, machine));
     }
-    if moment.migration.is_balancer(target, machine) && (is_anew || !moment.migration.is_balancer(source, machine)) {
+    if moment.migration.becomes_balancer(machine) && (is_anew || !moment.migration.is_balancer(source, machine)) {
         sheet = sheet.join(load_balancer::prepare(moment));
     }
     sheet

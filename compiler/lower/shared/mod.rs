@@ -8,6 +8,7 @@ pub mod etcd_flags;
 pub mod failed;
 pub mod footprint;
 pub mod hook;
+pub(crate) mod in_place;
 pub mod load_balancer;
 pub mod machine;
 pub(crate) mod models;

@@ -182,7 +182,7 @@ fn open_ports(moment: &Moment<'_>, machine: &MachineName) -> BTreeSet<u16> {
     let (migration, etcd) = (moment.migration, &moment.migration.cluster.etcd);
     let ports = [
         (migration.becomes_control_plane(machine), migration.architecture().api_port),
-        (migration.is_balancer(&migration.target, machine), migration.cluster.endpoint_port()),
+        (migration.becomes_balancer(machine), migration.cluster.endpoint_port()),
         (migration.becomes_etcd_member(machine), etcd.client_port),
         (migration.becomes_etcd_member(machine), etcd.peer_port),
     ];

@@ -14,7 +14,8 @@ use crate::model::{JoinAddress, MachineName};
 pub(crate) const VERIFIES_SERVICES: &str = "verifies_services";
 
 pub(crate) fn add(moment: &Moment<'_>, mut sheet: Sheet) -> Sheet {
-    if !moment.migration.architecture().supports_current_kubectl() {
+    // In place, no machine is reset, and Services give up their addresses on purpose.
+    if !moment.migration.architecture().supports_current_kubectl() || moment.migration.in_place().is_some() {
         return sheet;
     }
     if moment.step.action == Action::Host(HostAction::PrepareWorkstation) {

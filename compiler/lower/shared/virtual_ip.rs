@@ -62,7 +62,7 @@ pub fn reconfigure(moment: &Moment<'_>, machine: &MachineName, priority: u8) -> 
 /// Connections end before the address goes: those of the load balancer, or else of `api_server`, where that is a service.
 pub fn hand_over(moment: &Moment<'_>, leaving: &[MachineName], api_server: Option<&'static str>) -> Sheet {
     let service = moment.migration.cluster.balancer.as_ref().map(super::load_balancer::daemon);
-    let service = service.or(api_server.map(|name| Daemon { name, pod: None }));
+    let service = service.or(api_server.filter(|_| !keeps_api_server(moment)).map(|name| Daemon { name, pod: None }));
     let mut context = context(moment);
     let everyone = group(moment, &moment.step.standing.virtual_ip);
     let staying: Vec<_> = everyone.iter().copied().filter(|name| !leaving.contains(name)).collect();
@@ -85,6 +85,15 @@ pub fn hand_over(moment: &Moment<'_>, leaving: &[MachineName], api_server: Optio
     let gap = moment.row.after.virtual_ip.as_ref().and_then(|frame| frame.predicted_gap_milliseconds);
     context.insert("gap".into(), json!(gap));
     Sheet::new(if is_given_up { "virtual-ip/give-up" } else { "virtual-ip/hand-over" }, context)
+}
+
+/// Whether the step is a hand-over that does not restart the API server of the holder, although it could.
+pub(crate) fn keeps_api_server(moment: &Moment<'_>) -> bool {
+    let architecture = moment.migration.architecture();
+    matches!(moment.step.action, Action::Endpoint(EndpointAction::HandOverVirtualIp { .. }))
+        && moment.migration.cluster.balancer.is_none()
+        && architecture.api_server_restarts_for_a_hand_over()
+        && architecture.restart_would_lose_quorum(moment.step.standing.etcd.len())
 }
 
 /// What a machine needs before it can become a candidate.

@@ -7,7 +7,7 @@ use crate::ir::{Action, HostAction, NodeAction, Step};
 use crate::lower::artifact::{Artifact, ArtifactKind, Body, Destination};
 use crate::lower::moment::{Moment, row};
 use crate::lower::sheet::Sheet;
-use crate::model::{EtcdApi, JoinAddress, Machine, MachineName, Topology};
+use crate::model::{EtcdApi, InPlace, JoinAddress, Machine, MachineName, Topology};
 
 /// Ten thousand machines, asked one after the other, would not all answer within the half hour that the command has. A jump host that all are
 /// reached through drops connections from the tenth on that is still logging in (sshd_config(5), `MaxStartups`): so fewer.
@@ -23,7 +23,7 @@ pub fn prepare(moment: &Moment<'_>) -> Sheet {
             && !migration.is_failed(name)
             && machine.predecessor.is_none()
     };
-    let taking_part: Vec<&Machine> = migration.machines.values().filter(takes_part).collect();
+    let taking_part: Vec<&Machine> = migration.machines.keys().filter_map(|name| moment.located(name)).filter(takes_part).collect();
     let is_node = |name: &&MachineName| migration.architecture().control_planes_are_nodes() || !migration.source.is_control_plane(name);
     let nodes = migration.source.nodes().map(|role| &role.value).filter(is_node);
     let (failed, running): (Vec<_>, Vec<_>) = nodes.partition(|name| migration.is_failed(name));
@@ -34,6 +34,10 @@ pub fn prepare(moment: &Moment<'_>) -> Sheet {
     // Whether the cluster still knows a machine that does not answer is of no interest yet.
     context.insert("failed_nodes".into(), json!(failed));
     context.insert("kubectl_is_of_today".into(), json!(migration.architecture().supports_current_kubectl()));
+    let has_api = migration.in_place() != Some(InPlace::Changed);
+    context.insert("endpoint_has_failed".into(), json!(migration.failed_endpoint().is_some()));
+    context.insert("has_api".into(), json!(has_api));
+    context.insert("has_current_api".into(), json!(has_api && migration.architecture().supports_current_kubectl()));
     context.insert("snapshots".into(), snapshots(moment));
     Sheet::new("workstation/prepare", context).with(machines(taking_part)).with(list("nodes", ArtifactKind::NodeList, &nodes))
 }

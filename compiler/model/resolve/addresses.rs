@@ -5,7 +5,7 @@ use std::net::IpAddr;
 
 use serde_json::Value;
 
-use super::context::{Context, Machines};
+use super::context::{Context, Machines, escape};
 use super::rules::Resolved;
 use super::topology::Roles;
 use crate::diag::{Code, Diagnostic};
@@ -167,22 +167,29 @@ pub(super) fn check_supported(context: &mut Context<'_>, resolved: &Resolved<'_>
 pub fn check_setting(context: &mut Context<'_>, machines: &Machines, pointer: &str, value: &Value) {
     let moved: BTreeMap<IpAddr, &Machine> =
         machines.values().filter(|machine| machine.new_address.is_some()).map(|machine| (machine.address, machine)).collect();
-    let mut pending = if moved.is_empty() { Vec::new() } else { vec![(pointer.to_owned(), value)] };
+    if moved.is_empty() || context.changes_addresses_in_place() {
+        return;
+    }
+    for (pointer, text) in texts(pointer, value) {
+        let Some(machine) = addresses_in(text).find_map(|address| moved.get(&address)) else { continue };
+        let label = format!("`{}` gives up {}, and gets {}", machine.name, machine.address, machine.target_address());
+        let diagnostic = Diagnostic::at(Code::M125, &context.place(&pointer), label);
+        context.find(diagnostic.help("nodes that join get this setting as it is; change it in the cluster and in the spec"));
+    }
+}
+
+/// The strings in the value at `pointer`, with their own pointers.
+pub(crate) fn texts<'v>(pointer: &str, value: &'v Value) -> Vec<(String, &'v str)> {
+    let (mut pending, mut found) = (vec![(pointer.to_owned(), value)], Vec::new());
     while let Some((pointer, value)) = pending.pop() {
         match value {
             Value::Array(items) => pending.extend(items.iter().enumerate().map(|(index, item)| (format!("{pointer}/{index}"), item))),
-            Value::Object(keys) => {
-                pending.extend(keys.iter().map(|(key, item)| (format!("{pointer}/{}", key.replace('~', "~0").replace('/', "~1")), item)));
-            }
-            Value::String(text) => {
-                let Some(machine) = addresses_in(text).find_map(|address| moved.get(&address)) else { continue };
-                let label = format!("`{}` gives up {}, and gets {}", machine.name, machine.address, machine.target_address());
-                let diagnostic = Diagnostic::at(Code::M125, &context.place(&pointer), label);
-                context.find(diagnostic.help("nodes that join get this setting as it is; change it in the cluster and in the spec"));
-            }
+            Value::Object(keys) => pending.extend(keys.iter().map(|(key, item)| (format!("{pointer}/{}", escape(key)), item))),
+            Value::String(text) => found.push((pointer, text.as_str())),
             Value::Null | Value::Bool(_) | Value::Number(_) => {}
         }
     }
+    found
 }
 
 /// Also in lists, URLs and `host:port`.

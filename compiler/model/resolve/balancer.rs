@@ -15,16 +15,16 @@ const BALANCER: &str = "/spec/cluster/loadBalancer";
 
 /// None also where it is refused.
 pub fn resolve(context: &mut Context<'_>) -> Option<Balancer> {
-    let spec::Spec { cluster, source, .. } = &context.document.migration.spec;
+    let spec::Spec { cluster, source, target, .. } = &context.document.migration.spec;
     let written = cluster.load_balancer.as_ref()?;
     let has_own_machines = has_own_machines(context);
     let is_allowed = match context.profile.load_balancer {
         BalancerPlacement::Nowhere => false,
-        BalancerPlacement::OwnMachines => has_own_machines && !source.virtual_ip.is_empty(),
+        BalancerPlacement::OwnMachines => has_own_machines && !(source.virtual_ip.is_empty() && target.virtual_ip.is_empty()),
         BalancerPlacement::Anywhere => true,
     };
     if !is_allowed {
-        let label = "expected `loadBalancer` with `kubeadm`, or with `k3s` on machines of its own in `source.virtualIp`; found neither";
+        let label = "expected `loadBalancer` with `kubeadm`, or with `k3s` on machines of its own; found neither";
         let help = "remove it here; with `k3s` and `kubean`, write the address of one that you change yourself under the distribution";
         context.find(Diagnostic::at(Code::M706, &context.key(BALANCER), label).help(help));
         return None;

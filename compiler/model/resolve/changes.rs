@@ -43,7 +43,7 @@ pub fn check(context: &mut Context<'_>, machines: &Machines, ends: [&Roles; 2], 
     }
     let [source, target] = ends;
     for machine in machines.values().filter(|machine| machine.state == MachineState::Failed) {
-        let is_rebuilt = machine.is_installed_anew() && source.has(&machine.name);
+        let is_rebuilt = (machine.is_installed_anew() || machine.is_reset_after_failure()) && source.has(&machine.name);
         let helps = helpers.get(&machine.name).map(|place| (*place).clone());
         let joins = target.has(&machine.name).then(|| target.place_of(&machine.name));
         if let Some(role) = helps.or(joins).filter(|_| !is_rebuilt) {
@@ -58,7 +58,9 @@ fn report_failed(context: &mut Context<'_>, machine: &Machine, role: &Place) {
     let diagnostic = Diagnostic::at(Code::M111, &place, label)
         .related(role.span, "it has a role here")
         .why("a failed machine does not respond: no step can add it, and if it stays, the cluster remains degraded.");
-    context.find(diagnostic.help("remove it from the list, or set `os` to the operating system with which it is reinstalled"));
+    let diagnostic = diagnostic.help("remove it from the list, or set `os` to the operating system with which it is reinstalled");
+    context
+        .find(diagnostic.help_copy("if only its node has failed, and the machine responds to ssh, let it join again", "leftovers: remove"));
 }
 
 /// What is left on a machine is removed only where the plan installs it itself.
@@ -77,7 +79,8 @@ pub fn check_supported(context: &mut Context<'_>, distribution: &impl Rules, res
     let Resolved { cluster, machines, source, target, temporary } = *resolved;
     super::addresses::check_supported(context, resolved);
     check_only_for_kubeadm(context, resolved);
-    if !cluster.architecture.has_single_api_server() {
+    returning::check_without_reinstallation(context, resolved);
+    if !cluster.architecture.has_single_api_server() && !context.changes_addresses_in_place() {
         returning::check_has_spare(context, resolved);
     }
     match cluster.architecture.membership() {
@@ -131,7 +134,6 @@ fn check_only_for_kubeadm(context: &mut Context<'_>, resolved: &Resolved<'_>) {
 fn check_stacked(context: &mut Context<'_>, distribution: &impl Rules, resolved: &Resolved<'_>) {
     let Resolved { cluster, machines, source, target, .. } = *resolved;
     if cluster.architecture.control_planes_use_endpoint() {
-        check_leftovers(context, machines);
         failed::check_api_is_available(context, distribution, resolved);
     }
 

@@ -27,11 +27,18 @@ pub struct Context<'a> {
     findings: Findings,
     has_errors: bool,
     looked_at: usize,
+    is_in_place: bool,
 }
 
 impl<'a> Context<'a> {
     pub fn new(document: &'a Document) -> Self {
-        Self { document, profile: Profile::default(), findings: document.concealed(), has_errors: false, looked_at: 0 }
+        let is_in_place = document.migration.spec.changes_addresses_in_place();
+        Self { document, profile: Profile::default(), findings: document.concealed(), has_errors: false, looked_at: 0, is_in_place }
+    }
+
+    /// No machine leaves or joins then, and no step writes a setting of the spec to a machine.
+    pub(crate) fn changes_addresses_in_place(&self) -> bool {
+        self.is_in_place
     }
 
     pub fn into_findings(self) -> Findings {

@@ -43,12 +43,11 @@ pub fn check_api_is_available(context: &mut Context<'_>, distribution: &impl Rul
         return refuse_without_server(context, distribution, resolved);
     }
     let Some(join) = source.join_address() else { return };
+    let is_only_address = cluster.architecture.control_planes_use_endpoint() && !cluster.architecture.endpoint_moves();
     match &join.value {
         JoinAddress::VirtualIp if all_failed(&source.virtual_ip) => refuse_without_holder(context, &join.place),
         // With other installers, each node has the addresses of all servers and uses the remaining ones.
-        JoinAddress::Machine(server) if cluster.architecture.control_planes_use_endpoint() && has_failed(server) => {
-            refuse_silent_address(context, cluster, join, server)
-        }
+        JoinAddress::Machine(server) if is_only_address && has_failed(server) => refuse_silent_address(context, cluster, join, server),
         JoinAddress::Machine(_)
         | JoinAddress::VirtualIp
         | JoinAddress::OwnProxy

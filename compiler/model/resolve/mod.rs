@@ -15,6 +15,7 @@ pub mod etcd_paths;
 pub mod etcd_pods;
 pub mod failed;
 mod hooks;
+mod in_place;
 mod inheritance;
 mod limits;
 pub mod machines;
@@ -26,6 +27,7 @@ mod returning;
 pub mod rules;
 mod schedule;
 pub mod stacked_etcd;
+mod stand_ins;
 mod storage;
 pub mod topology;
 pub mod virtual_ip;
@@ -100,8 +102,9 @@ fn resolve_parts<D: Rules>(context: &mut Context<'_>, section: &D::Written) -> O
     let schedule = schedule::resolve(context);
     let storage = storage::resolve(context, &machines);
     let balancers = balancer::source_machines(context, &machines, [&source, &target]);
+    let in_place = in_place::resolve(context, &machines);
     let (mut source, target) = (source.finish()?, target.finish()?);
-    source.balancers = balancers;
+    (source.balancers, source.in_place) = (balancers, in_place);
     storage::check(context, &storage, &source);
     // A map has no order; what is listed later must not depend on how the spec was sorted.
     machines.sort_unstable_keys();
@@ -125,6 +128,7 @@ fn resolve_parts<D: Rules>(context: &mut Context<'_>, section: &D::Written) -> O
         access: access::resolve(context),
     };
     migration.target.inheritance = inheritance::resolve(context, &migration);
+    migration.target.temporary_candidates = stand_ins::candidates(&migration);
     Some((migration, distribution))
 }
 

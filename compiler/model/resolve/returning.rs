@@ -37,6 +37,33 @@ pub(super) fn supports_temporary(resolved: &Resolved<'_>) -> bool {
     has_external_etcd(resolved) && (resolved.temporary.etcd.is_empty() || members_can_return(resolved))
 }
 
+/// The steps that clean a node up before it joins again do not keep or reset an external etcd member, nor an installer's keepalived.
+pub(super) fn check_without_reinstallation(context: &mut Context<'_>, resolved: &Resolved<'_>) {
+    let Resolved { cluster, machines, source, target, .. } = *resolved;
+    let has = |list: &[Located<MachineName>], machine: &Machine| list.iter().any(|entry| entry.value == machine.name);
+    let is_external = cluster.architecture.membership() == Membership::Separate;
+    let is_member = |machine: &Machine| is_external && (has(&source.etcd, machine) || has(&target.etcd, machine));
+    for machine in machines.values().filter(|machine| source.has(&machine.name) && target.has(&machine.name)) {
+        let is_node = |end: &Roles| has(&end.control_plane, machine) || has(&end.workers, machine);
+        let is_plain = || is_node(source) && !is_member(machine) && !cluster.architecture.virtual_ip_comes_with_servers();
+        if machine.is_reset_after_failure()
+            && !cluster.architecture.has_inventory()
+            && (cluster.architecture.has_single_api_server() || !is_plain())
+        {
+            let label = format!("expected a node of k3s or kubeadm without an external etcd member, found `{}`", machine.name);
+            let diagnostic = Diagnostic::at(Code::M213, &context.place(&format!("/spec/machines/{}/leftovers", machine.name)), label);
+            context.find(diagnostic.help("set `os` to the operating system with which it is reinstalled, or replace it"));
+        }
+        let changes_role = has(&source.control_plane, machine) != has(&target.control_plane, machine) && is_node(source) && is_node(target);
+        if changes_role && is_member(machine) && cluster.architecture.nodes_have_passwords() && context.profile.allows_role_changes {
+            let label = format!("expected `{}` to keep its role while it is an etcd member, found another", machine.name);
+            let diagnostic = Diagnostic::at(Code::M104, &target.place_of(&machine.name), label)
+                .why("the node is uninstalled before it joins in the other role, and the clean-up would remove the member too.");
+            context.find(diagnostic.help("write one migration that removes it, and a second one that adds it in its new role"));
+        }
+    }
+}
+
 /// The API needs another control plane while the only one is away, and the cluster's data another etcd member.
 pub(super) fn check_has_spare(context: &mut Context<'_>, resolved: &Resolved<'_>) {
     let Resolved { cluster, source, target, temporary, .. } = *resolved;
@@ -53,7 +80,10 @@ pub(super) fn check_has_spare(context: &mut Context<'_>, resolved: &Resolved<'_>
     };
     let label = format!("expected a second {role} while `{}` is out of the cluster, found none", entry.value);
     let help = format!("declare a spare machine, such as a small VM, and let it hold {held} meanwhile");
-    context.find(Diagnostic::at(Code::M126, &entry.place, label).help_copy(help, format!("temporary: {{{lists}}}")));
+    let diagnostic = Diagnostic::at(Code::M126, &entry.place, label).help_copy(help, format!("temporary: {{{lists}}}"));
+    let moves = !lists_members && resolved.machines.get(&entry.value).is_some_and(|machine| machine.new_address.is_some());
+    let in_place = moves.then(|| format!("no spare is needed if {}", super::in_place::CONDITION));
+    context.find(in_place.into_iter().fold(diagnostic, Diagnostic::help));
 }
 
 /// The machine, if it alone has a role at both ends and meanwhile, and leaves to be rebuilt.

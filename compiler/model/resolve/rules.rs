@@ -96,7 +96,7 @@ pub struct StackedEtcd {
 pub enum BalancerPlacement {
     #[default]
     Nowhere,
-    /// On machines without another role, and only if the source has such machines.
+    /// On machines without another role.
     OwnMachines,
     Anywhere,
 }

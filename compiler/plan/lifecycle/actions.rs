@@ -50,7 +50,9 @@ pub fn leave(change: &Change<'_>, draft: &Draft, machine: &MachineName, next: Ne
 pub fn add_node(change: &Change<'_>, draft: &Draft, machine: &MachineName) -> Action {
     let (migration, machine) = (change.migration, machine.clone());
     if !migration.becomes_control_plane(&machine) {
-        return Action::Node(NodeAction::AddWorker { machine, join: migration.target.join_address.value.clone() });
+        let join =
+            if migration.architecture().endpoint_moves() { &draft.clients().workstation } else { &migration.target.join_address.value };
+        return Action::Node(NodeAction::AddWorker { machine, join: join.clone() });
     }
     let cordoned = change.promoted().map(|entry| entry.value.clone()).filter(|name| !draft.standing().api.contains(name)).collect();
     Action::Node(NodeAction::AddControlPlane { machine, datastore: endpoints(change, draft, None), cordoned })

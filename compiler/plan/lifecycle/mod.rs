@@ -39,7 +39,7 @@ pub enum Exit {
 pub fn enter(change: &Change<'_>, draft: &mut Draft, phase: Phase, entry: Entry<'_>, roles: Enter) {
     let machine = &entry.value;
     match roles {
-        Enter::AllRoles if change.migration.rejoins_in_another_role(machine) => rebuild(change, draft, phase, entry),
+        Enter::AllRoles | Enter::Node if change.migration.rejoins_in_another_role(machine) => rebuild(change, draft, phase, entry),
         Enter::AllRoles => add_all_roles(change, draft, phase, machine.as_str(), entry),
         Enter::Node => {
             volumes::evacuate(change, draft, phase, machine, &format!("{machine}.volumes"));
@@ -54,7 +54,9 @@ pub fn enter(change: &Change<'_>, draft: &mut Draft, phase: Phase, entry: Entry<
 pub fn exit(change: &Change<'_>, draft: &mut Draft, phase: Phase, entry: Entry<'_>, roles: Exit) {
     let (machine, is_failed) = (&entry.value, change.migration.is_failed(&entry.value));
     match roles {
-        Exit::AllRoles(_) if change.migration.rejoins_in_another_role(machine) && !is_failed => rebuild(change, draft, phase, entry),
+        Exit::AllRoles(_) | Exit::ControlPlane if change.migration.rejoins_in_another_role(machine) && !is_failed => {
+            rebuild(change, draft, phase, entry)
+        }
         Exit::AllRoles(next) => remove_all_roles(change, draft, phase, entry, next),
         Exit::Node { cordoned } => {
             volumes::evacuate(change, draft, phase, machine, &format!("{machine}.volumes"));

@@ -34,10 +34,16 @@ fn reset(change: &Change<'_>, draft: &mut Draft, phase: Phase, entry: Entry<'_>)
     if let Some(os) = declared.os.target.clone().filter(|_| migration.is_reinstalled(&machine)) {
         return group.then(draft, "reinstall", Action::Host(HostAction::Reinstall { machine, os }));
     }
+    let clean_up = |draft: &mut Draft| group.then(draft, "clean-up", Action::Host(HostAction::CleanUp { machine: machine.clone() }));
     if !migration.is_failed(&machine) {
-        group.then(draft, "clean-up", Action::Host(HostAction::CleanUp { machine: machine.clone() }));
+        clean_up(draft);
     }
     if let Some(address) = &declared.new_address {
-        StepGroup { because: &address.place, ..group }.then(draft, "address", Action::Host(HostAction::ChangeAddress { machine }));
+        let action = Action::Host(HostAction::ChangeAddress { machine: machine.clone() });
+        StepGroup { because: &address.place, ..group }.then(draft, "address", action);
+    }
+    // Such a machine responds only at its new address.
+    if migration.has_dropped_out(&machine) {
+        clean_up(draft);
     }
 }

@@ -4,6 +4,7 @@ pub mod add_control_planes;
 pub mod add_etcd_members;
 pub mod add_workers;
 pub mod back_up;
+pub mod change_addresses_in_place;
 pub mod change_endpoint;
 pub mod clean_up;
 pub mod convert_datastore;

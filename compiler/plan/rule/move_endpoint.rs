@@ -16,6 +16,16 @@ pub fn configure(change: &Change<'_>, draft: &mut Draft) {
     }
 }
 
+/// Moves the endpoint away from a control plane that has failed. Its node is deleted by now, so that kube-proxy can be restarted.
+pub fn after_failure(change: &Change<'_>, draft: &mut Draft) {
+    let migration = change.migration;
+    let failed = migration.moving_endpoint().filter(|server| migration.is_failed(server));
+    if let Some(server) = failed.and_then(|failed| clients::next_endpoint(change, draft, failed)) {
+        let group = StepGroup { phase: Phase::RecoverFailed, name: "cluster.endpoint", because: &migration.source.join_address.place };
+        clients::move_endpoint(change, draft, &group, &server);
+    }
+}
+
 /// Moves the endpoint to its control plane in the target, and removes the former endpoints from the certificates.
 pub fn finalize(change: &Change<'_>, draft: &mut Draft) {
     let (target, phase) = (&change.migration.target, Phase::SettleControlPlane);

@@ -1,5 +1,5 @@
 //! Removes failed machines before any other machine changes: a failed member counts for quorum, etcd refuses a new member meanwhile,
-//! and an installer fails at every unreachable host. A failed machine that is reinstalled joins again at once.
+//! and an installer fails at every unreachable host.
 
 use std::collections::BTreeSet;
 
@@ -12,21 +12,27 @@ use crate::plan::{clients, datastore};
 const PHASE: Phase = Phase::RecoverFailed;
 
 pub fn apply(change: &Change<'_>, draft: &mut Draft) {
-    let source = &change.migration.source;
-    let failed = unique(
-        source.control_plane.iter().chain(&source.etcd).chain(&source.workers).filter(|entry| change.migration.is_failed(&entry.value)),
-    );
     if change.has_separate_members() {
         remove_role_by_role(change, draft);
     } else {
-        remove_with_all_roles(change, draft, &failed);
+        remove_with_all_roles(change, draft, &failed(change));
     }
-    for entry in failed.into_iter().filter(|entry| change.returns(&entry.value)) {
+}
+
+/// The failed machines that are reinstalled or cleaned up, and the successors at their addresses.
+pub fn add_again(change: &Change<'_>, draft: &mut Draft) {
+    let source = &change.migration.source;
+    for entry in failed(change).into_iter().filter(|entry| change.returns(&entry.value)) {
         // A worker whose join address does not respond yet returns with the new workers.
         if change.only_workers(&[entry]).is_empty() || source.is_control_plane(&entry.value) || clients::workers_can_join(change, draft) {
             lifecycle::change_and_return(change, draft, PHASE, entry);
         }
     }
+}
+
+fn failed<'m>(change: &Change<'m>) -> Vec<Entry<'m>> {
+    let source = &change.migration.source;
+    unique(source.control_plane.iter().chain(&source.etcd).chain(&source.workers).filter(|entry| change.migration.is_failed(&entry.value)))
 }
 
 /// Members are removed before nodes. The deletion of a node releases its pods, which is safe only when the machine is fenced.

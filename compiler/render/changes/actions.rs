@@ -88,6 +88,14 @@ impl<'a> Outcome<'a> {
                 let agents = topology.source.workers.iter().map(String::as_str);
                 self.restart(&objects.iter().copied().chain(agents).collect::<Vec<_>>(), &[Some(kubelet)]);
             }
+            // A machine that has not left changes its address in place.
+            "machine.change-address" if objects.iter().all(|name| !self.machines.contains_key(name)) => {
+                self.repoints_clients = true;
+                self.restart(objects, &[Some(api_server), (!is_k3s).then_some(Component::Etcd)]);
+                let nodes = topology.source.workers.iter().map(String::as_str).chain(objects.iter().copied());
+                self.restart(&nodes.collect::<Vec<_>>(), &[Some(kubelet)]);
+                self.restarted_addons.extend((!is_k3s).then_some(Component::KubeProxy));
+            }
             "control-plane.demote" | "worker.repoint" => self.restart(objects, &[Some(kubelet)]),
             "nodes.repoint" => {
                 let api_moves = topology.source.api != topology.target.api;

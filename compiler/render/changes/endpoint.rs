@@ -21,7 +21,11 @@ fn endpoint(cluster: Cluster<'_>, api: &str, address: fn(&MachineDocument) -> &S
     let (settings, distribution) = (cluster.settings, &cluster.settings.distribution);
     let (host, port) = match api {
         "formerEndpoint" => distribution.former_endpoint()?,
-        "loadBalancer" => distribution.unmanaged_endpoint()?,
+        "loadBalancer" => {
+            // It may be the address of a control plane that changes it in place.
+            let (host, port) = distribution.unmanaged_endpoint()?;
+            (cluster.machines.values().find(|machine| machine.address == host).map_or(host, |machine| address(machine)), port)
+        }
         "virtualIp" => {
             let virtual_ip = settings.virtual_ip.as_ref()?;
             let host = virtual_ip.name.as_deref().or(virtual_ip.address.split('/').next())?;

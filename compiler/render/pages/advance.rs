@@ -143,7 +143,7 @@ impl Gathering<'_> {
     fn add_check(&mut self, step: &StepDocument, command: String, Call { on, call, .. }: Call, uses_api: bool) {
         let subject = if on == WORKSTATION { self.subject_of(&call).unwrap_or(&on) } else { &on }.clone();
         let is_moved = |name: &str| step.settings.contains_key(&library::row_setting(name));
-        if library::names_in(&on, &call).any(is_moved) {
+        if step.phase != self.first_phase && library::names_in(&on, &call).any(is_moved) {
             return;
         }
         let is_first = call.is_empty() || self.listed.insert((on, call));

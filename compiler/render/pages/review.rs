@@ -126,7 +126,12 @@ fn title(said: &[Said<'_>], index: usize) -> Text {
 
 /// Steps that wait for a person.
 fn waits(steps: &[StepDocument], said: &[Said<'_>]) -> Vec<Value> {
-    let waiting: Vec<_> = steps.iter().enumerate().filter(|(_, step)| step.waits_for_a_person()).collect();
+    let waits = |index: usize, outline: &StepDocument| {
+        let depends_on_commands = matches!(outline.verb(), "machine.fence" | "machine.change-address");
+        let whole = said.get(index).filter(|_| depends_on_commands).and_then(Said::whole);
+        whole.as_ref().unwrap_or(outline).waits_for_a_person()
+    };
+    let waiting: Vec<_> = steps.iter().enumerate().filter(|(index, step)| waits(*index, step)).collect();
     let wait = |run| {
         let ((index, step), last, count) = ends(&waiting, run)?;
         let last = last.map(|(_, last)| &last.id);

@@ -20,7 +20,7 @@ pub struct Machine {
     #[serde(default)]
     pub ssh: Ssh,
     /// What the plan does with an older installation of Kubernetes or etcd that it finds on a machine that joins. `remove` is not
-    /// available with `kubean`. With `kubeadm` it removes only an older etcd, on a new member.
+    /// available with `kubean` and `kubespray`. With `state: failed` and no `os`, it lets a node that has dropped out join again.
     #[serde(default)]
     pub leftovers: Leftovers,
     /// The number of pods on the machine, so that replank can check that there is room for the pods of drained nodes. It checks this only
@@ -69,6 +69,7 @@ pub enum MachineAddress {
 }
 
 /// The address before and after the migration. Where they differ, the machine leaves, gets the new address, and joins again with its name.
+/// The only control plane of a cluster changes its address in place.
 #[derive(Debug, Clone, Serialize, Deserialize, JsonSchema)]
 #[serde(deny_unknown_fields, rename_all = "camelCase")]
 pub struct ChangedAddress {
@@ -243,11 +244,48 @@ impl Machine {
 impl super::Spec {
     /// Whether a control plane of the source leaves, for good or to join again.
     pub fn control_plane_leaves(&self, name: &word::MachineName) -> bool {
-        let changes_runtime =
-            |machine: &Machine| matches!(&machine.cri_socket, Some(MachineSocket::Changed(both)) if both.source.0 != both.target.0);
-        let is_rebuilt = |machine: &Machine| {
-            machine.address.changes() || changes_runtime(machine) || machine.is_reinstalled([&self.source, &self.target])
-        };
+        let is_rebuilt =
+            |machine: &Machine| machine.address.changes() && !self.changes_addresses_in_place() || self.changes_installation(machine);
         !self.target.control_plane.contains(name) || self.machines.get(name).is_some_and(is_rebuilt)
+    }
+
+    fn changes_installation(&self, machine: &Machine) -> bool {
+        matches!(&machine.cri_socket, Some(MachineSocket::Changed(both)) if both.source.0 != both.target.0)
+            || machine.is_reinstalled([&self.source, &self.target])
+            || machine.state == State::Failed
+    }
+
+    /// Whether the only control plane gets another IPv4 address, and nothing else changes but the addresses of workers.
+    pub(crate) fn changes_addresses_in_place(&self) -> bool {
+        let (source, target) = (&self.source, &self.target);
+        let ([server], [same]) = (source.control_plane.as_slice(), target.control_plane.as_slice()) else { return false };
+        let keeps_its_role = |machine: &Machine| {
+            let can_move = !machine.address.changes() || machine.address.today().parse::<std::net::Ipv4Addr>().is_ok();
+            can_move && !self.changes_installation(machine)
+        };
+        let has_load_balancer = self.cluster.distribution.k3s.as_ref().is_some_and(|k3s| k3s.load_balancer.is_some());
+        let [before, after] = [source, target].map(|end| std::collections::BTreeSet::from_iter(&end.workers));
+        server == same
+            && self.machines.get(server).is_some_and(|machine| machine.address.changes())
+            && before == after
+            && (self.temporary.is_none() && !self.unsettled)
+            && (source.join_address == target.join_address || !has_load_balancer)
+            && self.has_only_its_server()
+            && self.machines.values().all(keeps_its_role)
+    }
+
+    /// Whether the control planes have the datastore, and run nothing in front of their API servers.
+    fn has_only_its_server(&self) -> bool {
+        let super::Cluster { distribution, virtual_ip, load_balancer, .. } = &self.cluster;
+        let is_plain = |kubeadm: &super::Kubeadm| {
+            let is_stacked = match &kubeadm.cluster_configuration {
+                Some(configuration) => configuration.get("etcd").is_none_or(|etcd| etcd.get("external").is_none()),
+                None => self.source.etcd.is_empty(),
+            };
+            is_stacked && kubeadm.target.is_none() && kubeadm.kube_vip.is_none()
+        };
+        let has_datastore =
+            distribution.k3s.as_ref().is_some_and(|k3s| k3s.datastore != super::Datastore::External && k3s.ocboot.is_none());
+        virtual_ip.is_none() && load_balancer.is_none() && (has_datastore || distribution.kubeadm.as_ref().is_some_and(is_plain))
     }
 }

@@ -57,9 +57,9 @@ fn a_plan_that_was_edited_is_not_trusted() {
 
 #[test]
 fn what_no_spec_can_say_is_named_with_the_nearest_steps() {
-    let folder = concat!(env!("CARGO_MANIFEST_DIR"), "/examples/kubeadm-only-control-plane");
-    let (spec, plan) = (format!("{folder}/migration.yaml"), crate::examples::plan("kubeadm-only-control-plane").display().to_string());
-    let ran = replank(&["continue", &spec, "--plan", &plan, "--after", "75-swap-control-plane/control-1.aside/cluster"]);
+    let folder = concat!(env!("CARGO_MANIFEST_DIR"), "/examples/kubean-os-in-place");
+    let (spec, plan) = (format!("{folder}/migration.yaml"), crate::examples::plan("kubean-os-in-place").display().to_string());
+    let ran = replank(&["continue", &spec, "--plan", &plan, "--after", "62-rebuild-workers/centos-worker1/reinstall"]);
     assert_eq!((ran.exit, ran.out.as_str()), (4, ""));
     assert_in_gallery("C101-not-describable", &ran.err.replace(&format!("{folder}/"), "").replace(&plan, "plan"));
 }

@@ -17,7 +17,7 @@ const SAYABLE: &[(&str, usize, usize)] = &[
     ("k3s-external-etcd", 45, 45),
     ("k3s-replace-dead-server", 9, 13),
     ("k3s-replace-one", 20, 20),
-    ("kubeadm-only-control-plane", 11, 16),
+    ("kubeadm-only-control-plane", 16, 16),
     ("kubeadm-relocate-masters", 38, 38),
     ("kubeadm-stacked-replace", 20, 20),
     ("kubeadm-workers", 5, 5),

@@ -56,7 +56,7 @@ pub fn all() -> Vec<Case> {
         Case { code: "M713", text: workers::SPEC.replacen(", control-3]", "]", 1) },
         Case { code: "M714", text: workers::SPEC.replace(workers::ENDPOINT, "") },
         Case { code: "M715", text: stacked::SPEC.replace("v1.34.4", "v1.34.1") },
-        Case { code: "M716", text: cluster(Front::Unmanaged, "abc", "bcd").new_endpoint().first_failed().text() },
+        Case { code: "M716", text: cluster(Front::Unmanaged, "abc", "abc").external("abc", "abc").at("v1.16.15").new_endpoint().text() },
         Case { code: "M717", text: cluster(Front::Nginx, "abc", "bcd").in_pods().text() },
         Case { code: "M718", text: stacked::SPEC.replacen("routerId:", "configuration: edited\n      routerId:", 1) },
     ]

@@ -19,7 +19,7 @@ spec:
     old-1: {address: 10.20.0.11}
     new-1: {address: 10.20.0.21, node: {labels: {disk: fast}, annotations: {owner: shop}, taints: ["dedicated=db:NoSchedule"]}}
     work-1: {address: 10.20.0.31}
-    work-2: {address: {source: 10.20.0.32, target: 10.21.0.32}}
+    work-2: {address: {source: 10.20.0.32, target: 10.21.0.32, changed: false}}
   source: {controlPlane: [old-1], workers: [work-1, work-2]}
   target: {controlPlane: [new-1], workers: [work-1, work-2]}
   ssh: {user: ops, port: 2222, identityFile: /root/.ssh/shop, proxyJump: ops@bastion.example.org}

@@ -146,15 +146,15 @@ fn restarting(drafts: &mut Vec<Draft>, name: &str, step: &str) {
 }
 
 #[test]
-fn a_server_of_two_does_not_restart() {
+fn the_restart_of_a_server_of_two_is_a_risk() {
     let (story, mut drafts) = told(DEAD);
     restarting(&mut drafts, "lzx-ha-env-2", NEWCOMER);
-    only(Code::V201, &story, &drafts);
+    only(Code::V211, &story, &drafts);
     // Of three it may.
     let (story, mut drafts) = told(DEAD);
     restarting(&mut drafts, "lzx-ha-env-2", "50-move-virtual-ip/lzx-ha-env-2");
     let (_, findings) = judge(&story.migration, &plan(&story.migration, &drafts));
-    assert!(!codes(&findings).contains(&Code::V201), "{}", text(&findings, &story));
+    assert!(!codes(&findings).iter().any(|code| [Code::V201, Code::V211].contains(code)), "{}", text(&findings, &story));
 }
 
 #[test]

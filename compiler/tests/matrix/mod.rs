@@ -83,6 +83,16 @@ impl Case {
     }
 }
 
+/// The verifier accepts every plan of the planner. The only refusal is that of a virtual IP in front of SQLite, and its advice ends in a plan.
+fn assert_has_a_way(case: &Case, outcome: &Outcome, file: &SourceFile) {
+    if *outcome == Outcome::Plan {
+        return;
+    }
+    assert_eq!(*outcome, Outcome::Unsupported("M222".to_owned()), "{case:?}\n{}", file.text());
+    let moves = [Move::AddTwoControlPlanes].into_iter().chain(case.moves.iter().copied()).collect();
+    assert_eq!(Case { cluster: case.cluster, moves }.run().0, Outcome::Plan, "with more servers, as M222 advises: {case:?}");
+}
+
 /// The number of cases for each kind of cluster and outcome. `REPLANK_MATRIX_SPECS` names a folder for the spec of every case.
 fn table(cases: &[Case]) -> String {
     let results: Vec<_> = cases.par_iter().map(Case::run).collect();
@@ -93,6 +103,7 @@ fn table(cases: &[Case]) -> String {
             std::fs::write(format!("{folder}/{index}.yaml"), format!("# {outcome:?} {case:?}\n{}\n", file.text())).unwrap();
         }
     }
+    cases.iter().zip(&results).for_each(|(case, (outcome, file))| assert_has_a_way(case, outcome, file));
     let plans = results.iter().filter(|(outcome, _)| *outcome == Outcome::Plan).count();
     let mut text = format!("{plans} plans for {} specs\n", cases.len());
     counts.iter().for_each(|((kind, outcome), count)| writeln!(text, "{count:5} {kind:?} {outcome:?}").unwrap());

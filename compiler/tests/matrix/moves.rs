@@ -22,6 +22,8 @@ pub enum Fate {
     Renamed,
     FailedAndReplaced,
     FailedAndReinstalled,
+    /// Only its node has failed. Not with an installer, nor for a member of an external etcd.
+    DroppedOut,
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -36,8 +38,8 @@ pub enum Move {
 
 /// A new endpoint is last, so that its candidates are the control planes of the target.
 pub fn all() -> Vec<Move> {
-    use Fate::{FailedAndReinstalled, FailedAndReplaced, Readdressed, Reinstalled, Renamed, Replaced};
-    let fates = [Replaced, Reinstalled, Readdressed, Renamed, FailedAndReplaced, FailedAndReinstalled];
+    use Fate::{DroppedOut, FailedAndReinstalled, FailedAndReplaced, Readdressed, Reinstalled, Renamed, Replaced};
+    let fates = [Replaced, Reinstalled, Readdressed, Renamed, FailedAndReplaced, FailedAndReinstalled, DroppedOut];
     let machines =
         [Role::ControlPlane, Role::Worker, Role::Member].into_iter().flat_map(|role| fates.map(|fate| Move::Machine(role, fate)));
     let endpoints = [Endpoint::Keepalived, Endpoint::Haproxy, Endpoint::LoadBalancer].map(Move::NewEndpoint);
@@ -101,7 +103,7 @@ impl Editor {
 
     fn change_machine(&mut self, role: Role, fate: Fate) -> Option<()> {
         let name = self.take(role)?;
-        if matches!(fate, Fate::FailedAndReplaced | Fate::FailedAndReinstalled) {
+        if matches!(fate, Fate::FailedAndReplaced | Fate::FailedAndReinstalled | Fate::DroppedOut) {
             self.spec["machines"][&name]["state"] = json!("failed");
             let all = self.spec["source"][role.key()].as_array()?;
             let failed = all.iter().filter(|name| self.spec["machines"][name.as_str().unwrap()]["state"] == "failed").count();
@@ -111,6 +113,10 @@ impl Editor {
         match fate {
             Fate::Reinstalled | Fate::FailedAndReinstalled => {
                 self.spec["machines"][&name]["os"] = json!({"source": "debian-12", "target": "debian-13"});
+            }
+            Fate::DroppedOut => {
+                (role != Role::Member && !self.cluster.kind.has_installer()).then_some(())?;
+                self.spec["machines"][&name] = json!({"address": address(&name), "state": "failed", "leftovers": "remove"});
             }
             Fate::Readdressed => {
                 self.spec["machines"][&name]["address"] =

@@ -3,6 +3,8 @@
 mod addresses;
 mod endpoint;
 mod external_etcd;
+mod failures;
+mod in_place;
 mod installers;
 mod library;
 mod priorities;
@@ -11,6 +13,7 @@ mod runtime;
 mod single_member;
 mod single_points;
 mod sqlite;
+mod stand_ins;
 mod virtual_ip;
 
 use replank::continuation::Interrupted;

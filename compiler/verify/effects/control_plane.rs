@@ -3,7 +3,7 @@
 //! Does not judge, and does not fail.
 
 use super::Observer;
-use crate::model::{MachineName, Migration};
+use crate::model::{JoinAddress, MachineName, Migration};
 use crate::verify::scene::While;
 use crate::verify::state::{NodeRole, State};
 
@@ -16,13 +16,14 @@ pub fn add(
     migration: &Migration,
     observe: &mut Observer<'_>,
 ) {
+    let endpoint = state.moving_endpoint.clone().map(JoinAddress::Machine);
     if state.nodes.get(machine).is_some() {
         cordoned.iter().chain(std::iter::once(machine)).for_each(|node| state.nodes.cordon(node, migration));
         observe(state, While("the node is drained", "排空节点"));
         state.storage.lose(machine);
-        state.nodes.change_role(machine, NodeRole::ControlPlane, None, migration);
+        state.nodes.change_role(machine, NodeRole::ControlPlane, endpoint.as_ref(), migration);
     } else {
-        state.nodes.register(machine, NodeRole::ControlPlane, None, migration);
+        state.nodes.register(machine, NodeRole::ControlPlane, endpoint.as_ref(), migration);
     }
     state.api.configure(machine, datastore);
 }

@@ -5,7 +5,7 @@
 //! fit the state changes what it can.
 
 use crate::ir::{Action, ConfigAction, CutoverAction, EndpointAction, EtcdAction, HostAction, InventoryAction, NodeAction};
-use crate::model::{EtcdJoin, JoinAddress, Label, MachineName, Membership, Migration, ObjectName, OperatingSystem};
+use crate::model::{EtcdJoin, InPlace, JoinAddress, Label, MachineName, Membership, Migration, ObjectName, OperatingSystem};
 use crate::verify::scene::While;
 use crate::verify::state::{Member, NodeRole, Published, Serving, State, skew_milliseconds};
 
@@ -19,7 +19,7 @@ pub type Observer<'a> = dyn FnMut(&State, While) + 'a;
 pub fn apply(action: &Action, state: &mut State, migration: &Migration, observe: &mut Observer<'_>) {
     state.virtual_ip.predicted_gap_milliseconds = None;
     match action {
-        Action::Host(action) => apply_host(action, state, migration),
+        Action::Host(action) => apply_host(action, state, migration, observe),
         Action::Endpoint(action) => apply_endpoint(action, state, migration, observe),
         Action::Etcd(action) => apply_etcd(action, state, migration, observe),
         Action::Node(action) => apply_node(action, state, migration, observe),
@@ -32,7 +32,7 @@ pub fn apply(action: &Action, state: &mut State, migration: &Migration, observe:
     }
 }
 
-fn apply_host(action: &HostAction, state: &mut State, migration: &Migration) {
+fn apply_host(action: &HostAction, state: &mut State, migration: &Migration, observe: &mut Observer<'_>) {
     match action {
         HostAction::PrepareWorkstation => {}
         HostAction::PrepareMachine { machine } => drop(state.records.prepared.insert(machine.clone())),
@@ -41,6 +41,7 @@ fn apply_host(action: &HostAction, state: &mut State, migration: &Migration) {
         HostAction::BackUpControlPlane { machine } => state.records.control_plane_backed_up |= state.serves(machine),
         HostAction::RepointWorkstation { join } => repoint_workstation(state, join),
         HostAction::Reinstall { machine, os } => reinstall(state, machine, os, migration),
+        HostAction::ChangeAddress { machine } if migration.in_place().is_some() => change_in_place(state, machine, migration, observe),
         HostAction::ChangeAddress { machine } => change_address(state, machine, migration),
         HostAction::TakeOverAddress { machine } => take_over_address(state, machine, migration),
         HostAction::CleanUp { machine } => clean_up(state, machine),
@@ -238,8 +239,10 @@ fn hand_over(state: &mut State, leaving: &[MachineName], migration: &Migration, 
         state.virtual_ip.possible_holders = std::iter::once(holder.clone()).collect();
         state.virtual_ip.stop(&backups);
         observe(state, While("the backups that leave have stopped", "即将下线的备节点已停止"));
-        let served =
-            state.serves(holder) && migration.cluster.balancer.is_none() && migration.architecture().api_server_restarts_for_a_hand_over();
+        let architecture = migration.architecture();
+        let restarts =
+            architecture.api_server_restarts_for_a_hand_over() && !architecture.restart_would_lose_quorum(state.etcd.live_count());
+        let served = state.serves(holder) && migration.cluster.balancer.is_none() && restarts;
         state.virtual_ip.stop(leaving);
         if served {
             stop(state, holder, migration);
@@ -316,6 +319,17 @@ fn change_address(state: &mut State, machine: &MachineName, migration: &Migratio
     if migration.source.is_control_plane(machine) {
         state.records.servers_described.clear();
     }
+}
+
+/// The step takes its own backup, and gives all clients the new address. If the address has changed already, it causes no outage.
+fn change_in_place(state: &mut State, server: &MachineName, migration: &Migration, observe: &mut Observer<'_>) {
+    (state.records.etcd_backed_up, state.records.control_plane_backed_up) = (true, true);
+    if migration.in_place() == Some(InPlace::Planned) {
+        state.api.set_serving(server, Serving::Restarting);
+        observe(state, While("the control plane is stopped and gets its new address", "控制平面已停止、正在更换地址"));
+        state.api.set_serving(server, Serving::Up);
+    }
+    state.records.readdressed.extend(migration.machines.keys().filter(|name| migration.changes_address(name)).cloned());
 }
 
 /// A failed predecessor is gone from its address, which is all that its clean-up would check.

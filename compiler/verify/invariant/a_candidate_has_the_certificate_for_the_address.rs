@@ -7,10 +7,11 @@ use crate::verify::scene::{Report, Role, Scene, Whole};
 use crate::verify::state::Certificate;
 
 pub fn check(scene: &Scene<'_>, report: &mut Report) {
-    for name in scene.state.virtual_ip.candidates.keys() {
+    let upstreams = scene.state.balancers.iter().flat_map(|(_, upstreams)| upstreams);
+    for name in scene.state.virtual_ip.candidates.keys().chain(upstreams) {
         if scene.state.api.get(name).is_some_and(|server| server.certificate == Certificate::WithoutVirtualIp) {
             let text = format!("expected the certificate of {name} to cover the virtual IP; it was issued before there was one");
-            let finding = scene.finding(Code::V304, text).help(format!("Reconfigure {name} before it becomes a candidate."));
+            let finding = scene.finding(Code::V304, text).help(format!("Reconfigure {name} before it becomes a candidate or an upstream."));
             report.at(scene, name.as_str(), finding);
         }
     }

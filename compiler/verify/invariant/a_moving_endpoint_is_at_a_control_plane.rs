@@ -8,8 +8,20 @@ use crate::verify::scene::{Report, Role, Scene, Whole};
 pub fn check(scene: &Scene<'_>, report: &mut Report) {
     let text = match (&scene.step.action, &scene.state.moving_endpoint) {
         _ if !scene.migration.architecture().endpoint_moves() => return,
-        (Action::Node(NodeAction::Join { .. }), None) => "expected an endpoint in the cluster's configuration; found none".to_owned(),
-        (Action::Node(NodeAction::Leave { machine, .. }), Some(server)) if machine == server => {
+        (Action::Node(NodeAction::Join { .. } | NodeAction::AddControlPlane { .. }), None) => {
+            "expected an endpoint in the cluster's configuration; found none".to_owned()
+        }
+        (Action::Node(NodeAction::Join { .. } | NodeAction::AddControlPlane { .. } | NodeAction::AddWorker { .. }), Some(server))
+            if !scene.state.serves(server) =>
+        {
+            format!("expected the endpoint at a running control plane before a machine joins; found it at {server}")
+        }
+        (
+            Action::Node(
+                NodeAction::Leave { machine, .. } | NodeAction::Remove { machine, .. } | NodeAction::DemoteControlPlane { machine },
+            ),
+            Some(server),
+        ) if machine == server && scene.state.serves(server) => {
             format!("expected the endpoint at another control plane before {machine} leaves; found it at {machine}")
         }
         (_, _) => return,

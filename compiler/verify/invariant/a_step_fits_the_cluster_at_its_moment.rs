@@ -12,7 +12,7 @@ use crate::verify::state::{Contents, NodeRole, State};
 
 pub fn check(scene: &Scene<'_>, report: &mut Report) {
     let misfit = unknown(scene)
-        .or_else(|| misfit(scene.state, &scene.step.action))
+        .or_else(|| misfit_in_place(scene).unwrap_or_else(|| misfit(scene.state, &scene.step.action)))
         .or_else(|| no_node(scene))
         .or_else(|| no_volume(scene))
         .or_else(|| no_control_plane(scene))
@@ -25,6 +25,15 @@ pub fn check(scene: &Scene<'_>, report: &mut Report) {
 fn unknown(scene: &Scene<'_>) -> Option<String> {
     let machine = scene.step.action.machine()?;
     (!scene.migration.machines.contains_key(machine)).then(|| format!("expected a declared machine; found {machine}"))
+}
+
+/// `None` unless the step changes an address in place, which only the one control plane of a cluster can do.
+fn misfit_in_place(scene: &Scene<'_>) -> Option<Option<String>> {
+    let (Action::Host(HostAction::ChangeAddress { machine }), Some(_)) = (&scene.step.action, scene.migration.in_place()) else {
+        return None;
+    };
+    let other = scene.state.etcd.voters().chain(scene.state.api.serving()).find(|name| *name != machine);
+    Some(other.map(|name| format!("expected {machine} to be the only control plane and member; {name} is another")))
 }
 
 /// A member that lives only where its machine is a node has one from its first moment to its last.

@@ -10,7 +10,7 @@ use crate::verify::scene::{Report, Scene, Whole};
 
 pub fn check(scene: &Scene<'_>, report: &mut Report) {
     let (action, migration) = (&scene.step.action, scene.migration);
-    let moved = action.readdressed().filter(|name| migration.changes_address(name));
+    let moved = action.readdressed().filter(|name| migration.changes_address(name) && migration.in_place().is_none());
     let replaced = if let Action::Host(HostAction::TakeOverAddress { machine }) = action { migration.predecessor(machine) } else { None };
     if let Some((machine, user)) = moved.or(replaced).and_then(|machine| Some((machine, user_of(scene, machine)?))) {
         let text = format!("expected the address of {machine} to be unused before it changes; found it in {user}");

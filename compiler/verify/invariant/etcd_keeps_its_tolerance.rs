@@ -19,6 +19,9 @@ pub fn check(scene: &Scene<'_>, report: &mut Report) {
     if let Some(second) = starting_second(scene) {
         return wait_for(scene, second, report);
     }
+    if let Some(server) = restarting_server(scene) {
+        return wait_for_restart(scene, server, report);
+    }
     let (live, voters, quorum) = (etcd.live_count(), etcd.voter_count(), etcd.quorum());
     let needed = scene.migration.policy.minimum_etcd_tolerance.value;
     let text = format!("{live} of {voters} voters live, quorum {quorum}, tolerance {tolerance}; policy needs {needed}{}", scene.aside());
@@ -44,7 +47,24 @@ fn starting_second<'s>(scene: &Scene<'s>) -> Option<&'s MachineName> {
     }
 }
 
-/// Of all losses of quorum the one that ends by itself: it is a risk like a restart, and the step says what to do when it does not end.
+/// The server that restarts with its member, where etcd has too few members to do without it. No other member is down.
+fn restarting_server<'s>(scene: &Scene<'s>) -> Option<&'s MachineName> {
+    let (etcd, Action::Node(NodeAction::RepointControlPlane { machine, .. })) = (&scene.state.etcd, &scene.step.action) else {
+        return None;
+    };
+    let is_the_only_one_down =
+        matches!(scene.moment, Moment::Inside(_)) && etcd.voters().all(|name| etcd.is_live_voter(name) != (name == machine));
+    (is_the_only_one_down && scene.migration.architecture().restart_would_lose_quorum(etcd.voter_count())).then_some(machine)
+}
+
+fn wait_for_restart(scene: &Scene<'_>, server: &MachineName, report: &mut Report) {
+    let text = format!("expected etcd to keep quorum while {server} restarts; with fewer than three members it has none until then");
+    let chinese = format!("{server} 重启期间 etcd 停止服务：成员少于三个时，在其重新启动之前无法达到法定人数");
+    let help = "Do it during a maintenance window, or first add servers until there are three, with another plan.";
+    report.at(scene, "a member restarts", scene.finding(Code::V211, text).chinese(chinese).help(help));
+}
+
+/// This loss of quorum ends by itself too: it is a risk like a restart, and the step says what to do when it does not end.
 fn wait_for(scene: &Scene<'_>, second: &MachineName, report: &mut Report) {
     let text = format!(
         "expected etcd to keep quorum while {second} joins; with two voters both must run, and it has no quorum until {second} has started"

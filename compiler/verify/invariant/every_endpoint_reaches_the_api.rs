@@ -8,7 +8,7 @@
 
 use crate::diag::{Code, Diagnostic};
 use crate::ir::{Action, ConfigAction};
-use crate::model::JoinAddress;
+use crate::model::{JoinAddress, MachineName};
 use crate::verify::scene::{Report, Scene, listed, listed_in_chinese};
 use crate::verify::state::Serving;
 
@@ -24,14 +24,26 @@ pub fn check(scene: &Scene<'_>, report: &mut Report) {
         let chinese = format!("虚拟 IP 的候选节点中至少须有一个提供 API；候选节点为 {names}，均未提供{}", scene.aside_in_chinese());
         report.at(scene, "virtual IP", advise(scene, scene.finding(Code::V102, text).chinese(chinese)));
     }
+    let restarts = |name: &&MachineName| state.api.get(name).is_some_and(|server| server.serving == Serving::Restarting);
+    if let Some(machine) = state.endpoint_machines().find(restarts).filter(|_| state.api.serving().next().is_some()) {
+        let text = format!("expected an API server at the endpoint{}; that is the address of {machine} alone", scene.when());
+        let chinese = format!("API 地址即 {machine} 自身的地址，其 API server 未运行{}", scene.aside_in_chinese());
+        let help = "It lasts until the API server has started. To avoid it, give the cluster an endpoint in front of all control planes.";
+        report.at(scene, "endpoint", scene.finding(Code::V102, text).chinese(chinese).help(help));
+    }
     let workers = state.nodes.addresses().filter(|address| **address != state.workstation);
     for address in workers.chain(std::iter::once(&state.workstation)) {
         let machine = match address {
             JoinAddress::Machine(machine) => machine,
             JoinAddress::OwnProxy | JoinAddress::LoadBalancer | JoinAddress::FormerEndpoint => {
                 if state.reachable().next().is_none() {
-                    let text = format!("expected a running API server to which the workers' proxies point{}; found none", scene.when());
-                    let chinese = format!("工作节点的代理所指向的 API server 均未运行{}", scene.aside_in_chinese());
+                    let (place, in_chinese) = if *address == JoinAddress::OwnProxy {
+                        ("to which the workers' proxies point", "工作节点的代理所指向的")
+                    } else {
+                        ("at the endpoint", "API 地址背后的")
+                    };
+                    let text = format!("expected a running API server {place}{}; found none", scene.when());
+                    let chinese = format!("{in_chinese} API server 均未运行{}", scene.aside_in_chinese());
                     report.at(scene, "proxies", advise(scene, scene.finding(Code::V102, text).chinese(chinese)));
                 }
                 continue;
@@ -53,6 +65,12 @@ fn advise(scene: &Scene<'_>, finding: Diagnostic) -> Diagnostic {
         return finding.help(
             "It lasts a few seconds, until the new API server has started. No order of steps avoids it: with this distribution only one API server \
              may write at a time.",
+        );
+    }
+    if scene.migration.in_place().is_some() {
+        return finding.help(
+            "It lasts from the start of the step until you have changed the address and the control plane has started. To avoid it, declare \
+             a spare machine as `temporary: {controlPlane: [spare]}`.",
         );
     }
     if matches!(scene.step.action, Action::Config(ConfigAction::ConvertDatastore { .. })) {

@@ -16,7 +16,9 @@ pub fn check(scene: &Scene<'_>, report: &mut Report) {
             | Action::Config(ConfigAction::RepointKubeProxy { .. })
             | Action::Host(HostAction::RepointWorkstation { .. })
     );
+    let is_removed = matches!(action, Action::Node(NodeAction::Leave { .. } | NodeAction::Remove { .. }));
     let moves = !scene.migration.moves_virtual_ip()
+        && !(is_removed && action.machine().is_some_and(|name| scene.migration.is_failed(name)))
         && matches!(
             action,
             Action::Node(NodeAction::Join { .. } | NodeAction::Leave { .. } | NodeAction::AddWorker { .. } | NodeAction::Remove { .. })

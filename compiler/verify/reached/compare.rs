@@ -30,6 +30,7 @@ impl Reached<'_> {
             self.between_leaving_and_joining(given_up),
             self.not_started(),
             self.between_endpoints(),
+            self.endpoint_is_gone(),
             self.listed_and_gone(),
             self.bootstrap_is_gone(),
             self.volumes_on_no_node(),
@@ -42,6 +43,7 @@ impl Reached<'_> {
         let source = State::source(described);
         let obstacles = [
             self.dns(&source),
+            self.endpoint_is_split(described),
             self.certificates(described, &source),
             self.volumes_that_heal(&source),
             self.pods(described, &source),
@@ -79,13 +81,24 @@ impl Reached<'_> {
         away.find_map(|name| Some(format!("{name} has left the cluster {}", purpose(name)?)))
     }
 
+    /// A new plan repeats any other change of the endpoint from its first step.
     fn between_endpoints(&self) -> Option<String> {
-        let has_begun = !self.state.records.certified.is_empty();
-        if let Some(server) = &self.state.moving_endpoint {
-            let is_split = self.used_addresses().any(|address| *address != JoinAddress::Machine(server.clone()));
-            return is_split.then(|| format!("the endpoint has moved to {server}, and not all clients have followed"));
-        }
-        (has_begun && !self.endpoint_is_changed()).then(|| "the change of the endpoint and the certificates is half done".to_owned())
+        let is_half_done = self.migration.moves_virtual_ip() && !self.state.records.certified.is_empty() && !self.endpoint_is_changed();
+        is_half_done.then(|| "the change of the endpoint and the certificates is half done".to_owned())
+    }
+
+    /// A spec can have the address of a failed machine as its endpoint only while that machine is a control plane.
+    fn endpoint_is_gone(&self) -> Option<String> {
+        let failed = self.migration.failed_endpoint().filter(|name| self.state.api.get(name).is_none())?;
+        let is_used = self.state.is_used(&JoinAddress::FormerEndpoint) || self.state.is_used(&JoinAddress::Machine(failed.clone()));
+        is_used.then(|| format!("clients still use the address of {failed}, which has left the cluster"))
+    }
+
+    /// The new plan must repoint all clients before a running machine leaves. It does so for a new endpoint, and for one that has failed.
+    fn endpoint_is_split(&self, described: &Migration) -> Option<String> {
+        let server = self.unfollowed_endpoint()?;
+        let repoints_all = described.architecture().endpoint_change.is_some() || described.failed_endpoint().is_some();
+        (!repoints_all).then(|| format!("the endpoint has moved to {server}, and not all clients have followed"))
     }
 
     fn not_started(&self) -> Option<String> {

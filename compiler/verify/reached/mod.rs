@@ -132,6 +132,17 @@ impl Reached<'_> {
         Some(if self.state.records.readdressed.contains(&machine.name) { machine.target_address() } else { machine.address })
     }
 
+    /// The control plane to which the endpoint has moved, while a client still has another address.
+    pub(crate) fn unfollowed_endpoint(&self) -> Option<&MachineName> {
+        let server = self.state.moving_endpoint.as_ref()?;
+        self.used_addresses().any(|address| *address != JoinAddress::Machine(server.clone())).then_some(server)
+    }
+
+    /// Whether the cluster's own configuration has the endpoint and the names of the target.
+    pub(crate) fn endpoint_is_published(&self) -> bool {
+        self.state.records.endpoint_published
+    }
+
     /// What is installed on a machine of the cluster.
     pub fn os(&self, machine: &MachineName) -> Option<&OperatingSystem> {
         let of = &self.migration.machines.get(machine)?.os;
@@ -142,6 +153,12 @@ impl Reached<'_> {
     /// The machines that the steps have reinstalled.
     pub fn reinstalled(&self) -> impl Iterator<Item = &MachineName> {
         self.state.records.reinstalled.keys()
+    }
+
+    /// The failed machines that the steps have reinstalled or cleaned up, so that they can join again.
+    pub(crate) fn repaired(&self) -> impl Iterator<Item = &MachineName> {
+        let cleaned = self.state.records.cleaned.iter().filter(|name| self.migration.has_dropped_out(name));
+        self.reinstalled().filter(|name| self.migration.is_failed(name)).chain(cleaned)
     }
 
     pub fn datastore_is_converted(&self) -> bool {

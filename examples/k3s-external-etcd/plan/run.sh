@@ -585,6 +585,8 @@ quorum_is_lost() {
 # After a failure: if some machines of the step do not respond while others do, prints the command that goes on without them.
 explain_failed_machines() {
   local names=()
+  # Machines that change their addresses in place are away on purpose.
+  if [ -e "steps/$step/new-machines" ]; then return; fi
   list_named_machines > "$work/named" 2> /dev/null && library for_each_machine "$work/named" machine_print_if_silent || return 0
   mapfile -t names < <(sort "$work/result")
   [ "${#names[@]}" -gt 0 ] || return 0

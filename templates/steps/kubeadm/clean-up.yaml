@@ -14,6 +14,11 @@ run:
     note: {en: "Stop the kubelet that ran etcd", zh: "停止运行 etcd 的 kubelet"}
     on: "{{ here.name }}"
     call: kubelet_stop_standalone {{ etcd.pod.directory }}
+  - when: has_member_data
+    note: {en: "Delete the data of its removed etcd member", zh: "删除其已被移除的 etcd 成员的数据"}
+    on: "{{ here.name }}"
+    call: etcd_delete_data
+    timeoutSeconds: 120
   - note: {en: "Delete the keys and the configuration that the cluster left", zh: "删除集群留下的密钥与配置"}
     on: "{{ here.name }}"
     call: kubeadm_clean_up {{ files | join(' ') }}

@@ -3,7 +3,8 @@ why:
   en: "The machine becomes a control plane. This step checks what its API server needs: kubeadm of the cluster's release, the images, free ports, the certificate files for etcd, and that the file system for the data of etcd is mounted again after a reboot."
   zh: "该机器将成为控制平面节点。此时检查 API server 所需的一切：与集群同版本的 kubeadm、镜像、空闲端口、访问 etcd 的证书文件，以及 etcd 数据所在的文件系统在重启后会自动挂载。"
 preconditions:
-  - note: {en: "kubeadm has the cluster's release, the ports are free, and the machine has no certificates of another one", zh: "kubeadm 版本与集群一致，端口空闲，且本机没有其他机器的证书"}
+  - when: "!removes_node"
+    note: {en: "kubeadm has the cluster's release, the ports are free, and the machine has no certificates of another one", zh: "kubeadm 版本与集群一致，端口空闲，且本机没有其他机器的证书"}
     on: "{{ here.name }}"
     call: control_plane_assert_possible
     timeoutSeconds: 60

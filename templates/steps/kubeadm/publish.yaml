@@ -22,7 +22,7 @@ run:
   - ship: kubeadm.yaml
   - note: {en: "Upload the configuration with the current addresses", zh: "上传包含当前地址的配置"}
     on: "{{ here.name }}"
-    call: kubeadm_upload_configuration
+    call: kubeadm_upload_configuration{{ ' ' ~ join_url if bypasses_endpoint }}
     timeoutSeconds: 120
   - when: cluster_status
     note: {en: "Update the list of control planes, which this release keeps in the same ConfigMap", zh: "更新控制平面节点列表（此版本将其保存在同一个 ConfigMap 中）"}

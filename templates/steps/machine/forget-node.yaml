@@ -1,10 +1,17 @@
 # Removes a machine that failed from the cluster, without running anything on it.
 title: {en: "Remove the failed machine {{ here.name }} from the cluster", zh: "将已故障的 {{ here.name }} 强制移出集群"}
 why:
-  en: "{{ here.name }} is off and does not respond. A drain would wait for a kubelet that never confirms; deleting the Node object is what releases its pods.{% if carries_member %} {% if node_takes_member %}k3s then removes its member from etcd by itself.{% else %}That does not remove its etcd member, so this step removes the member first.{% endif %} This must happen before another member joins: a failed voter still counts, and each new member would raise the quorum first.{% endif %}{% if recovered_later %} Pods whose volumes are on {{ here.name }} wait until these volumes are recreated.{% endif %}"
-  zh: "{{ here.name }} 已关机，没有响应。drain 会一直等待 kubelet 的确认；只有删除节点才能释放其 Pod。{% if carries_member %}{% if node_takes_member %}随后 k3s 会自行将其成员移出 etcd。{% else %}删除节点不会移除其 etcd 成员，因此本步骤先移除成员。{% endif %}这必须在新成员加入之前完成：故障的投票成员仍计入法定人数，而每加入一个新成员都会先抬高法定人数。{% endif %}{% if recovered_later %}卷位于 {{ here.name }} 上的 Pod 会一直等待，直到这些卷重建完成。{% endif %}"
+  en: "{% if has_dropped_out %}The node on {{ here.name }} is stopped.{% else %}{{ here.name }} is off and does not respond.{% endif %} A drain would wait for a kubelet that never confirms; deleting the Node object is what releases its pods.{% if carries_member %} {% if node_takes_member %}k3s then removes its member from etcd by itself.{% else %}That does not remove its etcd member, so this step removes the member first.{% endif %} This must happen before another member joins: a failed voter still counts, and each new member would raise the quorum first.{% endif %}{% if recovered_later %} Pods whose volumes are on {{ here.name }} wait until these volumes are recreated.{% endif %}"
+  zh: "{% if has_dropped_out %}{{ here.name }} 上的节点已停止。{% else %}{{ here.name }} 已关机，没有响应。{% endif %}drain 会一直等待 kubelet 的确认；只有删除节点才能释放其 Pod。{% if carries_member %}{% if node_takes_member %}随后 k3s 会自行将其成员移出 etcd。{% else %}删除节点不会移除其 etcd 成员，因此本步骤先移除成员。{% endif %}这必须在新成员加入之前完成：故障的投票成员仍计入法定人数，而每加入一个新成员都会先抬高法定人数。{% endif %}{% if recovered_later %}卷位于 {{ here.name }} 上的 Pod 会一直等待，直到这些卷重建完成。{% endif %}"
 preconditions:
-  - note: {en: "You have confirmed that the machine is off, and nothing responds at its address", zh: "已有人确认它处于关机状态，且其地址没有响应"}
+  - when: has_dropped_out
+    note: {en: "The node is still not Ready", zh: "该节点仍未就绪"}
+    on: workstation
+    call: fence_assert_not_ready {{ here.name }}
+    timeoutSeconds: 60
+    retryEverySeconds: 5
+  - when: "!has_dropped_out"
+    note: {en: "You have confirmed that the machine is off, and nothing responds at its address", zh: "已有人确认它处于关机状态，且其地址没有响应"}
     on: workstation
     call: fence_assert_off {{ here.name }}
     timeoutSeconds: 120

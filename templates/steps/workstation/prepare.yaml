@@ -20,18 +20,19 @@ preconditions:
     on: workstation
     call: record_assert_no_other_run
     timeoutSeconds: 1800
-  - when: kubectl_is_of_today
+  - when: has_current_api
     note: {en: "The workstation has a kubeconfig, and the API responds", zh: "操作机具有 kubeconfig，且 API 正常响应"}
     on: workstation
     call: workstation_assert_api
     timeoutSeconds: 60
     retryEverySeconds: 5
-  - note: {en: "The nodes of the cluster are those in the spec, and all are Ready", zh: "集群节点与 spec 一致，且全部就绪（Ready）"}
+  - when: has_api
+    note: {en: "The nodes of the cluster are those in the spec{% if not endpoint_has_failed %}, and all are Ready{% endif %}", zh: "集群节点与 spec 一致{% if not endpoint_has_failed %}，且全部就绪（Ready）{% endif %}"}
     on: workstation
-    call: workstation_assert_nodes{% if failed_nodes %} {{ failed_nodes | names }}{% endif %}
+    call: workstation_assert_nodes{% if failed_nodes %} {{ failed_nodes | names }}{{ ' NotReady' if endpoint_has_failed }}{% endif %}
     timeoutSeconds: 60
     retryEverySeconds: 5
-  - when: kubectl_is_of_today
+  - when: has_current_api
     note: {en: "At the address of each node is the machine of that node, and no other machine is a node", zh: "每个节点的地址上正是该节点的机器，其余机器都不是节点"}
     on: workstation
     call: workstation_assert_identities
@@ -44,17 +45,23 @@ preconditions:
 run:
   - note: {en: "Start the record of this run: backups, notes and confirmations from here on belong to this run only", zh: "开始本次执行的记录：此后的备份、记录与确认仅对本次执行有效"}
     on: workstation
-    call: record_start
+    call: record_start{{ ' unknown' if not has_api }}
   - note: {en: "Note the ID of every machine, and create the backup directory of this run there", zh: "记录每台机器的 ID，并在其上创建本次执行的备份目录"}
     on: workstation
     call: record_start_on_machines
     timeoutSeconds: 1800
 verify:
-  - note: {en: "The API responds", zh: "API 正常响应"}
+  - when: has_api
+    note: {en: "The API responds", zh: "API 正常响应"}
     on: workstation
     call: api_assert_ready {{ api.url }}
     timeoutSeconds: 60
     retryEverySeconds: 5
+  - when: "!has_api"
+    note: {en: "Every machine responds at its new address", zh: "每台机器均在其新地址上响应"}
+    on: workstation
+    call: workstation_assert_machines
+    timeoutSeconds: 1800
 rollback:
   - note: {en: "Nothing in the cluster was changed; the record is kept", zh: "集群未做任何变更；执行记录可以保留"}
     on: workstation

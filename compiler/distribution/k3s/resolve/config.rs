@@ -208,6 +208,9 @@ fn check_alone(context: &mut Context<'_>, keys: &Keys<'_>) {
                 Diagnostic::at(Code::M207, &context.key(&pointer), "expected one `data-dir` for each role, found one for a machine");
             context.find(diagnostic.help_copy("move it to", if keys.is_agent { "agentConfig:" } else { "serverConfig:" }));
         }
+        if context.changes_addresses_in_place() {
+            continue;
+        }
         if let Some(machine) = keys.machine.filter(|machine| addresses::names_old_address(machine, value)) {
             addresses::refuse_old_address(context, machine, key, &pointer);
         } else if let Some(machine) = keys.machine.filter(|_| key == "node-ip" || (key == "bind-address" && !keys.is_agent)) {

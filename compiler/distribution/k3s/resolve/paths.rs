@@ -34,7 +34,7 @@ pub(super) fn check(context: &mut Context<'_>, k3s: &K3s, etcd: &EtcdSettings, m
     let serves = |end: &Roles, machine: &Machine| end.control_plane.iter().any(|role| role.value == machine.name);
     let changes = |machine: &Machine| machine.new_address.is_some() || serves(source, machine) != serves(target, machine);
     let keeps_its_disk = |machine: &&Machine| source.has(&machine.name) && target.has(&machine.name) && !machine.is_installed_anew();
-    if cleaned.is_empty() && k3s.datastore != EtcdMode::External {
+    if cleaned.is_empty() && !context.changes_addresses_in_place() {
         check_removed(context, &media(k3s), &removed, machines.values().filter(keeps_its_disk).find(|machine| changes(machine)));
     }
     let uses_certificates = |machine: &&&Machine| {

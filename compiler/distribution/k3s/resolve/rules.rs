@@ -28,7 +28,7 @@ impl Rules for K3s {
             load_balancer: if written.ocboot.is_some() { BalancerPlacement::Nowhere } else { BalancerPlacement::OwnMachines },
             endpoint: written.load_balancer.as_ref().map(|_| WrittenEndpoint::load_balancer(context.key(&format!("{K3S}/loadBalancer")))),
             keepalived_priorities: written.ocboot.as_ref().map(|_| PRIORITIES),
-            allows_role_changes: written.datastore != spec::Datastore::External && written.ocboot.is_none(),
+            allows_role_changes: written.ocboot.is_none(),
             allows_dots_in_names: written.ocboot.is_none(),
             api_port_key: Some("/spec/cluster/distribution/k3s/httpsListenPort"),
             ..Profile::default()

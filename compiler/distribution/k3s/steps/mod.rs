@@ -89,7 +89,9 @@ fn host_step(moment: &Moment<'_>, k3s: &K3s, action: &HostAction) -> Option<Shee
         HostAction::PrepareWorkstation => prepare_workstation(moment, k3s),
         HostAction::RepointWorkstation { join } => shared::workstation::repoint(moment, join),
         HostAction::PrepareMachine { machine } => shared::machine::prepare(moment, machine).join(prepare_machine(moment, k3s, machine)),
-        HostAction::CleanUp { machine } if moment.migration.is_failed(machine) => shared::failed::keep_away(moment, machine),
+        HostAction::CleanUp { machine } if moment.migration.is_failed(machine) && !moment.migration.has_dropped_out(machine) => {
+            shared::failed::keep_away(moment, machine)
+        }
         HostAction::CleanUp { machine } => clean_up(moment, k3s, machine).join(shared::machine::clean_up(moment)),
         HostAction::BackUpControlPlane { machine } => back_up_control_plane(moment, k3s, machine),
         HostAction::Reinstall { machine, os } => reinstall(moment, k3s, machine, os),

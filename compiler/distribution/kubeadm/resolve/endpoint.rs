@@ -12,9 +12,8 @@ use crate::distribution::kubeadm::model::Kubeadm;
 use crate::model::resolve::context::{Context, Machines};
 use crate::model::resolve::rules::WrittenEndpoint;
 use crate::model::resolve::topology::Roles;
-use crate::model::{Endpoint, EndpointChange, Host, HostName, Machine, MachineName, MachineState, NameError, Port, Release};
-use crate::source::{Located, Place};
-use crate::spec::v1alpha1::State;
+use crate::model::{Endpoint, EndpointChange, Host, HostName, Machine, MachineName, NameError, Port, Release};
+use crate::source::Place;
 
 const TARGET: &str = "/spec/cluster/distribution/kubeadm/target";
 const SHOWS_ENDPOINT: &str = "kubectl -n kube-public get configmap cluster-info -o jsonpath='{.data.kubeconfig}' | grep server:";
@@ -44,26 +43,26 @@ pub(super) fn profile(context: &Context<'_>) -> Option<WrittenEndpoint> {
     Some(WrittenEndpoint { place, is_new: new(context).is_some(), may_be_virtual_ip: true })
 }
 
-/// The control plane whose own address is the endpoint, if it leaves and the plan moves the endpoint to another one. Several control
+/// The control plane whose own address is the endpoint, if it leaves or has failed, and the plan moves the endpoint to another one. Several control
 /// planes need an endpoint of their own where the cluster has none yet. API servers reload their certificates from v1.17 on.
 pub(super) fn moving<'a>(context: &Context<'a>) -> Option<&'a str> {
     let spec = &context.document.migration.spec;
     let kubeadm = spec.cluster.distribution.kubeadm.as_ref()?;
     let has_front =
         kubeadm.target.is_some() || kubeadm.kube_vip.is_some() || spec.cluster.virtual_ip.is_some() || spec.cluster.load_balancer.is_some();
-    if has_front || !super::stacked::is_written(context) || Release::parse(&kubeadm.version.0).ok()?.minor < 17 {
+    if has_front || Release::parse(&kubeadm.version.0).ok()?.minor < 17 {
         return None;
     }
     let port = Port::new(kubeadm.api_server_port.into()).ok()?;
     let mut servers = spec.source.control_plane.iter().filter_map(|name| Some((name, spec.machines.get(name)?)));
-    let (name, machine) = match of_today(context) {
+    let (name, _) = match of_today(context) {
         Some((text, _)) => {
             let endpoint = Endpoint::parse(text, port).filter(|endpoint| endpoint.port == port)?;
             servers.find(|(name, machine)| [&name.0, machine.address.today()].map(Host::of).contains(&Host::of(&endpoint.host)))?
         }
         None => servers.next().filter(|_| spec.source.control_plane.len() == 1 && spec.target.control_plane.len() == 1)?,
     };
-    (machine.state == State::Running && spec.control_plane_leaves(name)).then_some(&name.0)
+    spec.control_plane_leaves(name).then_some(&name.0)
 }
 
 /// The endpoint of the target, and what changes.
@@ -132,31 +131,15 @@ pub(super) fn check(context: &mut Context<'_>, kubeadm: &Kubeadm, machines: &Mac
     let joins_or_leaves = |machine: &Machine| source.has(&machine.name) != target.has(&machine.name);
     let goes = machines.values().filter(|machine| joins_or_leaves(machine) || machine.is_rebuilt() || changes_role(machine));
     let machine = kubeadm.endpoint.as_ref().and_then(|endpoint| goes.into_iter().find(|machine| endpoint.is_at(machine)));
-    if let (Some(machine), Some((_, place))) = (machine, written(context)) {
+    if let (Some(machine), Some((_, place)), false) = (machine, written(context), context.changes_addresses_in_place()) {
         let label = format!("expected an address that stays, found that of `{}`, which joins or leaves", machine.name);
         let diagnostic = Diagnostic::at(Code::M714, &place, label);
         context.find(
             diagnostic.help_copy("keep this machine, or give the cluster another endpoint under `kubeadm`", super::front::NEW_ENDPOINT),
         );
     }
-    let Some(change) = &kubeadm.change else { return };
-    let differ = |one: &[Located<MachineName>], other: &[Located<MachineName>]| {
-        one.len() != other.len() || one.iter().any(|role| other.iter().all(|there| there.value != role.value))
-    };
-    let is_rebuilt = |entry: &Located<MachineName>| machines.get(&entry.value).is_some_and(Machine::is_rebuilt);
-    let servers_change = differ(&source.control_plane, &target.control_plane)
-        || differ(&source.etcd, &target.etcd)
-        || source.control_plane.iter().chain(&source.etcd).any(is_rebuilt)
-        || ["controlPlane", "etcd"].iter().any(|role| context.document.has(&format!("/spec/temporary/{role}/0")));
-    let (found, help) = if machines.values().any(|machine| machine.state == MachineState::Failed) {
-        ("a machine that has failed", "remove it first, with a plan that has no `target` under `kubeadm`")
-    } else if kubeadm.version.value.minor < 17 {
-        ("a release whose API server does not reload its certificate", "upgrade the cluster to v1.17 or later first")
-    } else if !kubeadm.is_stacked && servers_change {
-        ("other control planes or members with an external etcd", "change the endpoint with one plan, and the machines with a second")
-    } else {
-        return;
-    };
-    let label = format!("expected a cluster whose certificates can be changed first, found {found}");
-    context.find(Diagnostic::at(Code::M716, &change.place, label).help(help));
+    if let Some(change) = kubeadm.change.as_ref().filter(|_| kubeadm.version.value.minor < 17) {
+        let label = format!("expected a release whose API server reloads its certificate, found {}", kubeadm.version.value);
+        context.find(Diagnostic::at(Code::M716, &change.place, label).help("upgrade the cluster to v1.17 or later first"));
+    }
 }

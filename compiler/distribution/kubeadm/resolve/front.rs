@@ -10,7 +10,7 @@ use crate::distribution::kubeadm::model::{Front, KubeVip, Kubeadm};
 use crate::model::resolve::context::{Context, Machines};
 use crate::model::resolve::etcd_pods::WORKERS_ONLY_HELP;
 use crate::model::resolve::topology::Roles;
-use crate::model::{Cluster, Endpoint, Host, MachineName, Port, VirtualIp};
+use crate::model::{Cluster, Endpoint, Host, MachineName, MachineState, Port, VirtualIp};
 use crate::source::Located;
 use crate::spec::v1alpha1 as spec;
 
@@ -47,9 +47,8 @@ fn kube_vip(context: &mut Context<'_>, written: &spec::KubeVip) -> Option<KubeVi
 
 pub(super) fn check(context: &mut Context<'_>, cluster: &Cluster, kubeadm: &Kubeadm, machines: &Machines, ends: [&Roles; 2]) {
     check_join_addresses(context, kubeadm);
-    if lacks_an_endpoint(context, kubeadm, machines, ends) {
-        let found = kubeadm.endpoint.as_ref().map_or_else(|| "none".to_owned(), |at| format!("`{at}`, the address of one of them"));
-        let label = format!("expected a `controlPlaneEndpoint` in front of the control planes, found {found}");
+    if lacks_an_endpoint(context, kubeadm, machines, ends) && !context.changes_addresses_in_place() {
+        let label = "expected a `controlPlaneEndpoint` in front of the control planes, found none";
         let diagnostic = Diagnostic::at(Code::M703, &context.key(KUBEADM), label)
             .why("kubeadm lets no control plane join without an endpoint, and clients of a single API server lose the API with it.")
             .help_copy(
@@ -66,7 +65,7 @@ pub(super) fn check(context: &mut Context<'_>, cluster: &Cluster, kubeadm: &Kube
             check_leads_to(context, kubeadm, kube_vip.address, kubeadm.api_server_port);
         }
         Front::Keepalived => {
-            check_candidates(context, cluster, kubeadm, ends);
+            check_candidates(context, cluster, kubeadm, machines, ends);
             if let Some(virtual_ip) = &cluster.virtual_ip {
                 check_leads_to(context, kubeadm, virtual_ip.address.value.address, cluster.endpoint_port());
                 check_clients_follow(context, kubeadm, virtual_ip, machines, ends);
@@ -79,12 +78,10 @@ fn lacks_an_endpoint(context: &Context<'_>, kubeadm: &Kubeadm, machines: &Machin
     let names = |roles: &[Located<MachineName>]| roles.iter().map(|role| role.value.clone()).collect::<std::collections::BTreeSet<_>>();
     let is_rebuilt = |role: &Located<MachineName>| machines.get(&role.value).is_some_and(|machine| machine.is_rebuilt());
     let servers_change = names(&source.control_plane) != names(&target.control_plane)
-        || names(&source.etcd) != names(&target.etcd)
-        || source.control_plane.iter().chain(&source.etcd).any(is_rebuilt)
-        || ["controlPlane", "etcd"].iter().any(|role| context.document.has(&format!("/spec/temporary/{role}/0")));
+        || source.control_plane.iter().any(is_rebuilt)
+        || context.document.has("/spec/temporary/controlPlane/0");
     match kubeadm.front {
-        // With an external etcd, that API server would be restarted.
-        Front::ApiServer => servers_change && (kubeadm.endpoint.is_none() || !kubeadm.is_stacked),
+        Front::ApiServer => servers_change && kubeadm.endpoint.is_none(),
         Front::Moving { .. } => false,
         Front::Keepalived => kubeadm.endpoint.is_none() && kubeadm.is_stacked,
         Front::KubeVip(_) | Front::Unmanaged => kubeadm.endpoint.is_none(),
@@ -93,7 +90,9 @@ fn lacks_an_endpoint(context: &Context<'_>, kubeadm: &Kubeadm, machines: &Machin
 
 fn check_join_addresses(context: &mut Context<'_>, kubeadm: &Kubeadm) {
     let written = ["/spec/source/joinAddress", "/spec/target/joinAddress"].into_iter().find(|pointer| context.document.has(pointer));
-    if let Some(pointer) = written.filter(|_| kubeadm.is_stacked || kubeadm.change.is_some()) {
+    if let Some(pointer) =
+        written.filter(|_| kubeadm.is_stacked || kubeadm.change.is_some() || matches!(kubeadm.front, Front::Moving { .. }))
+    {
         let diagnostic = Diagnostic::at(Code::M714, &context.key(pointer), "expected `controlPlaneEndpoint` alone, found `joinAddress`");
         let help = "remove the key; to point every client at an endpoint, also at today's, write it under `kubeadm`";
         context.find(diagnostic.help_copy(help, NEW_ENDPOINT));
@@ -101,7 +100,7 @@ fn check_join_addresses(context: &mut Context<'_>, kubeadm: &Kubeadm) {
 }
 
 /// A virtual IP can be new only as the new endpoint, and is needed before any control plane joins.
-fn check_candidates(context: &mut Context<'_>, cluster: &Cluster, kubeadm: &Kubeadm, [source, target]: [&Roles; 2]) {
+fn check_candidates(context: &mut Context<'_>, cluster: &Cluster, kubeadm: &Kubeadm, machines: &Machines, [source, target]: [&Roles; 2]) {
     let is_new = source.virtual_ip.is_empty() && kubeadm.former_endpoint().is_some();
     for end in [source, target].into_iter().skip(usize::from(is_new)).filter(|end| end.virtual_ip.is_empty()) {
         let label = format!("expected candidates in `{}.virtualIp`, found none", end.end.word());
@@ -110,11 +109,14 @@ fn check_candidates(context: &mut Context<'_>, cluster: &Cluster, kubeadm: &Kube
         context.find(diagnostic.help_copy("if the virtual IP is new, write it or its name under `kubeadm`", NEW_ENDPOINT));
     }
     let has_own_machines = cluster.balancer.as_ref().is_some_and(|balancer| balancer.has_own_machines);
-    let one_is_there = target.virtual_ip.iter().any(|role| source.has(&role.value));
-    if let Some(first) = target.virtual_ip.first().filter(|_| is_new && !has_own_machines && !one_is_there) {
-        let label = "expected a control plane of today among the candidates of a new virtual IP, found none";
-        let diagnostic = Diagnostic::at(Code::M716, &first.place, label).why("new control planes join through the virtual IP.");
-        context.find(diagnostic.help("start the virtual IP on today's control planes with one plan, and replace them with a second"));
+    let Some(network) = cluster.virtual_ip.as_ref().filter(|_| is_new && !has_own_machines).map(|virtual_ip| &virtual_ip.address) else {
+        return;
+    };
+    let mut servers = source.control_plane.iter().filter_map(|role| machines.get(&role.value));
+    if !servers.any(|machine| machine.state == MachineState::Running && network.value.contains(machine.address)) {
+        let label = "expected a running control plane in the network of a new virtual IP, found none";
+        let diagnostic = Diagnostic::at(Code::M716, &network.place, label).why("new control planes join through the virtual IP.");
+        context.find(diagnostic.help("move a control plane into that network with one plan, and start the virtual IP with a second"));
     }
 }
 

@@ -40,6 +40,11 @@ fn more_than_workers(context: &Context<'_>) -> Option<(&'static str, &'static st
         (differ(&source.etcd, &target.etcd), "target/etcd", "other etcd members"),
         (source.etcd.iter().any(|name| before.contains(name) != after.contains(name)), "target/workers", "a worker that is an etcd member"),
         (reinstalls(context), "machines", "a machine that is reinstalled"),
+        (
+            machines.iter().any(|(name, machine)| machine.state == spec::State::Failed && after.contains(name)),
+            "machines",
+            "a failed worker that stays",
+        ),
         (changes_addresses(context), "machines", "an address that changes its machine"),
         (is_stacked && machines.values().any(|machine| machine.cri_socket.is_some()), "machines", "a machine with its own `criSocket`"),
         (context.document.has("/spec/temporary"), "temporary", "temporary machines"),
@@ -70,7 +75,7 @@ fn reinstalls(context: &Context<'_>) -> bool {
 /// Whether the spec is of this kind. Any other needs the cluster's own configuration.
 pub(super) fn resolve(context: &mut Context<'_>, written: &spec::Kubeadm) -> bool {
     let Some((key, what)) = more_than_workers(context) else { return true };
-    if written.cluster_configuration.is_none() {
+    if written.cluster_configuration.is_none() && !context.changes_addresses_in_place() {
         let diagnostic =
             Diagnostic::at(Code::M713, &context.key(&format!("/spec/{key}")), format!("expected changes to workers only, found {what}"));
         let prints = "kubectl -n kube-system get configmap kubeadm-config -o jsonpath='{.data.ClusterConfiguration}'";

@@ -94,6 +94,7 @@ pub fn publish(moment: &Moment<'_>, kubeadm: &Kubeadm) -> Option<Sheet> {
     let mut context = context(moment);
     context.insert("here".into(), moment.machine(machine));
     context.insert("join_url".into(), json!(moment.join_url(&moment.join_address())));
+    context.insert("bypasses_endpoint".into(), json!(moment.migration.failed_endpoint().is_some()));
     context.extend(["monitoring", "cluster_status", "lists_members"].map(|name| (name.to_owned(), json!([]))));
     let sheet = Sheet::new("kubeadm/publish", context).with(given(moment, kubeadm, machine, configuration::of_the_step(moment, kubeadm)));
     Some(after_dns(moment, sheet))

@@ -46,8 +46,7 @@ impl Footprint for KubeadmFootprint<'_> {
         Some(match action {
             HostAction::Reinstall { machine, .. } => removal(machine, Part::Run, "reinstalling", &[], vec![Item::path("/")]),
             HostAction::CleanUp { machine } => removal(machine, Part::Run, "cleaning up", &[], self.cleaned(machine)),
-            // A kubelet that lies there stops the step.
-            HostAction::PrepareMachine { machine } => shared::older_member(self.migration, machine),
+            HostAction::PrepareMachine { machine } => self.leftovers(machine),
             HostAction::PrepareWorkstation
             | HostAction::ChangeAddress { .. }
             | HostAction::TakeOverAddress { .. }
@@ -97,6 +96,21 @@ impl KubeadmFootprint<'_> {
         paths([own.to_vec(), files::of_a_stacked_member(self.kubeadm)].concat()).collect()
     }
 
+    fn leftovers(&self, machine: &MachineName) -> Vec<Removal> {
+        let mut removals = if self.kubeadm.is_stacked { Vec::new() } else { shared::older_member(self.migration, machine) };
+        if super::prepare::removes_older_node(self.migration, machine) {
+            let member = if self.kubeadm.is_stacked && self.migration.becomes_control_plane(machine) { self.member() } else { Vec::new() };
+            removals.extend(removal(
+                machine,
+                Part::Run,
+                "removing its older node",
+                &[],
+                [self.reset(), self.control_plane_files(), member].concat(),
+            ));
+        }
+        removals
+    }
+
     /// By the rollback of a join, and before a control plane tries again.
     fn taken_back(&self, machine: &MachineName, is_member: bool) -> Vec<Removal> {
         let items = if is_member { [self.reset(), self.member()].concat() } else { self.reset() };
@@ -120,7 +134,7 @@ impl KubeadmFootprint<'_> {
 
     /// With the load balancer of a control plane.
     fn removed(&self, machine: &MachineName) -> Vec<Item> {
-        let is_balancer = [&self.migration.source, &self.migration.target].into_iter().any(|end| self.migration.is_balancer(end, machine));
+        let is_balancer = self.migration.is_balancer(&self.migration.source, machine) || self.migration.becomes_balancer(machine);
         let balancer = self.migration.cluster.balancer.as_ref().filter(|_| is_balancer);
         self.reset().into_iter().chain(shared::ended_balancer(balancer)).collect()
     }

@@ -79,7 +79,9 @@ fn host_step(moment: &Moment<'_>, kubeadm: &Kubeadm, action: &HostAction) -> Opt
             shared::workstation::repoint(moment, join).join(endpoint::other_clients(moment, kubeadm))
         }
         HostAction::PrepareMachine { machine } => prepare::machine(moment, kubeadm, machine),
-        HostAction::CleanUp { machine } if moment.migration.is_failed(machine) => shared::failed::keep_away(moment, machine),
+        HostAction::CleanUp { machine } if moment.migration.is_failed(machine) && !moment.migration.has_dropped_out(machine) => {
+            shared::failed::keep_away(moment, machine)
+        }
         HostAction::CleanUp { machine } => clean_up(moment, kubeadm, machine),
         HostAction::BackUpControlPlane { .. } => back_up_control_plane(moment),
     })
@@ -226,6 +228,7 @@ fn publish(moment: &Moment<'_>, kubeadm: &Kubeadm, servers: &[MachineName], data
     context.insert("servers".into(), moment.machines(servers));
     let join = &moment.migration.target.join_address.value;
     context.insert("join_url".into(), json!(moment.join_url(join)));
+    context.insert("bypasses_endpoint".into(), json!(false));
     context.insert("lists_members".into(), json!(!kubeadm.is_stacked));
     context.insert("cluster_status".into(), json!(kubeadm.lists_its_control_planes()));
     let mut sheet = Sheet::new("kubeadm/publish", context);
@@ -264,6 +267,8 @@ fn clean_up(moment: &Moment<'_>, kubeadm: &Kubeadm, machine: &MachineName) -> Sh
     let title = if was_node || has_own_kubelet {
         let mut context = context(moment);
         context.insert("comes_back".into(), json!(migration.rejoins(machine)));
+        let has_member_data = kubeadm.is_stacked && migration.has_dropped_out(machine) && migration.source.is_control_plane(machine);
+        context.insert("has_member_data".into(), json!(has_member_data));
         context.insert("has_own_kubelet".into(), json!(has_own_kubelet));
         context.insert("files".into(), json!(files::relative(kubeadm, &files::of_nobody(kubeadm, &migration.cluster.etcd, machine))));
         Sheet::new("kubeadm/clean-up", context)

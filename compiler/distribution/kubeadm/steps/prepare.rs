@@ -9,7 +9,7 @@ use crate::lower::artifact::{Artifact, ArtifactKind, Body, Destination};
 use crate::lower::moment::Moment;
 use crate::lower::shared;
 use crate::lower::sheet::Sheet;
-use crate::model::MachineName;
+use crate::model::{Leftovers, MachineName, Migration};
 
 /// The cluster's own configuration lies beside the commands that compare it with the cluster's.
 pub fn workstation(moment: &Moment<'_>, kubeadm: &Kubeadm) -> Sheet {
@@ -95,6 +95,28 @@ fn daemon_sets(moment: &Moment<'_>, kubeadm: &Kubeadm) -> Value {
     found.into()
 }
 
+/// Whether an older node on the machine is reset. On a machine of the source, that would stop what the cluster runs there.
+pub(super) fn removes_older_node(migration: &Migration, machine: &MachineName) -> bool {
+    let is_asked = migration.machines.get(machine).is_some_and(|machine| machine.leftovers == Leftovers::Remove);
+    let is_new = !migration.source.has_role(machine) && migration.predecessor(machine).is_none();
+    is_asked && is_new && (migration.becomes_control_plane(machine) || migration.becomes_worker(machine))
+}
+
+/// The shared steps remove an older external etcd.
+fn with_leftovers(moment: &Moment<'_>, kubeadm: &Kubeadm, machine: &MachineName, mut sheet: Sheet) -> Sheet {
+    let (migration, removes_node) = (moment.migration, removes_older_node(moment.migration, machine));
+    let becomes_member = !kubeadm.is_stacked && !migration.source.is_etcd_member(machine) && migration.target.is_etcd_member(machine);
+    let removes_member = removes_node && kubeadm.is_stacked && migration.becomes_control_plane(machine);
+    let values = json!({
+        "remove_leftovers": removes_node || becomes_member && sheet.removes_leftovers(),
+        "removes_node": removes_node,
+        "removes_member": removes_member,
+        "checks_control_plane": migration.becomes_control_plane(machine),
+    });
+    sheet.context.extend(shared::etcd::object(values));
+    if removes_node { sheet.and_words_first("kubeadm/remove-leftovers") } else { sheet }
+}
+
 pub fn machine(moment: &Moment<'_>, kubeadm: &Kubeadm, machine: &MachineName) -> Sheet {
     let (migration, source) = (moment.migration, &moment.migration.source);
     let (is_anew, serves) = (shared::machine::has_left(moment, machine), migration.becomes_control_plane(machine));
@@ -120,9 +142,6 @@ pub fn machine(moment: &Moment<'_>, kubeadm: &Kubeadm, machine: &MachineName) ->
         let hosts = moment.join_host(&moment.join_address()).into_iter().chain(kubeadm.endpoint.iter().map(|at| at.host.clone()));
         sheet.context.insert("direct_hosts".into(), json!(hosts.last().into_iter().chain(servers.filter(|_| serves)).collect::<Vec<_>>()));
     }
-    // Only an older etcd is removed; an older node stops the step.
-    if source.is_etcd_member(machine) || !migration.target.is_etcd_member(machine) {
-        sheet.context.insert("remove_leftovers".into(), json!(false));
-    }
+    let sheet = with_leftovers(moment, kubeadm, machine, sheet);
     if is_anew { runtime::with_change(moment, machine, "kubeadm/runtime/wait", sheet) } else { sheet }
 }

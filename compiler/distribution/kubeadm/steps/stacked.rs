@@ -56,7 +56,7 @@ pub fn leave(moment: &Moment<'_>, kubeadm: &Kubeadm, machine: &MachineName, heir
     context.insert("serving".into(), serving_without(moment, machine));
     context.insert("comes_back".into(), json!(migration.rejoins(machine)));
     context.insert("serves_again".into(), json!(!migration.gives_up_api_address(machine)));
-    let has_balancer = [&migration.source, &migration.target].into_iter().any(|end| migration.is_balancer(end, machine));
+    let has_balancer = migration.is_balancer(&migration.source, machine) || migration.becomes_balancer(machine);
     context.insert("has_balancer".into(), json!(has_balancer));
     let mut sheet = Sheet::new("kubeadm/stacked/remove-control-plane", context);
     sheet.artifacts.extend(shared::workstation::changed_machines(moment));

@@ -63,3 +63,16 @@ fence_assert_off() {
   fi
   fence_assert_silent "$1"
 }
+
+# fence_assert_dropped_out NAME: the node is not Ready, and was on the machine that responds at its address. A node that was deleted has no machine ID.
+fence_assert_dropped_out() {
+  local registered found MACHINE_IS_NEW=yes
+  fence_assert_not_ready "$1"
+  registered=$(kube get node "$1" --ignore-not-found -o jsonpath='{.status.nodeInfo.machineID}' | tr -cd A-Za-z0-9)
+  found=$(on_machine "$1" machine_id)
+  [ "${registered:-$found}" = "$found" ] ||
+    fail "the machine of the node $1 (ID $registered) at $(machine_address "$1")" "${found:-one without an ID}" 'correct its address in the spec'
+}
+
+# fence_stop_keepalived: on such a machine. Another candidate takes the address.
+fence_stop_keepalived() { "${PLAN_KEEPALIVED_RUNNER}_disable" keepalived; }

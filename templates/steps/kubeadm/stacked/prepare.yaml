@@ -1,6 +1,7 @@
 # Checks a machine on which kubeadm will start a member. One that the others cannot reach costs etcd its quorum (kubernetes/kubeadm#2275).
 preconditions:
-  - note: {en: "The machine has no etcd data, its etcd ports are free, and it reaches every control plane", zh: "没有 etcd 数据，etcd 端口空闲，且可连接所有控制平面节点"}
+  - when: "!removes_node"
+    note: {en: "The machine has no etcd data, its etcd ports are free, and it reaches every control plane", zh: "没有 etcd 数据，etcd 端口空闲，且可连接所有控制平面节点"}
     on: "{{ here.name }}"
     call: stacked_assert_possible {{ etcd.others | names }}
     timeoutSeconds: 120
