@@ -1,10 +1,11 @@
 # shellcheck shell=bash
 # The part of readdress.sh that runs on the nodes. Every function can be repeated: no machine gets an address that another one gives up.
 
-# readdress_filter MOVES: replaces the IPv4 addresses that are whole words.
+# readdress_filter MOVES [PATTERN]: replaces the IPv4 addresses that are whole words, in all lines or in those that match.
 readdress_filter() {
-  awk -v moves="$1" '
+  awk -v moves="$1" -v pattern="${2:-^}" '
     BEGIN { for (i = split(moves, list, ","); i > 0; i--) { split(list[i], pair, "="); to[pair[1]] = pair[2] } }
+    $0 !~ pattern { print; next }
     {
       for (line = ""; match($0, /[0-9A-Za-z]+([.][0-9A-Za-z]+)+/); $0 = substr($0, RSTART + RLENGTH)) {
         word = substr($0, RSTART, RLENGTH)
@@ -92,10 +93,11 @@ readdress_kubeadm_assert_worker() {
 
 # readdress_kubeadm_stop: other pods keep running. A reboot must not start the control plane.
 readdress_kubeadm_stop() {
-  local names pid
+  local names pids pid
   systemctl disable -q --now kubelet
   for names in 'kube-apiserver|kube-controller|kube-scheduler' etcd; do
-    for pid in $(process_ids --exact --ns 1 --nslist net "$names"); do
+    pids=$(process_ids --exact --ns 1 --nslist net "$names")
+    for pid in $pids; do
       # An API server waits a minute for open watches before it exits.
       if [ "$names" != etcd ]; then kill -KILL "$pid" || true; elif grep -qsF -e "--data-dir=$PLAN_ETCD_DATA_DIR" "/proc/$pid/cmdline"; then kill "$pid"; fi
     done

@@ -84,6 +84,19 @@ readdress_server() {
   on_machine "$2" readdress_control_plane "$(readdress_moves "$1")"
 }
 
+# readdress_node_objects SIDE SERVER: k3s exits a few seconds after each start while its Node has an address that no interface has, and before its cloud
+# controller has corrected that (k3s issue 12844). The API responds during those seconds.
+readdress_node_objects() {
+  local name before after moves keys='"(address|k3s.io/internal-ip|alpha.kubernetes.io/provided-node-ip)":'
+  readdress_use_api "$1" "$2"
+  moves=$(readdress_moves "$1")
+  for name in $(readdress_moving "$1" | cut -d ' ' -f 1); do
+    before=$(kube get node "$name" --ignore-not-found -o json)
+    after=$(readdress_filter "$moves" "$keys" <<< "$before")
+    [ "$after" = "$before" ] || kube replace --raw "/api/v1/nodes/$name/status" -f - <<< "$after" > /dev/null
+  done
+}
+
 # readdress_workers SIDE SERVER
 readdress_workers() {
   for_each_machine <(awk -v server="$2" '$1 != server' "steps/$PLAN_STEP/$1-machines") on_machine readdress_worker "$(readdress_moves "$1")"
@@ -145,7 +158,9 @@ readdress_kubeconfig() {
 
 # readdress_assert_clients SIDE SERVER: the workstation and every kubelet reach the API.
 readdress_assert_clients() {
+  local server
   readdress_use_api "$1" "$2"
-  kubeconfig_assert_works "$(kubeconfig_server)"
+  server=$(kubeconfig_server)
+  kubeconfig_assert_works "$server"
   node_assert_all_report
 }

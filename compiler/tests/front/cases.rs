@@ -96,7 +96,13 @@ fn machines() -> Vec<Case> {
         edit("M101", &[("controlPlane: [new-1, new-2]", "controlPlane: [new-1, new-2, nwe-1]")]),
         edit("M102", &[("etcd: [new-1, new-2]", "etcd: [new-1, new-2, new-1]")]),
         edit("M103", &[("workers: [work-1]\n    etcd: [new-1", "workers: [work-1, new-1]\n    etcd: [new-1")]),
-        edit("M104", &[("controlPlane: [new-1, new-2]\n    workers: [work-1]\n    etcd: [", "controlPlane: [new-1, new-2, work-1]\n    etcd: [work-1, ")]),
+        edit(
+            "M104",
+            &[(
+                "controlPlane: [new-1, new-2]\n    workers: [work-1]\n    etcd: [",
+                "controlPlane: [new-1, new-2, work-1]\n    etcd: [work-1, ",
+            )],
+        ),
         edit("M105", &[("    new-2: {", "    spare-1: {address: 10.20.0.99}\n    new-2: {")]),
         edit("M106", &[("10.20.0.22", "10.20.0.21")]),
         edit("M107", &[("10.20.0.22", "10.20.0.256")]),

@@ -91,9 +91,14 @@ fn whatever_changes_more_than_workers_is_refused() {
 }
 
 #[test]
-fn a_step_that_removes_no_leftovers_does_not_say_that_it_does() {
-    let plan = of(&changed(SPEC, &[("10.40.0.23}", "10.40.0.23, leftovers: remove}")]));
-    assert_eq!(plan.step("10-prepare/worker-3")["title"]["en"], "Prepare worker-3");
+fn a_title_names_leftovers_only_if_the_step_removes_them() {
+    let removing = changed(SPEC, &[("10.40.0.23}", "10.40.0.23, leftovers: remove}")]);
+    for (spec, removes) in [(SPEC, false), (&removing, true)] {
+        let plan = of(spec);
+        let title = plan.step("10-prepare/worker-3")["title"]["en"].to_string();
+        assert_eq!(title.contains("remove its older installation"), removes, "{title}");
+        assert_eq!(plan.part("10-prepare/worker-3", "run").contains("kubeadm_remove_leftovers"), removes);
+    }
 }
 
 #[test]

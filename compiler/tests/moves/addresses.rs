@@ -121,7 +121,7 @@ fn addresses_that_cannot_work_are_refused() {
         (to("10.41.0"), "M107"),
         (stays().succeeding('v', 'w'), "M106"),
         (Spec::k3s("embedded", "abc/v", "abc/vw").moving("w"), "M124"),
-        (Spec::k3s("embedded", "a/w", "a/w").moving("a"), "M126"),
+        (Spec::k3s("embedded", "a/w", "a/x").moving("a"), "M126"),
         (Spec::k3s("embedded", "a/w", "b/w").succeeding('b', 'a'), "M126"),
         (stays().moving("w").with("cluster/distribution/k3s/machineConfig/m-w/node-external-ip", json!("10.40.0.33")), "M219"),
         (with_virtual_ip.moving("a"), "M405"),

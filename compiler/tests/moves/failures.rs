@@ -57,6 +57,12 @@ fn a_node_that_has_dropped_out_is_stopped_at_its_new_address_and_removed_by_its_
 }
 
 #[test]
+fn a_control_plane_that_has_dropped_out_is_no_change_of_workers_only() {
+    let plan = dropped_out(Spec::kubeadm(BALANCER, "abc/w", "abc/w"), 'c').plan();
+    in_order(&ids(&plan).join(" "), &["m-c.fence", "25-recover-failed/m-c ", "m-c/clean-up", "m-c/add"]);
+}
+
+#[test]
 fn a_failed_machine_that_was_reinstalled_is_not_removed_again() {
     let spec = failed(Spec::k3s("embedded", "abc/w", "abc/w"), 'c').with("machines/m-c/os", json!("debian-13"));
     assert_can_be_continued(&spec.text());

@@ -223,6 +223,8 @@ fn is_explained(code: Code, draw: &Draw, migration: &Migration) -> bool {
                 || policy.etcd_join.value == EtcdJoin::Voter
                 || target.etcd.len() < 5
         }
+        // A server restarts for the certificate of a virtual IP.
+        Code::V211 => draw.virtual_ip > 0 && (alive < 3 || target.etcd.len() < 3),
         Code::V214 => alive == 2 && (rebuilds || remove_first && target.etcd.len() == 2),
         // Workers that join ask at a server that comes when others have gone.
         // A dead one that comes back asks there as well, before that one has come.

@@ -23,6 +23,12 @@ run:
     on: workstation
     call: readdress_server new {{ here.name }}
     timeoutSeconds: 1800
+  - when: "!has_configmaps"
+    note: {en: "Write the new addresses into the Node objects; k3s restarts until its Node has them", zh: "将新地址写入 Node 对象；在其 Node 更新之前，k3s 会反复重启"}
+    on: workstation
+    call: readdress_node_objects new {{ here.name }}
+    timeoutSeconds: 600
+    retryEverySeconds: 1
   - when: has_workers
     note: {en: "Back up the files of each worker, change the addresses in them, and restart its kubelet", zh: "备份各工作节点的文件，修改其中的地址并重启 kubelet"}
     on: workstation
@@ -74,6 +80,12 @@ rollback:
     on: workstation
     call: readdress_server old {{ here.name }}
     timeoutSeconds: 1800
+  - when: "!has_configmaps"
+    note: {en: "Write the old addresses into the Node objects; k3s restarts until its Node has them", zh: "将旧地址写入 Node 对象；在其 Node 更新之前，k3s 会反复重启"}
+    on: workstation
+    call: readdress_node_objects old {{ here.name }}
+    timeoutSeconds: 600
+    retryEverySeconds: 1
   - when: has_workers
     note: {en: "Write the old addresses into the files of each worker, and restart its kubelet", zh: "将旧地址写回各工作节点的文件并重启 kubelet"}
     on: workstation

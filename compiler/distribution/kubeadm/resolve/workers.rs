@@ -40,11 +40,7 @@ fn more_than_workers(context: &Context<'_>) -> Option<(&'static str, &'static st
         (differ(&source.etcd, &target.etcd), "target/etcd", "other etcd members"),
         (source.etcd.iter().any(|name| before.contains(name) != after.contains(name)), "target/workers", "a worker that is an etcd member"),
         (reinstalls(context), "machines", "a machine that is reinstalled"),
-        (
-            machines.iter().any(|(name, machine)| machine.state == spec::State::Failed && after.contains(name)),
-            "machines",
-            "a failed worker that stays",
-        ),
+        (failed_node_joins_again(context), "machines", "a failed node that joins again"),
         (changes_addresses(context), "machines", "an address that changes its machine"),
         (is_stacked && machines.values().any(|machine| machine.cri_socket.is_some()), "machines", "a machine with its own `criSocket`"),
         (context.document.has("/spec/temporary"), "temporary", "temporary machines"),
@@ -53,6 +49,13 @@ fn more_than_workers(context: &Context<'_>) -> Option<(&'static str, &'static st
     let keys =
         OF_OTHER_PLANS.iter().map(|key| (context.document.has(&format!("/spec/{key}")), *key, "a key that such a plan does not use"));
     changes.into_iter().chain(keys).find_map(|(holds, key, what)| holds.then_some((key, what)))
+}
+
+fn failed_node_joins_again(context: &Context<'_>) -> bool {
+    let spec::Spec { machines, target, .. } = &context.document.migration.spec;
+    machines.iter().filter(|(_, machine)| machine.state == spec::State::Failed).any(|(name, machine)| {
+        target.workers.contains(name) || (machine.leftovers == spec::Leftovers::Remove && target.control_plane.contains(name))
+    })
 }
 
 /// Whether a machine gets another address, or shares one with its successor.
