@@ -145,9 +145,9 @@ fn distribution() -> Vec<Case> {
                 .with("cluster/distribution/k3s/serverConfig/tls-san", ["10.40.0.12"].into())
                 .text(),
         ),
-        raw("M126", Spec::k3s("embedded", "a/w", "a/w").moving("a").text()),
-        edit("M128", &[("work-1: {address: 10.20.0.31,", "work-1: {address: {source: 10.20.0.31, target: 10.20.0.131, changed: true},")]),
+        raw("M126", Spec::k3s("embedded", "a/w", "a/x").moving("a").text()),
         edit("M127", &[("new-2: {address: 10.20.0.22}", "new-2: {address: 10.20.0.22, replaces: work-1}")]),
+        edit("M128", &[("work-1: {address: 10.20.0.31,", "work-1: {address: {source: 10.20.0.31, target: 10.20.0.131, changed: true},")]),
         edit("M203", &[("v1.31.4+k3s1", "v1.18.20+k3s1")]),
         edit("M204", &[("v1.31.4+k3s1", "v1.30.2+k3s1")]),
         edit("M205", &[(config, "serverConfig: {tls-sans: [api.example.org]}")]),

@@ -148,6 +148,7 @@ impl Editor {
     /// Installers configure no keepalived.
     pub fn new_endpoint(&mut self, endpoint: Endpoint) -> Option<()> {
         let is_first = !self.changed.iter().any(|name| name == "endpoint") && self.cluster.endpoint == Endpoint::Direct;
+        // The spec of an installer cannot describe keepalived or HAProxy.
         (is_first && (endpoint == Endpoint::LoadBalancer || !self.cluster.kind.has_installer())).then_some(())?;
         self.changed.push("endpoint".to_owned());
         let address = self.cluster.add_endpoint(&mut self.spec, "target", endpoint);

@@ -3,6 +3,8 @@
 use std::fs;
 
 use replank::continuation::Interrupted;
+use replank::pipeline::judge;
+use replank::source::SourceFile;
 use serde_json::json;
 
 use super::{Spec, assert_can_be_continued, ids};
@@ -53,6 +55,18 @@ fn changed_needs_a_plan_that_does_nothing_else() {
     assert_eq!(changed(spec("a/vw", "a/vw").moving("v"), "v").codes(), "M128");
     assert_eq!(changed(spec("abc/v", "abc/v").moving("a"), "a").codes(), "M128");
     assert!(changed(spec("a/v", "a/w").moving("a"), "a").codes().contains("M128"));
+}
+
+#[test]
+fn a_repair_gets_no_advice_about_the_api_or_about_joins() {
+    let repair = |target| {
+        let spec = changed(Spec::kubeadm(None, "a/v", target).moving("a"), "a");
+        spec.with("cluster/distribution/kubeadm", json!({"version": "v1.34.3"}))
+    };
+    let codes = repair("a/w").codes();
+    assert!(codes.contains("M128") && !codes.contains("M713"), "{codes}");
+    let judged = judge(&SourceFile::new("migration.yaml", repair("a/v").text())).unwrap();
+    assert!(!format!("{:?}", judged.warnings).contains("M715"));
 }
 
 #[test]

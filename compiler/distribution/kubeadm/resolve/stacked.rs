@@ -74,6 +74,7 @@ pub(super) fn check(context: &mut Context<'_>, kubeadm: &Kubeadm, a_member_joins
         context.find(diagnostic.help("leave it out if Calico uses the Kubernetes API; otherwise migrate it to that datastore first"));
     }
     check_arguments(context, kubeadm);
+    let a_member_joins = a_member_joins && !context.changes_addresses_in_place();
     let mended = WAITS_FOR_THE_LEARNER.iter().find(|mended| mended.minor >= version.value.minor);
     if let Some(mended) = mended.filter(|mended| version.value < **mended && a_member_joins && kubeadm.joins_as_learner()) {
         let diagnostic = Diagnostic::at(Code::M715, &version.place, format!("expected {mended} or later, found {}", version.value)).why(

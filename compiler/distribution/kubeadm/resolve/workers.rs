@@ -78,7 +78,9 @@ fn reinstalls(context: &Context<'_>) -> bool {
 /// Whether the spec is of this kind. Any other needs the cluster's own configuration.
 pub(super) fn resolve(context: &mut Context<'_>, written: &spec::Kubeadm) -> bool {
     let Some((key, what)) = more_than_workers(context) else { return true };
-    if written.cluster_configuration.is_none() && !context.changes_addresses_in_place() {
+    // After an address has changed, the API cannot supply the configuration. M128 reports what such a spec cannot ask for.
+    let is_in_place = context.changes_addresses_in_place() || !context.document.added.changed_addresses.is_empty();
+    if written.cluster_configuration.is_none() && !is_in_place {
         let diagnostic =
             Diagnostic::at(Code::M713, &context.key(&format!("/spec/{key}")), format!("expected changes to workers only, found {what}"));
         let prints = "kubectl -n kube-system get configmap kubeadm-config -o jsonpath='{.data.ClusterConfiguration}'";

@@ -1,4 +1,4 @@
-# shellcheck shell=bash
+# shellcheck shell=bash disable=SC2034 # on_machine reads MACHINE_IS_NEW
 # A machine that has failed. Nothing runs on it; the operator confirms that it is off. The workstation calls these.
 
 # machine_print_if_silent NAME: a machine that refuses the connection or the login is running. The texts are those of strerror(3) and of OpenSSH.

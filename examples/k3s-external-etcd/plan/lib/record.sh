@@ -54,7 +54,7 @@ record_start() {
   local record uid now
   umask 077
   record=$(record_directory) now="$(id -un) on $HOSTNAME at $(date -u +%Y-%m-%dT%H:%M:%SZ)"
-  uid=${1:-$(cluster_uid "$PLAN_API_SERVER")}
+  if [ -n "${1:-}" ]; then uid=$1; else uid=$(cluster_uid "$PLAN_API_SERVER"); fi
   record_put_aside "${uid#unknown}"
   save_once "$record/run" printf '%s\n' "cluster $PLAN_CLUSTER" "$(record_plan)" "begun by $now, run $RANDOM$RANDOM"
   save_once "$record/cluster-uid" echo "$uid"
