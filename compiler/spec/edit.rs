@@ -64,7 +64,9 @@ pub fn edited(document: &Document, source: &SourceFile, changes: &[Change]) -> R
     let mut places: Vec<Span> = Vec::new();
     // Every edit refers to the original text, so only the last change of a value can apply.
     let last: BTreeMap<&str, usize> = changes.iter().enumerate().map(|(index, change)| (change.pointer.as_str(), index)).collect();
-    for change in changes.iter().enumerate().filter(|(index, change)| last[change.pointer.as_str()] == *index).map(|(_, change)| change) {
+    for change in
+        changes.iter().enumerate().filter(|(index, change)| last.get(change.pointer.as_str()) == Some(index)).map(|(_, change)| change)
+    {
         let before = wanted.pointer(&change.pointer);
         if before == change.value.as_ref() {
             continue;

@@ -17,11 +17,11 @@ class Cluster:
     # kubectl with each kubeconfig that the installer has written on a control plane.
     local_kubectls: list[str]
     etcdctl: str = "/opt/etcd/etcdctl"
-    has_etcd: bool = True
     # On the workstation, for the client that writes.
     client_kubeconfig: str = "/root/.kube/config"
     # The addresses for which a node responds to ARP without having them, as with MetalLB.
     announced: list[str] = field(default_factory=list)
+    has_etcd: bool = True
 
 
 def key_lines(*pems: str) -> list[str]:

@@ -17,8 +17,9 @@ pub fn check(scene: &Scene<'_>, report: &mut Report) {
             | Action::Host(HostAction::RepointWorkstation { .. })
     );
     let is_removed = matches!(action, Action::Node(NodeAction::Leave { .. } | NodeAction::Remove { .. }));
+    let removes_failed = is_removed && action.machine().is_some_and(|name| scene.migration.is_failed(name));
     let moves = !scene.migration.moves_virtual_ip()
-        && !(is_removed && action.machine().is_some_and(|name| scene.migration.is_failed(name)))
+        && !removes_failed
         && matches!(
             action,
             Action::Node(NodeAction::Join { .. } | NodeAction::Leave { .. } | NodeAction::AddWorker { .. } | NodeAction::Remove { .. })
