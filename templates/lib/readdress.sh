@@ -95,6 +95,8 @@ readdress_node_objects() {
     after=$(readdress_filter "$moves" "$keys" <<< "$before")
     [ "$after" = "$before" ] || kube replace --raw "/api/v1/nodes/$name/status" -f - <<< "$after" > /dev/null
   done
+  # k3s skips its update of NodeHosts while its cache is empty, until the Node changes again (k3s, pkg/node/controller.go).
+  readdress_configmap kube-system coredns "$moves"
 }
 
 # readdress_workers SIDE SERVER

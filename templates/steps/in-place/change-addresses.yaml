@@ -24,7 +24,7 @@ run:
     call: readdress_server new {{ here.name }}
     timeoutSeconds: 1800
   - when: "!has_configmaps"
-    note: {en: "Write the new addresses into the Node objects; k3s restarts until its Node has them", zh: "将新地址写入 Node 对象；在其 Node 更新之前，k3s 会反复重启"}
+    note: {en: "Write the new addresses into the Node objects and the hosts of CoreDNS; k3s restarts until its Node has them", zh: "将新地址写入 Node 对象与 CoreDNS 的主机列表；在其 Node 更新之前，k3s 会反复重启"}
     on: workstation
     call: readdress_node_objects new {{ here.name }}
     timeoutSeconds: 600
@@ -81,7 +81,7 @@ rollback:
     call: readdress_server old {{ here.name }}
     timeoutSeconds: 1800
   - when: "!has_configmaps"
-    note: {en: "Write the old addresses into the Node objects; k3s restarts until its Node has them", zh: "将旧地址写入 Node 对象；在其 Node 更新之前，k3s 会反复重启"}
+    note: {en: "Write the old addresses into the Node objects and the hosts of CoreDNS; k3s restarts until its Node has them", zh: "将旧地址写入 Node 对象与 CoreDNS 的主机列表；在其 Node 更新之前，k3s 会反复重启"}
     on: workstation
     call: readdress_node_objects old {{ here.name }}
     timeoutSeconds: 600
