@@ -4,11 +4,12 @@ from __future__ import annotations
 
 from .. import checks
 from ..clusters import endpoint, etcd, k3s, kubeadm
-from ..clusters.kubeadm_image import newest
+from ..clusters.kubeadm_image import newest, release
 from ..lab.machines import Lab, Machine, eventually, require
 from ..migration import Figures, Migration, Plan, Spec
 from .addresses import chores
 from .k3s import provide_etcd_programs, provide_media
+from .kubeadm import RECENT
 
 PASSWORD = "/etc/keepalived/vrrp-password"
 
@@ -60,7 +61,7 @@ def dead_endpoint(lab: Lab) -> Figures:
 def external_only_control_plane(lab: Lab) -> Figures:
     """The only control plane over an external etcd is replaced, and its address is the endpoint. Then a worker dies, and one plan replaces the
     control plane again and starts a virtual IP, which the old control plane holds meanwhile."""
-    version = newest()
+    version = release(RECENT)
     server, *workers = kubeadm.boot(lab, version, "control-1", "worker-1", "worker-2")
     member = lab.add(version.image, {"etcd-1": "10.40.0.31"})[0]
     member.run("systemctl disable -q --now kubelet containerd")

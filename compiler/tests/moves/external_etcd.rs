@@ -114,3 +114,11 @@ fn a_new_virtual_ip_starts_before_clients_use_it() {
     let steps = from_phase(&spec, "22");
     assert_eq!(steps[3..7], ["cluster.enter/m-a.virtual-ip", "cluster.enter/m-b.virtual-ip", "cluster.enter/m-c.virtual-ip", "cluster"]);
 }
+
+#[test]
+fn a_k3s_server_that_becomes_an_agent_is_not_checked_as_one_before() {
+    let spec = external(Spec::k3s("external", "ab/v", "bv/a"), ["ab/v/efg", "bv/a/efg"]);
+    let calls = spec.accepting().plan().all_calls();
+    assert!(calls.contains("k3s_assert_media") && !calls.contains("k3s_assert_agent_settings"), "{calls}");
+    assert!(!calls.contains("assert_programs /usr/local/bin/etcdctl\n"), "a server needs etcdctl only with an embedded etcd");
+}

@@ -32,7 +32,7 @@ impl<'m> Agents<'m> {
         let are_repointed = !repointed.is_empty();
         let is_asked = |machine: &&Machine| match are_repointed {
             true => repointed.contains(&machine.name),
-            false => a_server_leaves && k3s.ocboot.is_none() && migration.source.is_node(&machine.name) && stays(&machine.name),
+            false => a_server_leaves && k3s.ocboot.is_none() && migration.source.is_worker(&machine.name) && stays(&machine.name),
         };
         Self { machines: migration.machines.values().filter(is_asked).collect(), are_repointed }
     }

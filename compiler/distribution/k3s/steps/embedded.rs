@@ -161,7 +161,7 @@ fn remove_server(
     context.insert("heir".into(), leader_to.map_or(Value::Null, |name| moment.member(name)));
     context.insert("leaving".into(), json!(cordoned));
     context.insert("serving".into(), json!(serving(moment, k3s, machine)));
-    Sheet::new("k3s/embedded/remove-server", context).join(quorum_lost()).join(super::before_it_rejoins(moment, machine))
+    Sheet::new("k3s/embedded/remove-server", context).join(quorum_lost()).join(super::before_it_rejoins(moment, k3s, machine))
 }
 
 fn forget_machine(moment: &Moment<'_>, machine: &MachineName) -> Sheet {

@@ -223,15 +223,14 @@ fn remove_node(moment: &Moment<'_>, k3s: &K3s, machine: &MachineName, cordoned: 
     context.insert("serving".into(), json!(serving(moment, k3s, machine)));
     context.insert("leaving".into(), json!(cordoned));
     context.insert("renews_token".into(), json!(!is_server && k3s.version.value.has(CREATES_TOKENS)));
-    Sheet::new("k3s/remove-node", context).join(before_it_rejoins(moment, machine))
+    Sheet::new("k3s/remove-node", context).join(before_it_rejoins(moment, k3s, machine))
 }
 
 /// The installation of a machine that keeps its disk is checked before the machine leaves.
-fn before_it_rejoins(moment: &Moment<'_>, machine: &MachineName) -> Sheet {
+fn before_it_rejoins(moment: &Moment<'_>, k3s: &K3s, machine: &MachineName) -> Sheet {
     let keeps_its_disk = moment.migration.rejoins(machine) && !moment.migration.is_reinstalled(machine);
-    let context = object(
-        json!({ "needs_etcdctl": moment.migration.becomes_control_plane(machine) && !moment.migration.source.is_control_plane(machine) }),
-    );
+    let is_promoted = moment.migration.becomes_control_plane(machine) && !moment.migration.source.is_control_plane(machine);
+    let context = object(json!({ "needs_etcdctl": is_promoted && k3s.datastore != EtcdMode::External }));
     if keeps_its_disk { Sheet::new("k3s/before-it-rejoins", context) } else { Sheet::default() }
 }
 
