@@ -11,6 +11,8 @@ use crate::continuation::{self, Continuation, Impossible, Interrupted, Nearest, 
 use crate::diag::render::clean;
 use crate::diag::{Code, Diagnostic, Findings};
 use crate::format::PlanDocument;
+use crate::model::MachineName;
+use crate::pipeline::Refusal;
 use crate::render::PLAN;
 use crate::source::{SourceFile, Span};
 use crate::spec::NotEditable;
@@ -97,7 +99,8 @@ fn resume(file: &SourceFile, plan: &PlanDocument, done: &Progress, arguments: &C
         Ok(Resumption { continuation, risks: Some(refusal), .. }) if is_plain => {
             Impossible::Refused(Box::new(Refused { spec: continuation.spec, refusal }))
         }
-        Ok(resumption) => return deliver(&resumption, is_plain, arguments, output),
+        Ok(resumption) => return deliver(&resumption, resumption.risks.as_ref(), is_plain, arguments, output),
+        Err(NotResumed::Draft(draft, findings)) => return deliver(&draft, Some(&Refusal::Spec(findings)), is_plain, arguments, output),
         Err(NotResumed::Edit(message)) => {
             output.error(&clean(&message));
             return Exit::Usage;
@@ -130,16 +133,16 @@ fn read_plan(directory: &Path, output: &Output) -> Result<PlanDocument, Exit> {
     })
 }
 
-fn deliver(resumption: &Resumption, is_plain: bool, arguments: &ContinueArguments, output: &Output) -> Exit {
+fn deliver(resumption: &Resumption, refusal: Option<&Refusal>, is_plain: bool, arguments: &ContinueArguments, output: &Output) -> Exit {
     let spec = &resumption.continuation.spec;
     if let Err(exit) = save::print_or_save(spec.text(), arguments.output.as_deref(), arguments.force, output) {
         return exit;
     }
     let name = arguments.output.as_ref().map_or_else(|| "SPEC".to_owned(), |path| path.display().to_string());
-    let exit =
-        resumption.risks.as_ref().map_or(Exit::Done, |risks| report::refusal(risks, &SourceFile::new(name.as_str(), spec.text()), output));
+    let exit = refusal.map_or(Exit::Done, |refusal| report::refusal(refusal, &SourceFile::new(name.as_str(), spec.text()), output));
     let runner = quoted(&arguments.plan.join("run.sh").display().to_string());
     remark_on_steps(resumption, &runner, output);
+    remark_on_nodes(resumption, output);
     remarks(&resumption.continuation, &runner, output);
     if !is_plain {
         let directory = arguments
@@ -147,7 +150,11 @@ fn deliver(resumption: &Resumption, is_plain: bool, arguments: &ContinueArgument
             .as_ref()
             .filter(|path| path.extension().is_some())
             .map_or_else(|| "DIR".into(), |path| path.with_extension(""));
-        let first = if resumption.risks.is_some() { "accept these risks in the new spec, or change its target; then" } else { "next" };
+        let first = match refusal {
+            None => "next",
+            Some(Refusal::Spec(_)) => "the new spec describes the cluster as it is now. Follow the advice of these errors; then",
+            Some(Refusal::Unsafe { .. } | Refusal::Bug(_)) => "accept these risks in the new spec, or change its target; then",
+        };
         output.notice(&format!("{first}:\n  replank compile {} -o {}", quoted(&name), quoted(&directory.display().to_string())));
     }
     exit
@@ -164,6 +171,24 @@ fn remark_on_steps(resumption: &Resumption, runner: &str, output: &Output) {
     if !resumption.finish.is_empty() {
         let commands = commands("", &resumption.finish);
         output.notice(&format!("the new plan takes machines that have left for new ones. {by_hand}. First run:{commands}"));
+    }
+}
+
+fn remark_on_nodes(resumption: &Resumption, output: &Output) {
+    let names = |nodes: &[MachineName]| nodes.iter().map(MachineName::as_str).collect::<Vec<_>>().join(" ");
+    if !resumption.omitted_nodes.is_empty() {
+        let nodes = names(&resumption.omitted_nodes);
+        output.notice(&format!(
+            "the new spec omits the failed nodes. When their machines are off for good, run:\n  kubectl delete node {nodes}"
+        ));
+    }
+    if !resumption.returning.is_empty() {
+        output.notice(&format!(
+            "these nodes have left, and join as new ones: {}. The record has their labels and taints in the files NAME.labels and \
+             NAME.taints: copy those to `machines.NAME.node` in the new spec. If the inventory had variables for them and does not list them \
+             now, add their lines again.",
+            names(&resumption.returning)
+        ));
     }
 }
 

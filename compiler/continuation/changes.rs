@@ -28,6 +28,8 @@ pub fn roles(document: &Document, original: &Migration, reached: &Reached<'_>) -
             changes.push(Change::set(pointer, names(machines)).behind("controlPlane"));
         }
     }
+    let replaced = document.added.replaced_endpoint.as_ref().filter(|_| reached.endpoint_is_changed());
+    changes.extend(replaced.map(|(pointer, _)| Change::remove(pointer)));
     if document.has("/spec/source/joinAddress") {
         changes.extend(address(reached.join_address()).map(|address| Change::set("/spec/source/joinAddress", address)));
     }
@@ -76,13 +78,13 @@ pub fn remove_members(changes: &mut Vec<Change>, reached: &Reached<'_>, lost: &[
     }
 }
 
-/// The machines that have left to be rebuilt, and that the edited target does not list any more. An inventory would still list them.
+/// The machines that have left to be rebuilt, and that the edited target does not list any more.
 pub fn given_up<'m>(document: &Document, original: &'m Migration, reached: &Reached<'_>) -> Vec<&'m MachineName> {
     let (target, now) = (&document.migration.spec.target, reached.roles());
     let wanted = [&target.control_plane, &target.workers, &target.etcd].into_iter().flatten().map(|name| name.0.as_str());
     let there = [&now.control_plane, &now.workers, &now.etcd].into_iter().flatten().map(MachineName::as_str);
     let known: BTreeSet<&str> = wanted.chain(there).collect();
-    let rebuilt = original.machines.keys().filter(|name| original.is_rebuilt(name) && !original.architecture().has_inventory());
+    let rebuilt = original.machines.keys().filter(|name| original.is_rebuilt(name));
     rebuilt
         .filter(|name| !known.contains(name.as_str()) && !reached.reinstalled().chain(reached.readdressed()).any(|other| other == *name))
         .collect()

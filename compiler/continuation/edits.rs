@@ -54,6 +54,20 @@ pub(super) fn changes(document: &Document, edits: &[Edit], now: &Roles) -> Resul
     Ok(changes.into_iter().chain(gone.map(|name| Change::remove(format!("/spec/machines/{name}")))).collect())
 }
 
+/// Takes failed nodes out of the source too, for a cluster whose plans neither add nor remove a node.
+///
+/// # Errors
+/// A message about an edit that replaces one of them.
+pub(super) fn omit_nodes(document: &Document, edits: &[Edit], nodes: &[MachineName]) -> Result<Vec<Change>, String> {
+    let replaced = edits.iter().find_map(|edit| if let Edit::Replace { old, .. } = edit { has(nodes, old).then_some(old) } else { None });
+    if let Some(old) = replaced {
+        return Err(format!("expected no --replace for `{old}`: a plan for binaries adds no node. Add the new node after the migration"));
+    }
+    let workers = document.migration.spec.source.workers.iter().map(|name| name.0.as_str()).filter(|name| !has(nodes, name));
+    let list = (!nodes.is_empty()).then(|| Change::set("/spec/source/workers", workers.collect::<Value>()));
+    Ok(list.into_iter().chain(nodes.iter().map(|name| Change::remove(format!("/spec/machines/{name}")))).collect())
+}
+
 impl Editor<'_> {
     fn apply(&mut self, edit: &Edit) -> Result<(), String> {
         match edit {

@@ -6,12 +6,13 @@ use super::changes::is_in_target;
 use super::progress::Progress;
 use super::unfinished::{self, Settlement};
 use super::{Continuation, Impossible, Interrupted, edits};
-use crate::diag::Severity;
+use crate::diag::{Findings, Severity};
 use crate::import::Edit;
 use crate::model::MachineName;
-use crate::pipeline::Refusal;
-use crate::spec;
-use crate::verify::{self, acceptance};
+use crate::pipeline::{self, Refusal};
+use crate::source::SourceFile;
+use crate::spec::{self, Change, Document};
+use crate::verify::{self, Roles, acceptance};
 
 /// A new spec, and what the operator does before its plan begins.
 #[derive(Debug, Clone)]
@@ -24,6 +25,10 @@ pub struct Resumption {
     pub finish: Vec<String>,
     /// The new plan has risks that the spec does not accept yet, and no other errors.
     pub risks: Option<Refusal>,
+    /// Failed nodes that the new spec omits, because its plan cannot remove a node. The operator deletes them.
+    pub omitted_nodes: Vec<MachineName>,
+    /// Nodes that an installer has removed to add them again. The new plan does not restore their labels and taints.
+    pub returning: Vec<MachineName>,
 }
 
 /// Why there is no new spec.
@@ -33,6 +38,8 @@ pub enum NotResumed {
     /// An edit does not fit the spec.
     Edit(String),
     Impossible(Impossible),
+    /// The new spec describes the cluster, and has these errors until the operator has followed their advice.
+    Draft(Box<Resumption>, Findings),
 }
 
 impl From<Impossible> for NotResumed {
@@ -50,18 +57,58 @@ impl Interrupted<'_> {
         let edits = &edits.iter().cloned().chain(progress.lost.iter().cloned().map(Edit::Fail)).collect::<Vec<_>>();
         let settlement = self.settle(progress, edits)?;
         let edited = self.edited(&settlement, edits)?;
-        let (mut continuation, refusal) = edited.describe(&settlement.done, settlement.has_traces, &progress.lost)?;
-        if let Some(refusal) = refusal.as_ref().filter(|refusal| !has_only_risks(refusal)) {
-            return Err(Impossible::refused(continuation.spec, refusal.clone()).into());
+        let refused = match edited.describe(&settlement.done, settlement.has_traces, &progress.lost) {
+            Ok((continuation, Some(refusal))) if !has_only_risks(&refusal) => Impossible::refused(continuation.spec, refusal),
+            Ok((continuation, risks)) => return Ok(edited.resumption(continuation, &settlement, edits, risks)),
+            Err(impossible) => impossible,
+        };
+        let is_invalid = matches!(&refused, Impossible::Refused(refused) if matches!(refused.refusal, Refusal::Spec(_)));
+        match (is_invalid && !edits.is_empty()).then(|| self.describe(&settlement.done, true, &progress.lost)) {
+            Some(Ok((unedited, _))) => self.edit_last(unedited, &settlement, edits),
+            Some(Err(_)) | None => Err(refused.into()),
         }
-        let has_failed = |name: &MachineName| edits.iter().any(|edit| matches!(edit, Edit::Fail(failed) if failed == name.as_str()));
+    }
+
+    /// For edits that make the spec invalid: only a valid spec can be compared with the cluster, so they are applied after that.
+    fn edit_last(&self, unedited: Continuation, settlement: &Settlement, edits: &[Edit]) -> Result<Resumption, NotResumed> {
+        let now = self.roles(settlement);
+        let has_fixed_nodes = self.original.migration.architecture().has_single_api_server();
+        let is_omitted = |name: &&MachineName| has_fixed_nodes && has_failed(edits, name);
+        let omitted_nodes: Vec<MachineName> = now.workers.iter().filter(is_omitted).cloned().collect();
+        let (file, _) = apply(&unedited.spec, |document| edits::changes(document, edits, &now))?;
+        let (spec, _) = apply(&file, |document| edits::omit_nodes(document, edits, &omitted_nodes))?;
+        let resumption = |risks| {
+            let continuation = Continuation { spec: spec.clone(), ..unedited.clone() };
+            Resumption { omitted_nodes: omitted_nodes.clone(), ..self.resumption(continuation, settlement, edits, risks) }
+        };
+        match pipeline::judge(&spec).err() {
+            Some(Refusal::Spec(findings)) => Err(NotResumed::Draft(Box::new(resumption(None)), findings)),
+            Some(refusal) if !has_only_risks(&refusal) => Err(Impossible::refused(spec, refusal).into()),
+            risks => Ok(resumption(risks)),
+        }
+    }
+
+    fn resumption(&self, mut continuation: Continuation, settlement: &Settlement, edits: &[Edit], risks: Option<Refusal>) -> Resumption {
         let mut seen = BTreeSet::new();
         continuation.cordoned.extend_from_slice(&settlement.cordoned);
-        continuation.cordoned.retain(|name| !has_failed(name) && seen.insert(name.clone()));
-        let of_failed = self.steps(|action| action.machine().is_some_and(has_failed));
+        continuation.cordoned.retain(|name| !has_failed(edits, name) && seen.insert(name.clone()));
+        let of_failed = self.steps(|action| action.machine().is_some_and(|name| has_failed(edits, name)));
         continuation.clean_up.retain(|step| !of_failed.contains(step));
         let ids = |indexes: &[usize]| indexes.iter().filter_map(|index| Some(self.plan.steps.get(*index)?.id.clone())).collect();
-        Ok(Resumption { continuation, roll_back: ids(&settlement.roll_back), finish: ids(&settlement.finish), risks: refusal })
+        let (roll_back, finish) = (ids(&settlement.roll_back), ids(&settlement.finish));
+        Resumption { continuation, roll_back, finish, risks, omitted_nodes: Vec::new(), returning: self.returning(settlement) }
+    }
+
+    fn returning(&self, settlement: &Settlement) -> Vec<MachineName> {
+        let (migration, now) = (&self.original.migration, self.roles(settlement));
+        let nodes: BTreeSet<_> = now.control_plane.iter().chain(&now.workers).collect();
+        let rebuilt = migration.source.nodes().map(|role| &role.value).filter(|name| migration.is_rebuilt(name));
+        let returns = |name: &&MachineName| !nodes.contains(name) && is_in_target(&self.document, name);
+        rebuilt.filter(|_| migration.architecture().has_inventory()).filter(returns).cloned().collect()
+    }
+
+    fn roles(&self, settlement: &Settlement) -> Roles {
+        verify::reached(&self.original.migration, self.actions(&settlement.done)).roles()
     }
 
     fn settle(&self, progress: &Progress, edits: &[Edit]) -> Result<Settlement, Impossible> {
@@ -86,12 +133,23 @@ impl Interrupted<'_> {
 
     /// The same plan, with a spec whose target has the edits.
     fn edited(&self, settlement: &Settlement, edits: &[Edit]) -> Result<Self, NotResumed> {
-        let now = verify::reached(&self.original.migration, self.actions(&settlement.done)).roles();
-        let changes = edits::changes(&self.document, edits, &now).map_err(NotResumed::Edit)?;
-        let file = self.file.with_text(spec::edited(&self.document, &self.file, &changes).map_err(Impossible::NotEditable)?);
-        let document = spec::read(&file).map_err(|findings| Impossible::refused(file.clone(), Refusal::Spec(findings)))?;
+        let (file, document) = apply(&self.file, |document| edits::changes(document, edits, &self.roles(settlement)))?;
         Ok(Self { file, document, plan: self.plan, original: self.original.clone(), omitted: BTreeSet::new() })
     }
+}
+
+/// The spec with the changes that are derived from it.
+fn apply(file: &SourceFile, changes: impl Fn(&Document) -> Result<Vec<Change>, String>) -> Result<(SourceFile, Document), NotResumed> {
+    let read = |file: &SourceFile| spec::read(file).map_err(|findings| Impossible::refused(file.clone(), Refusal::Spec(findings)));
+    let document = read(file)?;
+    let changes = changes(&document).map_err(NotResumed::Edit)?;
+    let edited = file.with_text(spec::edited(&document, file, &changes).map_err(Impossible::NotEditable)?);
+    let document = read(&edited)?;
+    Ok((edited, document))
+}
+
+fn has_failed(edits: &[Edit], name: &MachineName) -> bool {
+    edits.iter().any(|edit| matches!(edit, Edit::Fail(failed) if failed == name.as_str()))
 }
 
 fn has_only_risks(refusal: &Refusal) -> bool {

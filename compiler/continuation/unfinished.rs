@@ -50,10 +50,7 @@ pub(super) fn settle(steps: &Steps<'_>, progress: &Progress, migration: &Migrati
             Position::Run(_) | Position::Unknown => settlement.add_partial(index, step, action, position, fates)?,
         }
     }
-    // An installer lists the machine meanwhile, and restores its labels in a later step.
-    if !migration.architecture().has_inventory() {
-        settlement.finish_changes_of_machines(steps, migration, fates);
-    }
+    settlement.finish_changes_of_machines(steps, migration, fates);
     Ok(settlement)
 }
 

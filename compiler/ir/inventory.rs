@@ -3,7 +3,8 @@
 //! Order has a meaning: an installer asks the first of a group about the others. Does not know how a list is written down.
 
 use super::{MachineRole, Workers};
-use crate::model::MachineName;
+use crate::model::{MachineName, Migration};
+use crate::source::Located;
 
 /// Empty for distributions without an installer.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
@@ -14,6 +15,18 @@ pub struct Inventory {
 }
 
 impl Inventory {
+    /// After the first phase.
+    pub(crate) fn at_source(migration: &Migration) -> Self {
+        if !migration.architecture().has_inventory() {
+            return Self::default();
+        }
+        let listed = |roles: &[Located<MachineName>]| -> Vec<MachineName> {
+            roles.iter().map(|role| &role.value).filter(|name| !migration.is_removed_without_installer(name)).cloned().collect()
+        };
+        let source = &migration.source;
+        Self { control_plane: listed(&source.control_plane), workers: listed(&source.workers).into(), etcd: listed(&source.etcd) }
+    }
+
     /// Whether any group lists the machine.
     pub fn lists(&self, machine: &MachineName) -> bool {
         self.groups(machine).into_iter().any(|(_, is_listed)| is_listed)

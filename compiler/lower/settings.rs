@@ -101,15 +101,15 @@ fn etcd(moment: &Moment<'_>) -> Settings {
     ]
 }
 
-/// The prefix of the functions in `lib/recovery-member.sh`. An installer has a playbook for a lost quorum.
+/// The prefix of the functions in `lib/recovery-member.sh`.
 fn recovery(migration: &Migration) -> Option<&'static str> {
     let (architecture, etcd) = (migration.architecture(), &migration.cluster.etcd);
     let is_supported = architecture.reaches_etcd() && etcd.api == EtcdApi::V3 && !architecture.has_single_api_server();
     let prefix = match (architecture.membership(), &etcd.process) {
-        (Membership::Inventory, _) => return None,
+        (Membership::Inventory, _) if architecture.has_stacked_etcd() => "recovery_pod",
         (Membership::Stacked, _) if !architecture.control_planes_use_endpoint() => "recovery_k3s",
         (Membership::Stacked, _) | (Membership::Separate, EtcdProcess::StaticPod(_)) => "recovery_pod",
-        (Membership::Separate, EtcdProcess::Service) => "recovery_service",
+        (Membership::Separate, EtcdProcess::Service) | (Membership::Inventory, _) => "recovery_service",
     };
     (is_supported && migration.in_place().is_none()).then_some(prefix)
 }

@@ -239,6 +239,18 @@ impl Migration {
         self.machines.get(machine).is_some_and(Machine::is_reset_after_failure) && self.is_rebuilt(machine)
     }
 
+    /// Whether the first phase takes this failed node out of an installer's inventory, so that no playbook removes it: it has dropped out, or a
+    /// recovery has removed its etcd member, which `remove-node.yml` of kubespray v2.27 to v2.30 does not accept.
+    pub(crate) fn is_removed_without_installer(&self, machine: &MachineName) -> bool {
+        let source = &self.source;
+        let had_member =
+            || self.unsettled && source.is_control_plane(machine) && source.etcd.iter().any(|role| source.is_control_plane(&role.value));
+        self.architecture().has_inventory()
+            && self.is_failed(machine)
+            && !source.is_etcd_member(machine)
+            && (self.has_dropped_out(machine) || had_member())
+    }
+
     /// Whether the machine holds the virtual IP only during the plan.
     pub(crate) fn is_temporary_candidate(&self, machine: &MachineName) -> bool {
         self.target.temporary_candidates.iter().any(|entry| entry.value == *machine)

@@ -31,10 +31,10 @@ const TABLE: &[(Rule, &[Kind])] = &[
     (convert_datastore::apply, &[StackedEtcd]),
     (back_up::apply, ALL),
     // 2. Make the cluster ready for joins.
-    (change_endpoint::apply, &[StackedEtcd, ExternalEtcd]),
+    (change_endpoint::apply, &[StackedEtcd, ExternalEtcd, Inventory]),
     (move_endpoint::configure, &[StackedEtcd, ExternalEtcd]),
     (remove_failed_machines::apply, ALL),
-    (change_endpoint::after_failures, &[StackedEtcd, ExternalEtcd]),
+    (change_endpoint::after_failures, &[StackedEtcd, ExternalEtcd, Inventory]),
     (move_endpoint::after_failure, &[StackedEtcd, ExternalEtcd]),
     (remove_failed_machines::add_again, ALL),
     // 3. Add etcd members and control planes, and send clients to them.

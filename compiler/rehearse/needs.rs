@@ -41,6 +41,9 @@ fn changed_address(plan: &PlanDocument) -> Option<String> {
     if plan.cluster.virtual_ip.as_ref().is_some_and(|virtual_ip| virtual_ip.former_address.is_some()) {
         return Some("the virtual IP moves to another network, and a rehearsal has only one; try this plan on a test cluster".to_owned());
     }
+    if plan.setting("PLAN_REPLACED_ENDPOINT").is_some() {
+        return Some("the stand-ins for kubespray cannot change their endpoint; try this plan on a test cluster".to_owned());
+    }
     if let Some((name, _)) = plan.machines.iter().find(|(_, machine)| machine.new_cri_socket.is_some()) {
         return Some(format!("{name} gets another container runtime, and a rehearsal has none; try this plan on a test cluster"));
     }

@@ -6,6 +6,8 @@ use std::collections::{BTreeMap, BTreeSet};
 use serde_json::{Value, json};
 
 const EDITED: &str = "edited";
+/// The value of `loadBalancer.replaces` for a cluster whose workers have local proxies.
+pub(crate) const PROXIES: &str = "proxies";
 
 #[derive(Debug, Clone, Default)]
 pub(crate) struct AddedKeys {
@@ -19,6 +21,8 @@ pub(crate) struct AddedKeys {
     pub source_balancers: Option<Vec<String>>,
     /// The machines with `address.changed: true`.
     pub changed_addresses: BTreeSet<String>,
+    /// `loadBalancer.replaces` of an installer, after its pointer.
+    pub replaced_endpoint: Option<(String, String)>,
 }
 
 impl AddedKeys {
@@ -27,9 +31,13 @@ impl AddedKeys {
         let mut take = |parent: &str, key: &str| migration.pointer_mut(parent)?.as_object_mut()?.shift_remove(key);
         let edits_keepalived = take("/spec/cluster/virtualIp", "configuration").is_some_and(|value| value == EDITED);
         let source_balancers = take("/spec/cluster/loadBalancer", "sourceMachines").and_then(|names| serde_json::from_value(names).ok());
+        let replaced_endpoint = ["kubean", "kubespray"].into_iter().find_map(|section| {
+            let parent = format!("/spec/cluster/distribution/{section}/loadBalancer");
+            Some((format!("{parent}/replaces"), take(&parent, "replaces")?.as_str()?.to_owned()))
+        });
         let edited = migration.pointer_mut("/spec/cluster/loadBalancer/configuration").filter(|value| *value == EDITED);
         let edits_load_balancer = edited.map(|value| *value = json!("whole")).is_some();
-        let mut keys = Self { edits_keepalived, edits_load_balancer, source_balancers, ..Self::default() };
+        let mut keys = Self { edits_keepalived, edits_load_balancer, source_balancers, replaced_endpoint, ..Self::default() };
         for (name, machine) in migration.pointer_mut("/spec/machines").and_then(Value::as_object_mut).into_iter().flatten() {
             let mut take = |parent: &str, key: &str| machine.pointer_mut(parent)?.as_object_mut()?.shift_remove(key);
             keys.replaces.extend(take("", "replaces").and_then(|old| Some((name.clone(), old.as_str()?.to_owned()))));
@@ -71,7 +79,14 @@ pub(super) fn extend_schema(schema: &mut Value) {
         "type": "boolean",
         "default": false,
     });
+    let endpoint = json!({
+        "description": "Makes this address the new endpoint of the cluster. The value is what nodes use today: `proxies` for the local \
+                        proxy of each worker, or the host and port of another load balancer.",
+        "type": "string",
+        "maxLength": 260,
+    });
     let added = [
+        ("LoadBalancer", "replaces", endpoint),
         ("Machine", "replaces", replaces),
         ("ChangedAddress", "changed", changed),
         ("VirtualIp", "configuration", keepalived),

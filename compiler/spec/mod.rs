@@ -3,7 +3,7 @@
 //! Responsible for: reading YAML within bounds, judging its form by the JSON Schema, and remembering every place.
 //! Does not know: what a name refers to, or what a migration is.
 
-mod added;
+pub(crate) mod added;
 mod builder;
 mod document;
 mod edit;

@@ -77,4 +77,6 @@ SCENARIOS: dict[str, Scenario] = {
     "kubespray-worker-and-first": kubespray.worker_and_first_in_place,
     "kubespray-new-address": kubespray.new_address,
     "kubespray-dead-first": kubespray.dead_first,
+    "kubespray-new-endpoint": kubespray.new_endpoint,
+    "kubespray-lost-quorum": kubespray.lost_quorum,
 }

@@ -7,6 +7,9 @@ import re
 import shlex
 import subprocess
 from concurrent.futures import ThreadPoolExecutor
+from pathlib import Path
+
+import yaml
 
 from ..clusters import kubeadm
 from ..clusters.kubeadm_image import newest
@@ -39,6 +42,12 @@ def with_listed_risks(spec: Spec, findings: str) -> Spec:
     if risks:
         spec["spec"].setdefault("accept", []).extend({"risk": risk, "at": step, "reason": "A machine has failed."} for risk, step in risks)
     return spec
+
+
+def with_its_risks(spec: Spec, directory: Path) -> Spec:
+    """Accepts all that `replank check` lists. `directory` has the files that the spec names."""
+    checked = subprocess.run([REPLANK, "check", "-"], input=yaml.safe_dump(spec), cwd=directory, capture_output=True, text=True, check=False)
+    return with_listed_risks(spec, checked.stderr)
 
 
 def _lose_power_during_the_join(plan: Plan, name: str) -> None:

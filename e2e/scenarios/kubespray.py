@@ -7,10 +7,12 @@ from pathlib import Path
 
 from .. import checks
 from ..checks import Topology
-from ..clusters import kubean_image, kubespray
+from ..clusters import endpoint, kubean_image, kubespray
 from ..lab.machines import Lab, eventually, execute, require, require_equal
 from ..migration import REPLANK, Figures, Migration, Plan, Spec, load
 from .addresses import chores
+from .deaths import continue_as_printed, with_its_risks
+from .quorum import lose_quorum_and_recover
 from .waves import check_budget, watch_budget
 
 MASTERS = ["master-1", "master-2", "master-3"]
@@ -122,3 +124,48 @@ def waves(lab: Lab) -> Figures:
     require_equal("the workers in the inventory", [line.split()[0] for line in lines if line.startswith("worker")], new)
     check_budget(lab)
     return migration.check_end(spec, removed=old)
+
+
+def new_endpoint(lab: Lab) -> Figures:
+    """The workers change from their local proxies to HAProxy, with a rollback of that. One of them has dropped out, and joins again."""
+    migration, python = _installed(lab, ["worker-1", "worker-2"], masters=["master-3"])
+    balancer, url = lab.add(kubean_image.site()[0].image, {"balancer-1": "10.8.0.5"})[0], "https://10.8.0.5:8443"
+    balancer.run("systemctl disable -q --now kubelet containerd")
+    endpoint.haproxy([lab["master-3"]], 8443, on=[balancer])
+    variables = "loadbalancer_apiserver: {address: 10.8.0.5, port: 8443}\n"
+    spec = _imported(lab, python, "")
+    lab.workstation.write(f"/plans/{Path(kubespray.INVENTORY).parent}/group_vars/all/endpoint.yml", variables)
+    spec["spec"]["cluster"]["distribution"]["kubespray"]["loadBalancer"] = {"address": balancer.address, "port": 8443, "replaces": "proxies"}
+    spec["spec"]["machines"]["worker-2"].update(state="failed", leftovers="remove")
+    lab.kubectl("label node worker-2 rack=b")
+    lab["worker-2"].run("rm /var/lib/kubelet/pki/kubelet-client-*; systemctl restart kubelet")
+    eventually(lambda: require("NotReady" in lab.kubectl("get node worker-2"), "worker-2 is still Ready"))
+    plan = migration.compile(with_its_risks(spec, lab.results))
+    plan.run_sh("check")
+    first, after = (plan.steps.index(f"25-recover-failed/cluster.endpoint/{step}") for step in ("master-3.certificate", "inventory"))
+    changes = plan.steps[first:after]
+    plan.run_until(changes[-1])
+    for step in reversed(changes):
+        plan.run_sh(f"back {step} --yes")
+    lab["worker-1"].run("grep -q 'server: https://localhost:6443' /etc/kubernetes/kubelet.conf")
+    plan.run_until(plan.steps[-1])
+    for name in ("worker-1", "worker-2"):
+        lab[name].run(f"grep -q 'server: {url}' /etc/kubernetes/kubelet.conf; rm -f /etc/kubernetes/manifests/nginx-proxy.yml")
+    for configmap in ("kube-public cluster-info", "kube-system kubeadm-config", "kube-system kube-proxy"):
+        require("10.8.0.5:8443" in lab.kubectl("-n {} get configmap {} -o yaml".format(*configmap.split())), f"{configmap} has another endpoint")
+    require_equal("the nodes with the label", lab.kubectl("get nodes -l rack=b -o name").split(), ["node/worker-2"])
+    return migration.check_end(spec, removed=[])
+
+
+def lost_quorum(lab: Lab) -> Figures:
+    """The first two of three control planes are lost with their members, and another machine takes the place of one."""
+    migration, python = _installed(lab, ["worker-1"], "master-4")
+    lab.workstation.run(f"sed -i s/{ADDRESSES['master-1']}/{ADDRESSES['master-3']}/ /root/.kube/config")
+    spec = _imported(lab, python, f"--replace master-2=master-4:{ADDRESSES['master-4']}")
+    plan = migration.compile(with_its_risks(spec, lab.results))
+    lose_quorum_and_recover(plan, "20-back-up/control-plane", ["master-1", "master-2"])
+    plan = continue_as_printed(plan, ["master-1", "master-2"])
+    plan.carry_out()
+    hosts = [line.split()[0] for line in (lab.results / kubespray.INVENTORY).read_text().splitlines() if line.startswith("master")]
+    require_equal("the control planes in the inventory", hosts, ["master-3", "master-4"])
+    return migration.check_end(plan.spec, removed=[])

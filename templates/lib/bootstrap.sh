@@ -11,12 +11,11 @@ bootstrap_listed_address() {
     awk 'NR == FNR { if ($1 !~ /^#/) listed[$2] = 1; next } NF && $0 in listed' "steps/$PLAN_STEP/machines" -
 }
 
-# bootstrap_repoint_field NAMESPACE CONFIGMAP KEY FIELD HOST:PORT: backs up the text, and replaces the address.
-bootstrap_repoint_field() {
-  local found address wanted
+# bootstrap_set_field NAMESPACE CONFIGMAP KEY FIELD HOST:PORT: backs up the text, and replaces the address.
+bootstrap_set_field() {
+  local found wanted
   found=$(bootstrap_text "$1" "$2" "$3")
-  address=$(bootstrap_listed_address "$4" <<< "$found")
-  if [ -z "$address" ]; then echo "$2 stays as it is"; return 0; fi
+  grep -qE "^ *$4:" <<< "$found" || fail "the field $4 in $2" 'none'
   save_once "$(record_file "$2")" printf '%s\n' "$found"
   wanted=$(awk -v field="$4:" -v address="$5" '
     $1 == field { match($0, /^ *[^ ]+ */); $0 = substr($0, 1, RLENGTH) "\"" ($2 ~ /^"*https:/ ? "https://" : "") address "\"" }
@@ -25,6 +24,28 @@ bootstrap_repoint_field() {
   found=$(bootstrap_text "$1" "$2" "$3")
   [ "$found" = "$wanted" ] || fail "the text that was written in $2" 'another one'
   echo "$2 now has the address $5"
+}
+
+# bootstrap_repoint_field NAMESPACE CONFIGMAP KEY FIELD HOST:PORT: the same, if the address is that of a listed machine.
+bootstrap_repoint_field() {
+  local address
+  address=$(bootstrap_text "$1" "$2" "$3" | bootstrap_listed_address "$4")
+  if [ -z "$address" ]; then echo "$2 stays as it is"; else bootstrap_set_field "$@"; fi
+}
+
+# bootstrap_publish URL: replaces any address.
+bootstrap_publish() {
+  bootstrap_set_field kube-public cluster-info kubeconfig server "${1#https://}"
+  bootstrap_set_field kube-system kubeadm-config ClusterConfiguration controlPlaneEndpoint "${1#https://}"
+}
+
+# bootstrap_assert_published URL
+bootstrap_assert_published() {
+  local found
+  found=$(bootstrap_text kube-public cluster-info kubeconfig | awk '$1 == "server:" { print $2 }' | tr -d '"')
+  [ "$found" = "$1" ] || fail "$1 in cluster-info" "${found:-no server}"
+  found=$(bootstrap_text kube-system kubeadm-config ClusterConfiguration | awk '$1 == "controlPlaneEndpoint:" { print $2 }' | tr -d '"')
+  [ "$found" = "${1#https://}" ] || fail "${1#https://} in kubeadm-config" "${found:-no controlPlaneEndpoint}"
 }
 
 # bootstrap_repoint HOST:PORT
@@ -42,7 +63,7 @@ bootstrap_restore_text() {
   rm -f "$backup"
 }
 
-# bootstrap_restore: the rollback of bootstrap_repoint.
+# bootstrap_restore: the rollback of bootstrap_repoint and bootstrap_publish.
 bootstrap_restore() {
   bootstrap_restore_text kube-public cluster-info kubeconfig
   bootstrap_restore_text kube-system kubeadm-config ClusterConfiguration

@@ -4,11 +4,21 @@
 # kubean_flatten KEY: filters YAML into sorted lines of `path = value`. Two files with the same meaning give the same lines, whatever their quotes,
 # comments and order of keys; only the order of the machines in the groups kube_control_plane and etcd counts. A text keeps its quotes if it would
 # have another type without them. Unsupported syntax is refused with its line number, and is not printed.
+# The hosts and variables in the file `replaced` of the step are left out.
 kubean_flatten() {
-  awk -v key_name="$1" '
-    BEGIN { is_hosts = key_name == "hosts.yml" }
+  awk -v key_name="$1" -v list="steps/$PLAN_STEP/replaced" '
+    BEGIN {
+      is_hosts = key_name == "hosts.yml"
+      while ((getline line < list) > 0) if (split(line, words, " ") == 2 && words[1] == (is_hosts ? "host" : "variable")) replaced[words[2]] = 1
+    }
+    function is_replaced(path) {
+      if (is_hosts && !sub(/^all\.(children\.[^.]*\.)?hosts\./, "", path)) return 0
+      sub(/\..*/, "", path)
+      return path in replaced
+    }
     function refuse(what) { print "line " NR ": " what > "/dev/stderr"; failed = 1; exit 2 }
     function emit(path, value,   name) {
+      if (is_replaced(path)) return
       gsub(/\n/, "\\n", value)
       if (is_hosts && match(path, /^all\.children\.[^.]*\.hosts\./) && value == "null") {
         name = substr(path, RLENGTH + 1); path = substr(path, 1, RLENGTH - 1)

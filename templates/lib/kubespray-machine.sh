@@ -97,6 +97,22 @@ kubespray_use_own_api_server() {
   kubespray_assert_kubeconfig /etc/kubernetes/admin.conf
 }
 
+# kubespray_issue_certificate NAME: with that name, and those of the current certificate. kubespray writes the configuration on every control plane
+# (roles/kubernetes/control-plane/templates/kubeadm-config.*.j2).
+kubespray_issue_certificate() {
+  local names configuration=/etc/kubernetes/kubeadm-config.yaml
+  assert_files "$configuration"
+  grep -q '^  certSANs:' "$configuration" || fail "the list certSANs in $configuration" 'none' 'run cluster.yml with the old variables, which writes that file'
+  names=$(certificate_names "$PLAN_KUBEADM_PKI/apiserver.crt" | tr '\n' ' ')
+  install -d -m 0700 /etc/kubernetes/replank
+  # shellcheck disable=SC2016 # a program of awk
+  save_output /etc/kubernetes/replank/kubeadm.yaml awk -v names="$names$1" '
+    /^certificatesDir:/ { $0 = "certificatesDir: /etc/kubernetes/replank/pki" }
+    { print }
+    /^  certSANs:/ { count = split(names, name, " "); for (i = 1; i <= count; i++) print "  - \"" name[i] "\"" }' "$configuration"
+  control_plane_issue_certificate
+}
+
 # kubespray_assert_kubeconfig FILE
 kubespray_assert_kubeconfig() {
   local answer
@@ -125,6 +141,13 @@ kubespray_kill_pods() {
   for process in /proc/[0-9]*; do
     if grep -qs kubepods "$process/cgroup"; then kill -9 "${process##*/}" 2> /dev/null || true; fi
   done
+}
+
+# kubespray_stop_node: of a node that has dropped out.
+kubespray_stop_node() {
+  service_disable kubelet
+  kubespray_kill_pods
+  kubelet_unmount_volumes
 }
 
 # kubespray_is_stopping_pods: a kubelet that runs stops the pods whose manifests are gone.

@@ -29,6 +29,7 @@ fn stop_node(moment: &Moment<'_>, machine: &MachineName) -> Sheet {
     let values = json!({
         "role": models::role(is_server),
         "k3s_unit": architecture.nodes_have_passwords().then_some(if is_server { "k3s" } else { "k3s-agent" }),
+        "has_installer": architecture.has_inventory(),
         "is_candidate": migration.source.is_virtual_ip_candidate(machine),
         "has_balancer": migration.has_balancer(machine),
         "has_moved": migration.changes_address(machine),

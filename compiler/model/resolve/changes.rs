@@ -65,7 +65,7 @@ fn report_failed(context: &mut Context<'_>, machine: &Machine, role: &Place) {
 
 /// What is left on a machine is removed only where the plan installs it itself.
 fn check_leftovers(context: &mut Context<'_>, machines: &Machines) {
-    for machine in machines.values().filter(|machine| machine.leftovers == Leftovers::Remove) {
+    for machine in machines.values().filter(|machine| machine.leftovers == Leftovers::Remove && !machine.is_reset_after_failure()) {
         let place = context.place(&format!("/spec/machines/{}/leftovers", machine.name));
         let label = format!("expected no `leftovers: remove` for `{}`, found it", machine.name);
         let diagnostic = Diagnostic::at(Code::M213, &place, label)

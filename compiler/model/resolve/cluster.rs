@@ -38,6 +38,9 @@ pub fn resolve<D: Rules>(context: &mut Context<'_>, section: &D::Written, machin
     if virtual_ip.is_some() && architecture.endpoint == EndpointProvider::Direct(None) {
         architecture.endpoint = EndpointProvider::Keepalived { name: None };
     }
+    if architecture.has_inventory() {
+        architecture.endpoint_change = super::new_load_balancer::change(context, machines, &architecture);
+    }
     Some((Cluster { name: name?, architecture, etcd: etcd?, virtual_ip, balancer }, distribution))
 }
 

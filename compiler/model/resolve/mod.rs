@@ -19,6 +19,7 @@ mod in_place;
 mod inheritance;
 mod limits;
 pub mod machines;
+mod new_load_balancer;
 mod node_metadata;
 pub mod operating_systems;
 mod policy;

@@ -41,18 +41,17 @@ pub(super) fn supports_temporary(resolved: &Resolved<'_>) -> bool {
 pub(super) fn check_without_reinstallation(context: &mut Context<'_>, resolved: &Resolved<'_>) {
     let Resolved { cluster, machines, source, target, .. } = *resolved;
     let has = |list: &[Located<MachineName>], machine: &Machine| list.iter().any(|entry| entry.value == machine.name);
-    let is_external = cluster.architecture.membership() == Membership::Separate;
+    let is_external = cluster.architecture.membership() != Membership::Stacked;
     let is_member = |machine: &Machine| is_external && (has(&source.etcd, machine) || has(&target.etcd, machine));
     for machine in machines.values().filter(|machine| source.has(&machine.name) && target.has(&machine.name)) {
         let is_node = |end: &Roles| has(&end.control_plane, machine) || has(&end.workers, machine);
         let is_plain = || is_node(source) && !is_member(machine) && !cluster.architecture.virtual_ip_comes_with_servers();
-        if machine.is_reset_after_failure()
-            && !cluster.architecture.has_inventory()
-            && (cluster.architecture.has_single_api_server() || !is_plain())
-        {
-            let label = format!("expected a node of k3s or kubeadm without an external etcd member, found `{}`", machine.name);
+        if machine.is_reset_after_failure() && (cluster.architecture.has_single_api_server() || !is_plain()) {
+            let label = format!("expected a node that the plan can reset with all its roles, found `{}`", machine.name);
             let diagnostic = Diagnostic::at(Code::M213, &context.place(&format!("/spec/machines/{}/leftovers", machine.name)), label);
-            context.find(diagnostic.help("set `os` to the operating system with which it is reinstalled, or replace it"));
+            let why =
+                "the plan resets no member of an external etcd or of an installer, no server of ocboot, and no node with plain binaries.";
+            context.find(diagnostic.why(why).help("set `os` to the operating system with which it is reinstalled, or replace it"));
         }
         let changes_role = has(&source.control_plane, machine) != has(&target.control_plane, machine) && is_node(source) && is_node(target);
         if changes_role && is_member(machine) && cluster.architecture.nodes_have_passwords() && context.profile.allows_role_changes {

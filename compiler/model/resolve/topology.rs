@@ -148,6 +148,10 @@ fn join_address(context: &mut Context<'_>, written: &spec::End, roles: &Roles, m
     let pointer = format!("/spec/{}/joinAddress", roles.end.word());
     let Some(name) = &written.join_address else { return default_join_address(context, roles) };
     let place = context.place(&pointer);
+    let is_replaced = roles.end == End::Source && context.document.added.replaced_endpoint.is_some();
+    if is_replaced && (name == "loadBalancer" || roles.control_plane.iter().any(|role| role.value.as_str() == name)) {
+        return Some(Located::new(JoinAddress::FormerEndpoint, place));
+    }
     if name == "virtualIp" {
         if roles.virtual_ip.is_empty() {
             let label = format!("expected candidates in `{}.virtualIp`, found none", roles.end.word());

@@ -38,7 +38,7 @@ impl Machines {
         match action {
             NodeAction::AddControlPlane { machine, .. } | NodeAction::AddWorker { machine, .. } => self.add(machine, true),
             NodeAction::Join { machine, roles, .. } => self.add(machine, *roles != [MachineRole::EtcdMember]),
-            NodeAction::Remove { machine, .. } => self.remove(machine, &[]),
+            NodeAction::Remove { machine, .. } => self.remove(machine, std::slice::from_ref(machine)),
             NodeAction::Leave { machine, unlisted, .. } => self.remove(machine, unlisted),
             NodeAction::DemoteControlPlane { .. }
             | NodeAction::RepointWorker { .. }

@@ -24,14 +24,9 @@ impl Tracker {
     pub fn at_source(migration: &Migration) -> Self {
         let (source, architecture) = (&migration.source, migration.architecture());
         let running = |list| names(list).into_iter().filter(|name| !migration.is_failed(name)).collect();
-        let inventory = if architecture.has_inventory() {
-            Inventory { control_plane: names(&source.control_plane), workers: names(&source.workers).into(), etcd: names(&source.etcd) }
-        } else {
-            Inventory::default()
-        };
         let (etcd, api, virtual_ip) = (running(&source.etcd), running(&source.control_plane), running(&source.virtual_ip));
         Self {
-            standing: Arc::new(Standing { etcd, api, virtual_ip, inventory }),
+            standing: Arc::new(Standing { etcd, api, virtual_ip, inventory: Inventory::at_source(migration) }),
             has_inventory: architecture.has_inventory(),
             virtual_ip_comes_with_servers: architecture.virtual_ip_comes_with_servers(),
         }

@@ -150,6 +150,8 @@ fn remove_all_roles(change: &Change<'_>, draft: &mut Draft, phase: Phase, entry:
         if is_member {
             remove_member(change, draft, phase, &member_step(&removal, is_node), entry);
         }
+    } else if change.migration.is_removed_without_installer(machine) {
+        draft.then(phase, &removal, actions::remove_node(machine, Vec::new()), &entry.place);
     } else {
         draft.then(phase, &removal, actions::leave(change, draft, machine, next), &entry.place);
     }

@@ -1,7 +1,7 @@
 //! Gives the cluster a new endpoint before any running machine joins or leaves: first the certificates, then the load balancers and the
 //! virtual IP, then the clients.
 
-use crate::ir::{Action, ConfigAction, Phase};
+use crate::ir::{Action, ConfigAction, InventoryAction, Phase};
 use crate::plan::change::Change;
 use crate::plan::draft::{Draft, StepGroup};
 use crate::plan::{clients, endpoint};
@@ -40,4 +40,8 @@ fn add_steps(change: &Change<'_>, draft: &mut Draft, phase: Phase, name: &str) {
         endpoint::update(change, draft, &StepGroup { name: "cluster.enter", ..group }, &[]);
     }
     clients::repoint_to_target(change, draft, &group);
+    // The installer gives the endpoint to the network plugin.
+    if migration.architecture().has_inventory() {
+        group.then(draft, "inventory", Action::Inventory(InventoryAction::Apply));
+    }
 }

@@ -53,13 +53,13 @@ fn remove_with_all_roles(change: &Change<'_>, draft: &mut Draft, failed: &[Entry
     change.failed_balancers().for_each(|entry| fence(draft, entry));
     for entry in failed {
         // Without an installer, a machine that starts again connects to the others at once.
-        if !migration.architecture().has_inventory() {
+        if !migration.architecture().has_inventory() || migration.is_removed_without_installer(&entry.value) {
             fence(draft, entry);
         }
         lifecycle::exit(change, draft, PHASE, entry, Exit::AllRoles(Next::Other));
     }
-    // The inventory could not be applied while it contained a failed machine.
-    if !draft.clients().inventory_is_applied {
+    // The inventory could not be applied while it contained a failed machine. Its variables have a new endpoint, so that must come first.
+    if !draft.clients().inventory_is_applied && migration.architecture().endpoint_change.is_none() {
         let because = failed.first().map_or(&migration.source.place, |first| &first.place);
         draft.then(PHASE, "inventory", Action::Inventory(InventoryAction::Apply), because);
     }

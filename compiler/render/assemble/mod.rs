@@ -12,10 +12,10 @@ use super::changes::Cluster;
 use super::example::Own;
 use super::{Language, RenderError, digest, phase_titles};
 use crate::format::{
-    AcceptedFinding, AcceptedRiskDocument, ArtifactDocument, Because, CandidateDocument, Changes, DistributionDocument, EtcdFrame,
-    ExposureDocument, FORMAT_VERSION, FrameDocument, Generator, LeftoversDocument, MachineDocument, OperationDocument, OperationLine,
-    PlanDocument, PolicyDocument, SshDocument, StateDocument, StepDocument, TemporaryDocument, Text, TopologyDocument, TopologyPair,
-    VerdictDocument, VirtualIpFrameDocument, WaveDocument, Words,
+    AcceptedFinding, AcceptedRiskDocument, ArtifactDocument, Because, CandidateDocument, Changes, ClusterDocument, DistributionDocument,
+    EtcdFrame, ExposureDocument, FORMAT_VERSION, FrameDocument, Generator, LeftoversDocument, MachineDocument, OperationDocument,
+    OperationLine, PlanDocument, PolicyDocument, SshDocument, StateDocument, StepDocument, TemporaryDocument, Text, TopologyDocument,
+    TopologyPair, VerdictDocument, VirtualIpFrameDocument, WaveDocument, Words,
 };
 use crate::ir::{Exposure, Frame, Ledger, NodeChange, Plan, Share, Step, VirtualIpFrame};
 use crate::lower::Lowered;
@@ -87,7 +87,7 @@ pub fn document(input: &Input<'_>) -> Result<PlanDocument, RenderError> {
         title: migration.title.clone(),
         spec_digest: format!("sha256:{}", digest::of_text(input.source.text())),
         verdict: verdict(input.ledger),
-        changes: Some(changes(Cluster { topology: &topology, settings: &cluster, machines: &machines }, input.plan)),
+        changes: Some(changes(migration, &topology, &cluster, &machines, input.plan)),
         topology,
         cluster,
         machines,
@@ -111,13 +111,18 @@ pub fn document(input: &Input<'_>) -> Result<PlanDocument, RenderError> {
 
 /// The field `changes` of plan.json, without rendering the plan.
 pub fn summary(migration: &Migration, distribution: DistributionDocument, plan: &Plan) -> Changes {
-    changes(
-        Cluster { topology: &topologies(migration), settings: &cluster::cluster(migration, distribution), machines: &machines(migration) },
-        plan,
-    )
+    changes(migration, &topologies(migration), &cluster::cluster(migration, distribution), &machines(migration), plan)
 }
 
-fn changes(cluster: Cluster<'_>, plan: &Plan) -> Changes {
+fn changes(
+    migration: &Migration,
+    topology: &TopologyPair,
+    settings: &ClusterDocument,
+    machines: &IndexMap<String, MachineDocument>,
+    plan: &Plan,
+) -> Changes {
+    let former = migration.architecture().former_endpoint().map(ToString::to_string);
+    let cluster = Cluster { topology, settings, machines, replaced_endpoint: former.as_deref() };
     let actions: Vec<String> = plan.steps.iter().map(|step| step.action.to_string()).collect();
     Changes::of_actions(cluster, actions.iter().map(String::as_str))
 }

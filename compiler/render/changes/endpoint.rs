@@ -20,6 +20,7 @@ pub(super) fn change(cluster: Cluster<'_>) -> Option<EndpointChange> {
 fn endpoint(cluster: Cluster<'_>, api: &str, address: fn(&MachineDocument) -> &String) -> Option<String> {
     let (settings, distribution) = (cluster.settings, &cluster.settings.distribution);
     let (host, port) = match api {
+        "formerEndpoint" if cluster.replaced_endpoint.is_some() => return cluster.replaced_endpoint.map(str::to_owned),
         "formerEndpoint" => distribution.former_endpoint()?,
         "loadBalancer" => {
             // It may be the address of a control plane that changes it in place.

@@ -23,6 +23,15 @@ pub(super) struct Cluster<'a> {
     pub topology: &'a TopologyPair,
     pub settings: &'a ClusterDocument,
     pub machines: &'a IndexMap<String, MachineDocument>,
+    /// The endpoint that a new load balancer replaces. The released types of an installer's settings have no field for it.
+    pub replaced_endpoint: Option<&'a str>,
+}
+
+impl<'a> Cluster<'a> {
+    fn of(plan: &'a PlanDocument) -> Self {
+        let replaced_endpoint = plan.setting("PLAN_REPLACED_ENDPOINT");
+        Self { topology: &plan.topology, settings: &plan.cluster, machines: &plan.machines, replaced_endpoint }
+    }
 }
 
 /// The roles of each machine, control planes first.
@@ -31,7 +40,7 @@ type Roles<'a> = IndexMap<&'a str, BTreeSet<Role>>;
 impl Changes {
     /// Derives the summary from the topology and the steps. Does not read the field `changes`.
     pub fn of(plan: &PlanDocument) -> Self {
-        let cluster = Cluster { topology: &plan.topology, settings: &plan.cluster, machines: &plan.machines };
+        let cluster = Cluster::of(plan);
         Self::of_actions(cluster, plan.steps.iter().map(|step| step.action.as_str()))
     }
 

@@ -14,18 +14,28 @@ pub const MEMBERS: &str = "steps/members";
 
 /// The library functions that `recover.sh` calls through `call.sh`.
 const FUNCTIONS: [&str; 3] = ["recovery_choose", "recovery_run", "recovery_survey"];
+const WITH_OPERATIONS: [&str; 4] = ["operation_find_attempt", "recovery_choose", "recovery_run", "recovery_survey"];
+
+fn has_operations(plan: &PlanDocument) -> bool {
+    plan.setting("PLAN_RUNNER").is_some()
+}
 
 /// None where the plan has no recovery.
 pub fn functions(plan: &PlanDocument) -> &'static [&'static str] {
-    if plan.setting("PLAN_RECOVERY").is_some() { &FUNCTIONS } else { &[] }
+    match plan.setting("PLAN_RECOVERY") {
+        None => &[],
+        Some(_) if has_operations(plan) => &WITH_OPERATIONS,
+        Some(_) => &FUNCTIONS,
+    }
 }
 
-pub fn render(engine: &Engine, plan: &PlanDocument, said: &[Said<'_>], head: &Context) -> Result<Vec<(String, String)>, RenderError> {
+pub fn render(engine: &Engine, plan: &PlanDocument, said: &[Said<'_>]) -> Result<Vec<(String, String)>, RenderError> {
     if functions(plan).is_empty() {
         return Ok(Vec::new());
     }
     let members = engine.render("run/members.j2", &Context::new(&json!({ "lines": lines(plan, said) })))?;
-    Ok(vec![("recover.sh".to_owned(), engine.render("run/recover.sh.j2", head)?), (MEMBERS.to_owned(), members)])
+    let values = Context::new(&json!({ "generator": plan.generator, "has_operations": has_operations(plan) }));
+    Ok(vec![("recover.sh".to_owned(), engine.render("run/recover.sh.j2", &values)?), (MEMBERS.to_owned(), members)])
 }
 
 fn lines(plan: &PlanDocument, said: &[Said<'_>]) -> Vec<String> {

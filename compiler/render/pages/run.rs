@@ -106,7 +106,7 @@ pub fn render(
         INDEX.to_owned(),
         engine.render("run/index.j2", &Context::new(&json!({ "lines": index(said, sections, &places) })).over(&head))?,
     );
-    files.extend(recovery::render(engine, plan, said, &head)?);
+    files.extend(recovery::render(engine, plan, said)?);
     let advance = Context::new(advance);
     files.insert(CHECKS.to_owned(), engine.render("run/checks.j2", &advance)?);
     files.insert(PROGRAMS.to_owned(), engine.render("run/programs.j2", &advance)?);

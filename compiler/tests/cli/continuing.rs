@@ -55,13 +55,42 @@ fn a_plan_that_was_edited_is_not_trusted() {
     assert!(ran.err.contains("plan.json was edited or is missing"), "{}", ran.err);
 }
 
+/// The folder of the example is left out of the messages.
+fn of_example(name: &str, step: &str, further: &[&str]) -> Ran {
+    let folder = format!("{}/examples/{name}/", env!("CARGO_MANIFEST_DIR"));
+    let (spec, plan) = (format!("{folder}migration.yaml"), crate::examples::plan(name).display().to_string());
+    let ran = replank(&[&["continue", &spec, "--plan", &plan, "--after", step], further].concat());
+    Ran { err: ran.err.replace(&folder, "").replace(&plan, "plan"), ..ran }
+}
+
 #[test]
 fn what_no_spec_can_say_is_named_with_the_nearest_steps() {
-    let folder = concat!(env!("CARGO_MANIFEST_DIR"), "/examples/kubean-os-in-place");
-    let (spec, plan) = (format!("{folder}/migration.yaml"), crate::examples::plan("kubean-os-in-place").display().to_string());
-    let ran = replank(&["continue", &spec, "--plan", &plan, "--after", "62-rebuild-workers/centos-worker1/reinstall"]);
+    let ran = of_example("systemd-relocate-master", "52-hand-over-control-plane/master-new", &[]);
     assert_eq!((ran.exit, ran.out.as_str()), (4, ""));
-    assert_in_gallery("C101-not-describable", &ran.err.replace(&format!("{folder}/"), "").replace(&plan, "plan"));
+    assert_in_gallery("C101-not-describable", &ran.err);
+}
+
+#[test]
+fn a_node_that_an_installer_has_removed_is_named_with_its_labels() {
+    let ran = of_example("kubean-os-in-place", "62-rebuild-workers/centos-worker1/reinstall", &[]);
+    assert!(ran.exit == 0 && ran.out.contains("unsettled: true"), "{}", ran.err);
+    assert!(ran.err.contains("join as new ones: centos-worker1. The record has their labels"), "{}", ran.err);
+}
+
+#[test]
+fn a_failed_node_with_plain_binaries_is_left_to_the_operator() {
+    let ran = of_example("systemd-relocate-master", "20-back-up/control-plane", &["--failed", "l-33-40"]);
+    assert!(ran.err.contains("  kubectl delete node l-33-40\n"), "{}", ran.err);
+    assert!(ran.out.contains("l-33-39") && !ran.out.contains("l-33-40"), "{}", ran.out);
+}
+
+#[test]
+fn a_spec_that_needs_work_by_hand_is_written_with_its_errors() {
+    let ran = of_example("kubeadm-relocate-masters", "20-back-up/control-plane", &["--failed", "oldmaster-1"]);
+    assert!(ran.exit == 3 && ran.err.contains("error[M121]") && ran.err.contains("joinAddress: virtualIp"), "{}", ran.err);
+    let followed = ran.out.replacen("joinAddress: oldmaster-1", "joinAddress: virtualIp", 1);
+    let judged = replank::pipeline::judge(&replank::source::SourceFile::new("rest.yaml", followed)).unwrap();
+    assert!(judged.plan.steps.iter().any(|step| step.id.as_str() == "25-recover-failed/oldmaster-1.fence"));
 }
 
 #[test]

@@ -6,7 +6,7 @@ use std::net::{IpAddr, Ipv4Addr};
 
 use rayon::prelude::*;
 use replank::continuation::{Impossible, Interrupted, NotResumed, Progress, Resumption};
-use replank::diag::Severity;
+use replank::diag::{Diagnostic, Findings, Severity};
 use replank::import::{Edit, NewMachine};
 use replank::pipeline::{self, Refusal};
 use replank::verify::acceptance::risk_name;
@@ -27,7 +27,7 @@ fn resume(example: &Example, interrupted: &Interrupted<'_>, progress: &Progress,
     loop {
         assert!(edits.len() < 9, "the advice leads in a circle: {edits:?}");
         match interrupted.resume(progress, &edits) {
-            // It leaves anyway.
+            // It leaves anyway, or the plan adds no node.
             Err(NotResumed::Edit(_)) => drop(edits.remove(1)),
             Err(NotResumed::Impossible(Impossible::Unsayable(obstacles))) if obstacles[0].0.contains("add `--failed ") => {
                 edits.push(Edit::Fail(obstacles[0].0.split("--failed ").nth(1).unwrap().split('`').next().unwrap().to_owned()));
@@ -45,6 +45,14 @@ fn assert_is_left_out(resumption: &Resumption, machine: &str) {
     assert!(!migration.target.has_role(&name) && migration.is_failed(&name) == migration.source.has_role(&name));
 }
 
+fn errors(findings: &Findings) -> impl Iterator<Item = &Diagnostic> {
+    findings.iter().filter(|finding| finding.severity() == Severity::Error && risk_name(finding.code).is_none())
+}
+
+fn first_error(findings: &Findings) -> &'static str {
+    errors(findings).next().unwrap().code.name()
+}
+
 fn outcome(result: &Result<Resumption, NotResumed>, machine: &str) -> String {
     match result {
         Ok(resumption) => {
@@ -55,9 +63,9 @@ fn outcome(result: &Result<Resumption, NotResumed>, machine: &str) -> String {
         Err(NotResumed::Impossible(Impossible::Unsayable(_))) => "C101".to_owned(),
         Err(NotResumed::Impossible(Impossible::Refused(refused))) => {
             let (Refusal::Spec(findings) | Refusal::Unsafe { findings, .. }) = &refused.refusal else { panic!("{refused:?}") };
-            let errors = findings.iter().filter(|finding| finding.severity() == Severity::Error && risk_name(finding.code).is_none());
-            errors.map(|finding| finding.code.name()).next().unwrap().to_owned()
+            first_error(findings).to_owned()
         }
+        Err(NotResumed::Draft(_, findings)) => format!("a draft with {}", first_error(findings)),
         Err(other) => panic!("{other:?}"),
     }
 }
@@ -89,10 +97,15 @@ fn table(every: usize) -> String {
 }
 
 fn reason(error: &NotResumed) -> String {
-    let NotResumed::Impossible(Impossible::Refused(refused)) = error else { return format!("{error:?}") };
-    let (Refusal::Spec(findings) | Refusal::Unsafe { findings, .. }) = &refused.refusal else { return format!("{error:?}") };
-    let errors = findings.iter().filter(|finding| finding.severity() == Severity::Error && risk_name(finding.code).is_none());
-    errors.take(2).map(|finding| format!("{} {}", finding.code.name(), finding.label.text)).collect::<Vec<_>>().join("; ")
+    let findings = match error {
+        NotResumed::Draft(_, findings) => findings,
+        NotResumed::Impossible(Impossible::Refused(refused)) => match &refused.refusal {
+            Refusal::Spec(findings) | Refusal::Unsafe { findings, .. } => findings,
+            Refusal::Bug(what) => panic!("{what}"),
+        },
+        other => return format!("{other:?}"),
+    };
+    errors(findings).take(2).map(|finding| format!("{} {}", finding.code.name(), finding.label.text)).collect::<Vec<_>>().join("; ")
 }
 
 #[test]

@@ -21,10 +21,10 @@ const SAYABLE: &[(&str, usize, usize)] = &[
     ("kubeadm-relocate-masters", 38, 38),
     ("kubeadm-stacked-replace", 20, 20),
     ("kubeadm-workers", 5, 5),
-    ("kubean-os-in-place", 16, 27),
-    ("kubean-replace-nodes", 32, 35),
+    ("kubean-os-in-place", 20, 27),
+    ("kubean-replace-nodes", 33, 35),
     ("systemd-relocate-master", 17, 30),
-    ("with a helper", 20, 31),
+    ("with a helper", 24, 31),
     ("with servers that are reinstalled", 33, 37),
 ];
 

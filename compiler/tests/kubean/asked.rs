@@ -41,3 +41,28 @@ fn an_operator_without_a_limit_keeps_thirty_operations() {
     let (is_well, said) = ask("31");
     assert!(!is_well && said.contains("to keep 31 operations, found a limit of 30"), "{said}");
 }
+
+#[test]
+fn the_operator_may_list_the_failed_members_and_the_old_load_balancer() {
+    let spec = |balancer: serde_json::Value| {
+        crate::moves::Spec::kubean("host", "abc/v", "abc/vw").with("cluster/distribution/kubean/loadBalancer", balancer)
+    };
+    let before = spec(json!({"address": "10.40.0.4"}));
+    let rest = spec(json!({"address": "10.40.0.5", "replaces": "10.40.0.4:6443"}))
+        .with("unsettled", json!(true))
+        .with("machines/m-a/state", json!("failed"))
+        .with("source/etcd", json!(["m-b", "m-c"]))
+        .with("target", json!({"controlPlane": ["m-b", "m-c"], "etcd": ["m-b", "m-c"], "workers": ["m-v", "m-w"]}));
+    let (site, plan) = (Site::new(), before.accepting().plan());
+    for (map, key) in [("hosts-conf", "hosts.yml"), ("vars-conf", "group_vars.yml")] {
+        let data = &plan.documents(&format!("steps/10-prepare/inventory/{map}.yaml"))[0]["data"][key];
+        site.write(&format!("shop-{map}.json"), &json!({ "live": data, "applied": "" }).to_string());
+    }
+    let compare = |spec: crate::moves::Spec| {
+        site.run(&spec.accepting().text(), "10-prepare/inventory", "preconditions", "kubean_assert_settings_kept")
+    };
+    let (is_well, output) = compare(rest.clone());
+    assert!(is_well, "{output}");
+    let (is_well, output) = compare(rest.with("cluster/distribution/kubean/loadBalancer", json!({"address": "10.40.0.5"})));
+    assert!(!is_well && output.contains("< loadbalancer_apiserver.address = 10.40.0.4") && !output.contains("m-a"), "{output}");
+}

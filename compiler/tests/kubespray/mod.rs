@@ -3,6 +3,7 @@
 mod checkout;
 mod continuation;
 mod edits;
+mod failures;
 mod layouts;
 mod operation;
 mod refusals;

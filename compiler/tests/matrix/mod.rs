@@ -27,8 +27,6 @@ struct Case {
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]
 enum Outcome {
     Plan,
-    /// An installer keeps its endpoint: the plan has the other move at most (docs/supported.md).
-    KeepsEndpoint,
     /// The spec is refused, with these codes.
     Unsupported(String),
     /// The verifier refuses the plan of the planner, for a reason that cannot be accepted.
@@ -68,9 +66,6 @@ impl Case {
         loop {
             let file = self.file(&editor.spec);
             match judge(&file) {
-                Ok(_) if self.cluster.kind.has_installer() && self.moves.iter().any(|change| matches!(change, Move::NewEndpoint(_))) => {
-                    return (Outcome::KeepsEndpoint, file);
-                }
                 Ok(_) => return (Outcome::Plan, file),
                 Err(Refusal::Bug(what)) => panic!("{what}\n{}", file.text()),
                 Err(Refusal::Spec(findings)) if codes(&findings) == "M126" && editor.spec.get("temporary").is_none() => editor.add_spare(),
@@ -90,7 +85,7 @@ impl Case {
 
 /// The verifier accepts every plan of the planner. The only refusal is that of a virtual IP in front of SQLite, and its advice ends in a plan.
 fn assert_has_a_way(case: &Case, outcome: &Outcome, file: &SourceFile) {
-    if matches!(outcome, Outcome::Plan | Outcome::KeepsEndpoint) {
+    if *outcome == Outcome::Plan {
         return;
     }
     assert_eq!(*outcome, Outcome::Unsupported("M222".to_owned()), "{case:?}\n{}", file.text());

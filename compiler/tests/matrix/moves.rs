@@ -115,7 +115,8 @@ impl Editor {
                 self.spec["machines"][&name]["os"] = json!({"source": "debian-12", "target": "debian-13"});
             }
             Fate::DroppedOut => {
-                (role != Role::Member && !self.cluster.kind.has_installer()).then_some(())?;
+                let is_member = self.spec["source"]["etcd"].as_array().is_some_and(|members| members.contains(&json!(name)));
+                (role != Role::Member && !(is_member && self.cluster.kind.has_installer())).then_some(())?;
                 self.spec["machines"][&name] = json!({"address": address(&name), "state": "failed", "leftovers": "remove"});
             }
             Fate::Readdressed => {
@@ -154,6 +155,8 @@ impl Editor {
         let address = self.cluster.add_endpoint(&mut self.spec, "target", endpoint);
         if self.cluster.kind.section() == "kubeadm" {
             self.spec["cluster"]["distribution"]["kubeadm"]["target"] = json!({"controlPlaneEndpoint": address});
+        } else if self.cluster.kind.has_installer() {
+            self.spec["cluster"]["distribution"][self.cluster.kind.section()]["loadBalancer"]["replaces"] = json!("proxies");
         } else {
             self.spec["source"]["joinAddress"] = json!("c1");
             self.spec["target"]["joinAddress"] = json!(if endpoint == Endpoint::LoadBalancer { "loadBalancer" } else { "virtualIp" });

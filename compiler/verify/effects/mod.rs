@@ -119,6 +119,7 @@ fn apply_config(action: &ConfigAction, state: &mut State, observe: &mut Observer
         ConfigAction::IssueCertificate { machine } => control_plane::issue_certificate(state, machine),
         ConfigAction::PublishEndpoint => {
             state.records.endpoint_published = true;
+            state.installer.is_applied &= state.installer.inventory.control_plane.is_empty();
             state.records.former_virtual_ip_is_forgotten = state.virtual_ip.former.is_empty();
         }
         ConfigAction::MoveEndpoint { to } => state.moving_endpoint = Some(to.clone()),

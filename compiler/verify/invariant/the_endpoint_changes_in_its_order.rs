@@ -2,7 +2,7 @@
 //! machines join and leave, unless the new endpoint is a virtual IP in the network to which they move.
 
 use crate::diag::{Code, Diagnostic};
-use crate::ir::{Action, ConfigAction, HostAction, NodeAction};
+use crate::ir::{Action, ConfigAction, HostAction, InventoryAction, NodeAction};
 use crate::model::{JoinAddress, MachineName, Migration};
 use crate::verify::scene::{Report, Scene, Whole};
 use crate::verify::state::State;
@@ -23,6 +23,7 @@ pub fn check(scene: &Scene<'_>, report: &mut Report) {
         && matches!(
             action,
             Action::Node(NodeAction::Join { .. } | NodeAction::Leave { .. } | NodeAction::AddWorker { .. } | NodeAction::Remove { .. })
+                | Action::Inventory(InventoryAction::Apply)
         );
     if scene.migration.architecture().endpoint_change.is_none() || !(tells || moves) {
         return;

@@ -31,8 +31,6 @@ impl Reached<'_> {
             self.not_started(),
             self.between_endpoints(),
             self.endpoint_is_gone(),
-            self.listed_and_gone(),
-            self.bootstrap_is_gone(),
             self.volumes_on_no_node(),
         ];
         obstacles.into_iter().flatten().map(Obstacle).collect()
@@ -63,13 +61,9 @@ impl Reached<'_> {
         let purpose = |name: &MachineName| match migration.successor(name) {
             Some(successor) => (!records.readdressed.contains(successor))
                 .then(|| format!("to give its address to {successor}, which does not have it yet")),
-            // A new plan would not restore its labels, nor its variables in the inventory.
-            None if migration.architecture().has_inventory() && migration.is_rebuilt(name) && !migration.is_reinstalled(name) => {
-                Some("for a change, and has not joined again".to_owned())
+            None if migration.is_reinstalled(name) => {
+                (!records.reinstalled.contains_key(name)).then(|| "to be reinstalled, and has not joined again".to_owned())
             }
-            // An installer lists it meanwhile.
-            None if migration.is_reinstalled(name) => (migration.architecture().has_inventory() || !records.reinstalled.contains_key(name))
-                .then(|| "to be reinstalled, and has not joined again".to_owned()),
             None if migration.changes_address(name) => {
                 (!records.readdressed.contains(name)).then(|| "to get another address, and does not have it yet".to_owned())
             }
@@ -112,16 +106,6 @@ impl Reached<'_> {
     fn dns(&self, source: &State) -> Option<String> {
         let (now, said) = (self.state.dns.as_ref()?, source.dns.as_ref()?);
         (now.server != said.server).then(|| format!("the DNS of the cluster still uses the API server of {}", now.server))
-    }
-
-    fn listed_and_gone(&self) -> Option<String> {
-        let gone = self.state.installer.inventory.machines().find(|name| self.state.role_of(name).is_none())?;
-        Some(format!("the inventory lists {gone}, which has left the cluster"))
-    }
-
-    fn bootstrap_is_gone(&self) -> Option<String> {
-        let bootstrap = self.state.installer.bootstrap.as_ref().filter(|name| self.state.api.get(name).is_none())?;
-        Some(format!("machines that join are still sent to {bootstrap}, which has left the cluster"))
     }
 
     fn certificates(&self, described: &Migration, source: &State) -> Option<String> {
@@ -183,7 +167,8 @@ impl Reached<'_> {
         let proxies = self.state.installer.proxies.as_ref().zip(source.installer.proxies.as_ref());
         let proxies = proxies.is_some_and(|(now, said)| differ(now, said));
         let (now, said) = (&self.state.installer, &source.installer);
-        let installer = !now.is_applied || now.bootstrap != said.bootstrap;
+        let lists_former_machine = now.inventory.machines().any(|name| self.state.role_of(name).is_none());
+        let installer = !now.is_applied || now.bootstrap != said.bootstrap || lists_former_machine;
         let awaited = self.state.awaited.as_ref().zip(source.awaited.as_ref()).is_some_and(|(now, said)| differ(now, said));
         servers || balancers || awaited || network || dns || published || proxies || installer
     }

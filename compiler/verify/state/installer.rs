@@ -3,8 +3,7 @@
 //! Does not know which installer it is.
 
 use crate::ir::Inventory;
-use crate::model::{MachineName, Membership, Migration, WorkerAccess};
-use crate::source::Located;
+use crate::model::{MachineName, Migration, WorkerAccess};
 
 #[derive(Debug, Clone, Default)]
 pub struct Installer {
@@ -24,19 +23,11 @@ pub struct Installer {
 
 impl Installer {
     pub fn of(migration: &Migration) -> Self {
-        let source = &migration.source;
-        let names = |roles: &[Located<MachineName>]| roles.iter().map(|role| role.value.clone()).collect::<Vec<_>>();
-        let control_plane = names(&source.control_plane);
-        let inventory = match migration.architecture().membership() {
-            Membership::Separate | Membership::Stacked => Inventory::default(),
-            Membership::Inventory => {
-                Inventory { control_plane: control_plane.clone(), workers: names(&source.workers).into(), etcd: names(&source.etcd) }
-            }
-        };
+        let control_plane: Vec<_> = migration.source.control_plane.iter().map(|role| role.value.clone()).collect();
         let (proxies, bootstrap) = match migration.architecture().worker_access() {
             WorkerAccess::OwnProxy => (Some(control_plane.clone()), control_plane.first().cloned()),
             WorkerAccess::JoinAddress | WorkerAccess::LoadBalancer => (None, None),
         };
-        Self { inventory, proxies, bootstrap, is_prepared: false, is_applied: true, restarting_members: 0 }
+        Self { inventory: Inventory::at_source(migration), proxies, bootstrap, is_prepared: false, is_applied: true, restarting_members: 0 }
     }
 }

@@ -57,7 +57,9 @@ impl Nodes {
         };
         let servers = source.control_plane.iter().filter(|_| migration.architecture().control_planes_are_nodes());
         for role in servers {
-            let join = migration.architecture().control_planes_use_endpoint().then(|| worker_address(migration));
+            let may_use_endpoint =
+                migration.architecture().control_planes_use_endpoint() || migration.architecture().former_endpoint().is_some();
+            let join = may_use_endpoint.then(|| worker_address(migration));
             // The one that others go by goes by itself.
             let join = join.filter(|join| *join != JoinAddress::Machine(role.value.clone()));
             nodes.register(&role.value, NodeRole::ControlPlane, join.as_ref(), migration);
@@ -190,6 +192,7 @@ fn worker_address(migration: &Migration) -> JoinAddress {
     match migration.architecture().worker_access() {
         WorkerAccess::JoinAddress => migration.source.join_address.value.clone(),
         WorkerAccess::OwnProxy => JoinAddress::OwnProxy,
+        WorkerAccess::LoadBalancer if migration.architecture().former_endpoint().is_some() => JoinAddress::FormerEndpoint,
         WorkerAccess::LoadBalancer => JoinAddress::LoadBalancer,
     }
 }

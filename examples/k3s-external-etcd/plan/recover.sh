@@ -2,6 +2,9 @@
 # `run.sh recover` loads this file. The work is in lib/recovery.sh.
 # shellcheck shell=bash disable=SC2034,SC2154 # it shares its variables with run.sh
 
+# A playbook that runs could restart a member.
+recover_assert_no_operation() { :; }
+
 # Sets `lost`, `kept` and `failed` from the survey.
 recover_read_survey() {
   local kind name
@@ -51,6 +54,7 @@ recover() {
   recover_describe "${choice[@]}"
   if [ -n "$question" ] && [ -n "$dry_run$yes" ]; then echo "$question"; fi
   if [ -n "$dry_run" ]; then return; fi
+  if [ -n "$question" ]; then recover_assert_no_operation; fi
   confirm
   take_lock "$step"
   lock_cluster 90

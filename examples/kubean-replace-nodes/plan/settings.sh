@@ -2,14 +2,16 @@
 # The values that the functions in lib/ read. `yes` and the empty string are true and false.
 # shellcheck shell=bash disable=SC2034,SC2088,SC2209
 
-LIBRARY='adaptation.sh backup.sh bootstrap.sh configuration.sh core.sh deletion.sh etcd.sh fence.sh files.sh findings.sh home.sh host.sh identity.sh '\
-'k3s-unit.sh keepalived-settings.sh kube-vip-leases.sh kubean-operation.sh kubean-settings.sh kubean.sh kubeconfig.sh kubectl.sh kubespray-cluster.sh '\
-'kubespray-machine.sh kubespray-rewritten.sh link.sh models.sh node-join.sh node.sh operation.sh os.sh process.sh query.sh recipe.sh record.sh '\
-'references.sh service.sh services.sh shared-record.sh ssh.sh step.sh workload-health.sh workloads.sh workstation.sh'
+LIBRARY='adaptation.sh backup.sh bootstrap.sh configuration.sh core.sh deletion.sh etcd-process.sh etcd.sh fence.sh files.sh findings.sh home.sh host.sh '\
+'identity.sh k3s-unit.sh keepalived-settings.sh kube-vip-leases.sh kubean-operation.sh kubean-settings.sh kubean.sh kubeconfig.sh kubectl.sh '\
+'kubespray-cluster.sh kubespray-machine.sh kubespray-rewritten.sh link.sh models.sh node-join.sh node.sh operation.sh os.sh process.sh query.sh recipe.sh '\
+'record.sh recovery-member.sh recovery.sh references.sh service.sh services.sh shared-record.sh ssh.sh step.sh workload-health.sh workloads.sh '\
+'workstation.sh'
 
 PLAN_MIGRATION=new-racks
 PLAN_CLUSTER=billing
 PLAN_API_PORT=6443
+PLAN_API_UNIT=''
 PLAN_CERTIFICATES=/etc/kubernetes/pki
 PLAN_ACCEPTED_FINDINGS=''
 PLAN_FAILED_MACHINES=worker-2
@@ -20,6 +22,7 @@ PLAN_KUBE_CONTEXT=''
 PLAN_KUBECTL_IS_OLD=''
 PLAN_ETCD_BIN=/usr/local/bin
 PLAN_ETCD_DATA_DIR=/var/lib/etcd
+PLAN_ETCD_USER=root
 PLAN_ETCD_SCHEME=https
 PLAN_ETCD_CLIENT_PORT=2379
 PLAN_ETCD_PEER_PORT=2380
@@ -27,6 +30,7 @@ PLAN_ETCD_CA=/etc/ssl/etcd/ssl/ca.pem
 PLAN_ETCD_CLIENT_CERT='/etc/ssl/etcd/ssl/admin-{machine}.pem'
 PLAN_ETCD_CLIENT_KEY='/etc/ssl/etcd/ssl/admin-{machine}-key.pem'
 PLAN_ETCD_CLIENT=etcd
+PLAN_RECOVERY=recovery_service
 PLAN_RECIPE_CONTROL_PLANE='archived:/etc/kubernetes/manifests archived:/etc/systemd/system/kubelet.service.d'
 PLAN_RECIPE_WORKER='archived:/etc/kubernetes/manifests archived:/etc/systemd/system/kubelet.service.d'
 PLAN_RECIPE_GENERATED='/etc/kubernetes/manifests/.kubelet-keep /etc/kubernetes/manifests/etcd.yaml /etc/kubernetes/manifests/kube-apiserver.yaml '\

@@ -16,10 +16,11 @@ run:
   - note: {en: "Back up the current certificate", zh: "备份当前证书"}
     on: "{{ here.name }}"
     call: backup_paths tar.gz {{ kubeadm.certificates }}/apiserver.crt {{ kubeadm.certificates }}/apiserver.key
-  - ship: kubeadm.yaml
+  - {when: "!has_own_configuration", ship: kubeadm.yaml}
   - note: {en: "Issue the certificate, compare its names, and put it in place", zh: "签发证书，比对名称后替换"}
     on: "{{ here.name }}"
-    call: control_plane_issue_certificate {{ dropped | map('quoted') | join(' ') }}
+    call: |-
+      {{ 'kubespray_issue_certificate' if has_own_configuration else 'control_plane_issue_certificate' }} {{ (names if has_own_configuration else dropped) | map('quoted') | join(' ') }}
 verify:
   - note: {en: "The API server presents the certificate that is on its disk", zh: "API server 已使用磁盘上的证书"}
     on: "{{ here.name }}"
@@ -38,7 +39,8 @@ rollback:
 leaves:
   - "/var/backups/replank/{{ migration }}"
 trouble:
-  - symptom: {en: "`expected a new certificate with all names of the old one`", zh: "`expected a new certificate with all names of the old one`（新证书会丢失名称）"}
+  - when: "!has_own_configuration"
+    symptom: {en: "`expected a new certificate with all names of the old one`", zh: "`expected a new certificate with all names of the old one`（新证书会丢失名称）"}
     action: {en: "These names were added to the certificate without the cluster's configuration. The old certificate is still in use. Add them to `target.certSANs` under `kubeadm`, and compile again.", zh: "这些名称当初没有写入集群配置。旧证书仍在使用。请将其加入 `kubeadm` 下的 `target.certSANs`，并重新生成计划。"}
   - symptom: {en: "`expected the API server to serve the certificate on its disk`", zh: "`expected the API server to serve the certificate on its disk`（仍在使用旧证书）"}
     action: {en: "The API server has not reloaded the file. Stop its container with `crictl stop`; the kubelet starts it again. Then run this step again.", zh: "API server 没有重新加载该文件。请用 `crictl stop` 停止其容器，kubelet 会重新启动它。然后重新执行本步骤。"}

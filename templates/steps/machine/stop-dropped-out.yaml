@@ -40,7 +40,7 @@ run:
     timeoutSeconds: 60
   - note: {en: "Stop the node and its pods; the data of etcd stays until the member is removed", zh: "停止该节点及其 Pod；etcd 数据保留到成员被移除之后"}
     on: "{{ here.name }}"
-    call: "{{ 'k3s_stop ' ~ k3s_unit if k3s_unit else 'kubeadm_leave' }}"
+    call: "{{ 'k3s_stop ' ~ k3s_unit if k3s_unit else 'kubespray_stop_node' if has_installer else 'kubeadm_leave' }}"
     timeoutSeconds: 600
   - when: has_moved
     note: {en: "Leave a file by which the machine is recognized at its new address", zh: "留下一个文件，以便在新地址上识别该机器"}

@@ -1,8 +1,8 @@
 # Removes what is left on a machine that has left the cluster for good.
 title: {en: "Clean up {{ here.name }}", zh: "清理 {{ here.name }}"}
 why:
-  en: "{{ here.name }} has no role in the cluster any more. {% if has_failed %}It does not respond. If it starts again, the old cluster data on its disk becomes active again.{% else %}kubespray has wiped it; processes that are still running are stopped here.{% endif %}"
-  zh: "{{ here.name }} 在集群中已没有任何角色。{% if has_failed %}它没有响应。一旦它重新开机，磁盘上残留的旧集群数据会随之生效。{% else %}kubespray 已清除其内容；可能仍在运行的进程在此停止。{% endif %}"
+  en: "{{ here.name }} has no role in the cluster any more. {% if has_failed %}It does not respond. If it starts again, the old cluster data on its disk becomes active again.{% elif has_dropped_out %}The identity of its old node is deleted here, so that kubespray adds it as a new one.{% else %}kubespray has wiped it; processes that are still running are stopped here.{% endif %}"
+  zh: "{{ here.name }} 在集群中已没有任何角色。{% if has_failed %}它没有响应。一旦它重新开机，磁盘上残留的旧集群数据会随之生效。{% elif has_dropped_out %}此处删除其原有节点的身份，以便 kubespray 将其作为新节点加入。{% else %}kubespray 已清除其内容；可能仍在运行的进程在此停止。{% endif %}"
 preconditions:
   - note: {en: "The Node object is gone", zh: "集群中已没有该节点"}
     on: workstation
@@ -10,6 +10,11 @@ preconditions:
     timeoutSeconds: 60
     retryEverySeconds: 5
 run:
+  - when: has_dropped_out
+    note: {en: "Delete the static pods, kubeconfigs and certificates of the old node", zh: "删除原有节点的静态 Pod、kubeconfig 与证书"}
+    on: "{{ here.name }}"
+    call: kubespray_undo_join
+    timeoutSeconds: 180
   - when: "!has_failed"
     note: {en: "Stop the services and processes that were left running", zh: "停止遗留的服务与进程"}
     on: "{{ here.name }}"

@@ -55,6 +55,7 @@ pub fn issue_certificate(moment: &Moment<'_>, kubeadm: &Kubeadm, machine: &Machi
     };
     let mut context = context(moment);
     context.insert("names".into(), json!(names));
+    context.insert("has_own_configuration".into(), json!(false));
     context.insert("dropped".into(), dropped.iter().map(printed).collect());
     let mut cluster = configuration::of_the_step(moment, kubeadm);
     cluster.as_object_mut()?.insert("certificatesDir".into(), json!(ISSUED));

@@ -98,8 +98,8 @@ fn leave(composer: &mut Composer<'_>, machine: &MachineName) {
 fn apply(composer: &mut Composer<'_>) {
     composer.main();
     composer.upgrade();
-    // It writes the first control plane's own address into the kubeconfig; a load balancer's stays.
-    if composer.site.kubean.installation.load_balancer.is_none() {
+    // It writes the first control plane's own address into the kubeconfig; a load balancer's stays, unless the plan replaces it.
+    if composer.site.kubean.installation.load_balancer.is_none() || composer.site.migration.architecture().former_endpoint().is_some() {
         composer.call(LineMoment::After, KUBECONFIG, "");
     }
     composer.call(LineMoment::After, CLUSTER_INFO, "");

@@ -10,6 +10,7 @@ use crate::distribution::playbooks::steps::arguments::nodes;
 use crate::ir::Inventory;
 use crate::lower::artifact::{Artifact, ArtifactKind, Body, Destination};
 use crate::lower::moment::Moment;
+use crate::lower::shared::workstation::list;
 use crate::model::{Machine, MachineName, Migration};
 
 pub const HOSTS_FILE: &str = "hosts-conf.yaml";
@@ -42,6 +43,16 @@ fn size_as_yaml(value: &Value, indentation: usize) -> usize {
 /// The ConfigMap with the variables.
 pub fn vars_conf(kubean: &Kubean) -> Artifact {
     config_map(VARIABLES_FILE, kubean.vars_conf.as_str(), kubean, vec![("group_vars.yml", variables(kubean))])
+}
+
+/// What the ConfigMaps of the operator may have today, and lose in the first phase: machines that are out of the cluster, and the old endpoint.
+pub fn replaced(moment: &Moment<'_>) -> Option<Artifact> {
+    let (migration, inventory) = (moment.migration, &moment.step.standing.inventory);
+    let may_be_listed = |name: &&MachineName| migration.unsettled || migration.is_failed(name);
+    let hosts = migration.machines.keys().filter(may_be_listed).filter(|name| !inventory.lists(name)).map(|name| format!("host {name}"));
+    let endpoint = migration.architecture().former_endpoint().map(|_| "variable loadbalancer_apiserver".to_owned());
+    let lines: Vec<String> = hosts.chain(endpoint).collect();
+    (!lines.is_empty()).then(|| list("replaced", ArtifactKind::SettingList, &lines))
 }
 
 /// A ConfigMap beside the operator.

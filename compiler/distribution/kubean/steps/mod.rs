@@ -20,7 +20,7 @@ use crate::distribution::playbooks::installation::Installation;
 use crate::distribution::playbooks::steps::calls::Calls;
 use crate::distribution::playbooks::steps::footprint::PlaybookFootprint;
 use crate::distribution::playbooks::steps::{self, Runner, context};
-use crate::ir::{HostAction, Inventory, InventoryAction, Ledger, NodeAction, Plan};
+use crate::ir::{ConfigAction, HostAction, Inventory, InventoryAction, Ledger, NodeAction, Plan};
 use crate::lower::moment::Moment;
 use crate::lower::removal::Footprint;
 use crate::lower::settings::Settings;
@@ -39,6 +39,10 @@ impl Lowering for Kubean {
         steps::node_step(moment, self, action)
     }
 
+    fn config(&self, moment: &Moment<'_>, action: &ConfigAction) -> Option<Sheet> {
+        steps::endpoint::config_step(moment, action)
+    }
+
     fn inventory(&self, moment: &Moment<'_>, action: &InventoryAction) -> Option<Sheet> {
         steps::inventory_step(moment, self, action)
     }
@@ -47,8 +51,8 @@ impl Lowering for Kubean {
         shared_context(self)
     }
 
-    fn settings(&self, _moment: &Moment<'_>) -> Settings {
-        [settings(self), steps::recipe_settings()].concat()
+    fn settings(&self, moment: &Moment<'_>) -> Settings {
+        [settings(self), steps::settings(moment)].concat()
     }
 
     fn footprint<'a>(&'a self, migration: &'a Migration) -> Box<dyn Footprint + 'a> {
@@ -71,7 +75,9 @@ impl Runner for Kubean {
 
     fn prepare_installer(&self, moment: &Moment<'_>, context: Map<String, Value>) -> Sheet {
         let sheet = Sheet::new("kubean/prepare-installer", context);
-        self.with_list(sheet, moment, &moment.step.standing.inventory).with(inventory::vars_conf(self))
+        let mut sheet = self.with_list(sheet, moment, &moment.step.standing.inventory).with(inventory::vars_conf(self));
+        sheet.artifacts.extend(inventory::replaced(moment));
+        sheet
     }
 
     fn with_list(&self, sheet: Sheet, moment: &Moment<'_>, list: &Inventory) -> Sheet {

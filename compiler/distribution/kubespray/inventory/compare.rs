@@ -46,7 +46,10 @@ fn group(file: &InventoryFile, migration: &Migration, role: Role) -> Option<Stri
     let mut found: Vec<&str> = file.content.members(role).filter(|name| !is_new(name)).collect();
     let (key, expected) = match role {
         Role::ControlPlane => ("controlPlane", names(&source.control_plane)),
-        Role::Etcd => ("etcd", names(&source.etcd)),
+        Role::Etcd => {
+            found.retain(|name| !MachineName::parse(name).is_ok_and(|name| migration.is_removed_without_installer(&name)));
+            ("etcd", names(&source.etcd))
+        }
         Role::Node => {
             found.retain(|name| !file.content.has(Role::ControlPlane, name));
             return workers(&names(&source.workers), &found);

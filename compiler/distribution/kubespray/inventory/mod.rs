@@ -157,6 +157,10 @@ impl InventoryFile {
         self.content.members(Role::ControlPlane).all(|name| self.content.has(Role::Node, name))
     }
 
+    pub(super) fn gives_role(&self, name: &str) -> bool {
+        self.content.has_any_role(name)
+    }
+
     /// The groups of the three roles under the names that this file has for them.
     pub fn role_groups(&self) -> impl Iterator<Item = &'static str> {
         self.role_groups.iter().copied()

@@ -27,7 +27,7 @@ pub fn variables(kubespray: &Kubespray, migration: &Migration) -> Artifact {
     let default_deployment = if installation.release.value < Release::new(2, 18, 0) { "docker" } else { "host" };
     let mut lines = vec![format!("etcd_deployment_type {default_deployment} {}", installation.etcd_deployment.name())];
     lines.extend(relied_upon().iter().map(|(name, default)| format!("{name} {0} {0}", text(default))));
-    if changes_control_planes(migration) {
+    if changes_control_planes(migration) || migration.architecture().endpoint_change.is_some() {
         lines.extend(endpoint(installation));
     }
     // With discovery by file, no further control plane joins: the task that reads the kubeconfig is skipped (kubespray#11253, v2.25.0 to v2.31.0).

@@ -13,7 +13,7 @@ use crate::distribution::playbooks::steps::arguments::command_line;
 use crate::distribution::playbooks::steps::calls::{self, Calls};
 use crate::distribution::playbooks::steps::footprint::PlaybookFootprint;
 use crate::distribution::playbooks::steps::{self, Runner, counted_context};
-use crate::ir::{Action, HostAction, Inventory, InventoryAction, Ledger, NodeAction, Plan, Step};
+use crate::ir::{Action, ConfigAction, HostAction, Inventory, InventoryAction, Ledger, NodeAction, Plan, Step};
 use crate::lower::Lowering;
 use crate::lower::artifact::{Artifact, ArtifactKind};
 use crate::lower::moment::Moment;
@@ -35,6 +35,10 @@ impl Lowering for Kubespray {
         steps::node_step(moment, self, action)
     }
 
+    fn config(&self, moment: &Moment<'_>, action: &ConfigAction) -> Option<Sheet> {
+        steps::endpoint::config_step(moment, action)
+    }
+
     fn inventory(&self, moment: &Moment<'_>, action: &InventoryAction) -> Option<Sheet> {
         steps::inventory_step(moment, self, action)
     }
@@ -44,7 +48,7 @@ impl Lowering for Kubespray {
         steps::shared_context("kubespray", &self.installation, own)
     }
 
-    fn settings(&self, _moment: &Moment<'_>) -> Settings {
+    fn settings(&self, moment: &Moment<'_>) -> Settings {
         let own = vec![
             ("PLAN_RUNNER", "kubespray".into()),
             ("PLAN_KUBESPRAY_CHECKOUT", self.checkout.clone()),
@@ -54,7 +58,7 @@ impl Lowering for Kubespray {
             ("PLAN_INVENTORY_DIGEST", self.inventory.digest.clone()),
             ("PLAN_INVENTORY_ARGUMENTS", command_line(&self.arguments.of_inventory)),
         ];
-        [own, steps::recipe_settings()].concat()
+        [own, steps::settings(moment)].concat()
     }
 
     fn footprint<'a>(&'a self, migration: &'a Migration) -> Box<dyn Footprint + 'a> {
@@ -102,8 +106,10 @@ impl Runner for Kubespray {
         let (editor, source) = (self.editor(moment), &moment.step.standing.inventory);
         let at_the_end = Editor::new(&self.inventory, moment.migration, Moved { step: usize::MAX, ..moment.moved.clone() });
         let last = moment.later.iter().rev().find_map(|step| self.after(moment.migration, step));
-        let failed = source.machines().filter(|name| moment.migration.is_failed(name)).map(|name| format!(",!{name}"));
-        let running = self.inventory.role_groups().collect::<Vec<_>>().join(",") + &failed.collect::<String>();
+        let is_absent = |name: &&MachineName| moment.migration.is_failed(name) || !source.lists(name);
+        let absent = moment.migration.machines.keys().filter(|name| self.inventory.gives_role(name.as_str())).filter(is_absent);
+        let running =
+            self.inventory.role_groups().map(str::to_owned).chain(absent.map(|name| format!("!{name}"))).collect::<Vec<_>>().join(",");
         let mut sheet = Sheet::new("kubespray/prepare-installer", context)
             .with(self.diff_from_original(DIFF, &editor, source))
             .with(self.diff_from_original("whole-plan.diff", &at_the_end, last.as_ref().unwrap_or(source)))

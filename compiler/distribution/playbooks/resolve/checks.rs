@@ -12,7 +12,7 @@ use crate::distribution::playbooks::installation::{EtcdDeployment, Installation}
 use crate::model::resolve::context::{Context, Machines};
 use crate::model::resolve::rules::Resolved;
 use crate::model::resolve::topology::Roles;
-use crate::model::{Machine, MachineName, Release, Temporary};
+use crate::model::{Machine, MachineName, MachineState, Release, Temporary};
 use crate::source::{Located, Place};
 
 /// More members than any etcd has; a longer list is a slip that is reported elsewhere.
@@ -86,10 +86,15 @@ pub fn check(context: &mut Context<'_>, subject: &Subject<'_>) {
 fn check_groups(context: &mut Context<'_>, subject: &Subject<'_>, roles: &Roles) {
     let end = roles.end.word();
     let etcd = context.key(&format!("/spec/{end}/etcd"));
+    // An earlier plan may have ended between two changes of the members, or in a recovery that has removed the failed ones.
+    let is_unsettled = context.document.migration.spec.unsettled;
     if subject.installation.etcd_deployment == EtcdDeployment::Kubeadm {
-        check_stacked(context, subject.section, end, &etcd, &roles.control_plane, &roles.etcd);
+        let has_failed = |name: &MachineName| subject.machines.get(name).is_some_and(|machine| machine.state == MachineState::Failed);
+        let is_lost = |name: &MachineName| is_unsettled && has_failed(name) && roles.etcd.iter().all(|member| member.value != *name);
+        let servers: Vec<_> = roles.control_plane.iter().filter(|role| !is_lost(&role.value)).cloned().collect();
+        check_stacked(context, subject.section, end, &etcd, &servers, &roles.etcd);
     }
-    if roles.etcd.len().is_multiple_of(2) && !roles.etcd.is_empty() {
+    if roles.etcd.len().is_multiple_of(2) && !roles.etcd.is_empty() && !is_unsettled {
         let label = format!("expected an odd number of machines in `{end}.etcd`, found {}", roles.etcd.len());
         let diagnostic = Diagnostic::at(Code::M611, &etcd, label)
             .why("kubespray stops at an even number, which tolerates no more failures than one member less.");

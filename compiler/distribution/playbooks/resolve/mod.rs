@@ -40,7 +40,10 @@ impl Section {
     pub fn profile(self, context: &Context<'_>, kubelet_max_pods: u32, has_balancer: bool) -> Profile {
         Profile {
             manages_etcd_and_endpoint: true,
-            endpoint: has_balancer.then(|| WrittenEndpoint::load_balancer(context.key(&self.at("loadBalancer")))),
+            endpoint: has_balancer.then(|| WrittenEndpoint {
+                is_new: context.document.added.replaced_endpoint.is_some(),
+                ..WrittenEndpoint::load_balancer(context.key(&self.at("loadBalancer")))
+            }),
             // `checks` compares all roles of a machine, etcd included.
             allows_role_changes: true,
             max_pods: Some((kubelet_max_pods, self.max_pods)),

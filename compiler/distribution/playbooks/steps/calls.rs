@@ -84,10 +84,10 @@ impl<'a> Calls<'a> {
 }
 
 /// Whether the step applies the last inventory, and that has other members than the source: nothing else takes those that have left out of
-/// the API servers and `kubeadm-config`.
+/// the API servers and `kubeadm-config`. The members of an unsettled cluster may have changed in an earlier plan.
 fn settles_members(migration: &Migration, step: &Step) -> bool {
     let members = |topology: &Topology| topology.etcd.iter().map(|role| role.value.clone()).collect::<BTreeSet<_>>();
-    step.phase == Phase::SettleControlPlane && members(&migration.source) != members(&migration.target)
+    step.phase == Phase::SettleControlPlane && (migration.unsettled || members(&migration.source) != members(&migration.target))
 }
 
 /// The value of `--limit`, or of the variable `node` (kubespray, docs/getting_started/getting-started.md).

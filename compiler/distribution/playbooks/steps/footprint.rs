@@ -3,7 +3,7 @@
 //! Does not know the commands; a test with lists of its own reads them (`tests/removals`).
 
 use crate::distribution::playbooks::installation::{EtcdDeployment, Installation};
-use crate::ir::{HostAction, InventoryAction, NodeAction};
+use crate::ir::{ConfigAction, HostAction, InventoryAction, NodeAction};
 use crate::lower::removal::{Footprint, Item, Part, Removal, Role, removal};
 use crate::model::{MachineName, Migration};
 
@@ -95,14 +95,18 @@ impl Footprint for PlaybookFootprint<'_> {
             // A machine that does not answer is not touched.
             NodeAction::Leave { machine, .. } if self.migration.is_failed(machine) => Vec::new(),
             NodeAction::Leave { machine, .. } => removal(machine, Part::Run, "`remove-node.yml`", Role::ALL, reset()),
+            NodeAction::Remove { .. } | NodeAction::RepointWorker { .. } => Vec::new(),
             NodeAction::AddControlPlane { .. }
             | NodeAction::RepointControlPlane { .. }
             | NodeAction::DemoteControlPlane { .. }
             | NodeAction::AddWorker { .. }
-            | NodeAction::RepointWorker { .. }
-            | NodeAction::Remove { .. }
             | NodeAction::RewriteServerConfig { .. } => return None,
         })
+    }
+
+    fn config(&self, _action: &ConfigAction) -> Option<Vec<Removal>> {
+        // Certificates and ConfigMaps are replaced after a backup.
+        Some(Vec::new())
     }
 
     fn inventory(&self, _action: &InventoryAction) -> Option<Vec<Removal>> {

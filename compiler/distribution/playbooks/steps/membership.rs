@@ -129,6 +129,13 @@ pub fn leave(moment: &Moment<'_>, runner: &dyn Runner, machine: &MachineName, le
     with_operation(sheet, moment, runner)
 }
 
+/// Removes a failed node that the inventory does not list.
+pub fn forget(moment: &Moment<'_>, machine: &MachineName) -> Sheet {
+    let mut sheet = Sheet::new("playbooks/before-forget", Map::new()).join(shared::failed::forget(moment, machine));
+    sheet.context.insert("self_reliant".into(), self_reliant(moment, moment.step.standing.api.iter()));
+    sheet
+}
+
 /// The failures to explain for a machine that leaves, by its roles and the known faults of the kubespray release. None for a failed machine.
 fn advice(context: &mut Map<String, Value>, moment: &Moment<'_>, runner: &dyn Runner, roles: &[MachineRole]) {
     let answers = moment.step.action.machine().is_some_and(|machine| !moment.migration.is_failed(machine));

@@ -2,6 +2,7 @@
 
 pub mod arguments;
 pub mod calls;
+pub(crate) mod endpoint;
 pub mod footprint;
 mod membership;
 pub mod own_playbook;
@@ -71,8 +72,13 @@ pub fn shared_context(runner: &'static str, installation: &Installation, own: Va
 const MANIFESTS: &str =
     ".kubelet-keep etcd.yaml kube-apiserver.yaml kube-controller-manager.yaml kube-scheduler.yaml haproxy.yml kube-vip.yml nginx-proxy.yml";
 
+/// The variables of the library that are the same for all runners.
+pub(crate) fn settings(moment: &Moment<'_>) -> Settings {
+    [recipe_settings(), endpoint::settings(moment)].concat()
+}
+
 /// The playbooks configure a new node, so the plan copies no file. It reports the static pods and drop-ins that they do not write.
-pub(crate) fn recipe_settings() -> Settings {
+fn recipe_settings() -> Settings {
     let generated = MANIFESTS.split(' ').map(|name| format!("/etc/kubernetes/manifests/{name}")).collect();
     let reported =
         ["/etc/kubernetes/manifests", "/etc/systemd/system/kubelet.service.d"].map(|path| ("archived", path.to_owned())).to_vec();
@@ -89,7 +95,7 @@ pub fn host_step(moment: &Moment<'_>, runner: &dyn Runner, action: &HostAction) 
         HostAction::Reinstall { machine, os } => reinstall(moment, machine, os),
         HostAction::ChangeAddress { .. } | HostAction::TakeOverAddress { .. } => return None,
         HostAction::CleanUp { machine } => clean_up(moment, runner, machine),
-        HostAction::RepointWorkstation { join } => shared::workstation::repoint(moment, join),
+        HostAction::RepointWorkstation { join } => shared::workstation::repoint(moment, join).join(endpoint::other_clients(moment)),
     })
 }
 
@@ -100,12 +106,12 @@ pub fn node_step(moment: &Moment<'_>, runner: &dyn Runner, action: &NodeAction) 
     Some(match action {
         NodeAction::Join { machine, roles, join: how } => membership::join(moment, runner, machine, roles, *how),
         NodeAction::Leave { machine, leader_to, .. } => membership::leave(moment, runner, machine, leader_to.as_ref()),
+        NodeAction::Remove { machine, .. } => membership::forget(moment, machine),
+        NodeAction::RepointWorker { machine, join } => endpoint::repoint_node(moment, machine, join),
         NodeAction::AddControlPlane { .. }
         | NodeAction::RepointControlPlane { .. }
         | NodeAction::DemoteControlPlane { .. }
         | NodeAction::AddWorker { .. }
-        | NodeAction::RepointWorker { .. }
-        | NodeAction::Remove { .. }
         | NodeAction::RewriteServerConfig { .. } => return None,
     })
 }
@@ -187,7 +193,8 @@ fn target_system(moment: &Moment<'_>, machine: &MachineName) -> Value {
 
 fn back_up_control_plane(moment: &Moment<'_>) -> Sheet {
     let mut context = context(moment);
-    context.insert("balancer_url".into(), json!(moment.load_balancer().map(|_| moment.join_url(&JoinAddress::LoadBalancer))));
+    let balancer = moment.load_balancer().filter(|_| moment.migration.architecture().former_endpoint().is_none());
+    context.insert("balancer_url".into(), json!(balancer.map(|_| moment.join_url(&JoinAddress::LoadBalancer))));
     Sheet::new("playbooks/back-up-control-plane", context)
 }
 
@@ -204,7 +211,8 @@ fn reorder(moment: &Moment<'_>, runner: &dyn Runner, control_plane: &[MachineNam
 fn apply(moment: &Moment<'_>, runner: &dyn Runner) -> Sheet {
     // Only `upgrade-cluster.yml` takes a removed member out of `--etcd-servers`. It runs when a new member joins, and with the last inventory.
     let removes_member = |step: &Step| matches!(&step.action, Action::Node(NodeAction::Leave { machine, .. }) if step.standing.inventory.etcd.contains(machine));
-    let may_list_former_member = moment.step.phase != Phase::SettleControlPlane && moment.before.iter().any(removes_member);
+    let may_list_former_member =
+        moment.step.phase != Phase::SettleControlPlane && (moment.migration.unsettled || moment.before.iter().any(removes_member));
     let mut context = counted_context(moment);
     context.insert(
         "uses_only_members".into(),
@@ -222,10 +230,12 @@ fn repoint_bootstrap(moment: &Moment<'_>, to: &MachineName) -> Sheet {
 }
 
 fn clean_up(moment: &Moment<'_>, runner: &dyn Runner, machine: &MachineName) -> Sheet {
-    let has_failed = moment.migration.is_failed(machine);
+    let has_dropped_out = moment.migration.has_dropped_out(machine);
+    let has_failed = moment.migration.is_failed(machine) && !has_dropped_out;
     let may_have_backups = !has_failed && moment.migration.source.is_etcd_member(machine);
     let mut context = context(moment);
     context.insert("has_failed".into(), json!(has_failed));
+    context.insert("has_dropped_out".into(), json!(has_dropped_out));
     context.insert("etcd_backups".into(), json!(may_have_backups.then(|| runner.installation().etcd_backup_prefix())));
     Sheet::new("playbooks/clean-up", context)
 }
