@@ -168,6 +168,12 @@ fn remark_on_steps(resumption: &Resumption, runner: &str, output: &Output) {
         let commands = commands("back ", &resumption.roll_back);
         output.notice(&format!("the new spec describes the cluster without the steps that were begun. {by_hand}. First run:{commands}"));
     }
+    for step in &resumption.partial_joins {
+        output.notice(&format!(
+            "{step} was begun and has no rollback, and the new spec is without it. If its machine has joined with all its roles, run this \
+             command again with `--after {step}`. If it has joined in part, switch it off, and run this command again with `--failed` for it."
+        ));
+    }
     if !resumption.finish.is_empty() {
         let commands = commands("", &resumption.finish);
         output.notice(&format!("the new plan takes machines that have left for new ones. {by_hand}. First run:{commands}"));

@@ -23,6 +23,8 @@ pub struct Resumption {
     pub roll_back: Vec<String>,
     /// Its steps that must still run. They change only machines that are out of the cluster.
     pub finish: Vec<String>,
+    /// Its joins that were begun, and have no rollback. The new plan stops if their machines have joined in part.
+    pub partial_joins: Vec<String>,
     /// The new plan has risks that the spec does not accept yet, and no other errors.
     pub risks: Option<Refusal>,
     /// Failed nodes that the new spec omits, because its plan cannot remove a node. The operator deletes them.
@@ -95,8 +97,16 @@ impl Interrupted<'_> {
         let of_failed = self.steps(|action| action.machine().is_some_and(|name| has_failed(edits, name)));
         continuation.clean_up.retain(|step| !of_failed.contains(step));
         let ids = |indexes: &[usize]| indexes.iter().filter_map(|index| Some(self.plan.steps.get(*index)?.id.clone())).collect();
-        let (roll_back, finish) = (ids(&settlement.roll_back), ids(&settlement.finish));
-        Resumption { continuation, roll_back, finish, risks, omitted_nodes: Vec::new(), returning: self.returning(settlement) }
+        let (roll_back, finish, partial_joins) = (ids(&settlement.roll_back), ids(&settlement.finish), ids(&settlement.partial_joins));
+        Resumption {
+            continuation,
+            roll_back,
+            finish,
+            partial_joins,
+            risks,
+            omitted_nodes: Vec::new(),
+            returning: self.returning(settlement),
+        }
     }
 
     fn returning(&self, settlement: &Settlement) -> Vec<MachineName> {

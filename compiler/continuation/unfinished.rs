@@ -19,6 +19,8 @@ pub(super) struct Settlement {
     pub roll_back: Vec<usize>,
     /// Those of `done` that the operator runs before that.
     pub finish: Vec<usize>,
+    /// Joins without a rollback, which do not count as done.
+    pub partial_joins: Vec<usize>,
     /// By a step that does not count as done.
     pub cordoned: Vec<MachineName>,
     /// Whether such a step has changed anything.
@@ -70,6 +72,8 @@ impl Settlement {
             self.done.extend(adds_a_role(action).then_some(index));
         } else if !step.rollback.is_empty() && changed_machine(action).is_none() {
             self.roll_back.push(index);
+        } else if adds_a_role(action) {
+            self.partial_joins.push(index);
         } else if let Some(machine) = removed_machine(action) {
             let calls =
                 |name: &str| step.run.iter().position(|command| command.call.iter().flatten().next().is_some_and(|first| first == name));

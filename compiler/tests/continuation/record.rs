@@ -196,3 +196,10 @@ fn a_failed_candidate_leaves_without_a_replacement_also_where_keepalived_is_edit
     let rest = resume(&example, "90-clean-up/control-1", &[failed("control-2")], |record, _| record).unwrap();
     assert_eq!(spec(&rest)["target"]["virtualIp"].as_array().unwrap().len(), 2);
 }
+
+#[test]
+fn a_begun_join_of_an_installer_is_named_because_it_has_no_rollback() {
+    let (example, join) = (Example::named("kubean-replace-nodes"), "40-add-control-plane/master-4");
+    let rest = resume(&example, join, &[], |record, step| record.attempt(step, step.preconditions.len())).unwrap();
+    assert_eq!((rest.partial_joins, rest.roll_back), (vec![join.to_owned()], vec![]));
+}
