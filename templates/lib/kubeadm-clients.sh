@@ -6,7 +6,8 @@
 kubelet_set_server() {
   local file
   for file in /etc/kubernetes/{kubelet,bootstrap-kubelet}.conf; do
-    if [ -z "${2:-}" ] || ! grep -qsF "server: $2" "$file"; then kubeconfig_repoint_files "$1" "$file"; fi
+    [ -e "$file" ] || continue
+    if [ -z "${2:-}" ] || ! grep -qF "server: $2" "$file"; then kubeconfig_replace_server "$1" "$file"; fi
   done
   unit_restart kubelet
 }

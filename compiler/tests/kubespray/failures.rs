@@ -56,6 +56,8 @@ fn all_clients_get_a_new_load_balancer_before_the_first_playbook() {
         let steps = "m1.certificate m2.certificate m3.certificate cluster.enter/load-balancer cluster m1 m2 m3 w1 w2 service-proxies workstation inventory";
         let phase = site.plan.steps.iter().find_map(|step| step.id.strip_suffix("m1.certificate")).unwrap();
         assert_eq!(ids(&site, phase).join(" "), steps);
+        let of_worker = site.plan.requirements.iter().filter(|needs| needs.machines.iter().any(|name| name == "w1"));
+        assert!(of_worker.flat_map(|needs| &needs.programs).all(|program| program.name != "kubectl"), "kubespray installs none there");
         let change = site.plan.changes.as_ref().unwrap().endpoint.as_ref().unwrap();
         assert_eq!((change.from.as_str(), change.to.as_str()), (from, "10.0.0.5:8443"));
     }
