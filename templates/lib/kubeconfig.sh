@@ -26,12 +26,12 @@ kubeconfig_repoint_files() {
   for file in "${@:2}"; do if [ -e "$file" ]; then kubeconfig_set_server "$1" --kubeconfig="$file"; fi; done
 }
 
-# kubeconfig_replace_server URL FILE: of a file with one cluster, as kubeadm writes it. A worker may have no kubectl.
+# kubeconfig_replace_server URL FILE: of a file with one cluster, in YAML or JSON. A worker may have no kubectl.
 kubeconfig_replace_server() {
-  local count
-  count=$(awk '$1 == "server:" { count++ } END { print count + 0 }' "$2")
-  [ "$count" = 1 ] || fail "one line with \`server:\` in $2" "$count" 'keep only the cluster that the kubelet uses, in block style'
-  replace_file "$2" sed -E "s#^( *server: ).*#\\1$1#" "$2"
+  local count server="(server[\"']? *: *[\"']?)https?://[^\"', }[:space:]]+"
+  count=$(sed -E "/^ *#/d; s#$server#\\n&#g" "$2" | awk '/^server["\047]? *:/ { count++ } END { print count + 0 }')
+  [ "$count" = 1 ] || fail "one server in $2" "$count" 'keep only the cluster that the kubelet uses'
+  replace_file "$2" sed -E "/^ *#/!s#$server#\\1$1#" "$2"
 }
 
 # kubeconfig_stays_valid NAME: succeeds if the kubeconfig has the address that kube-vip on this control plane announces.

@@ -19,7 +19,7 @@ spec:
         varsConf: centos-vars
         sshAuth: centos-key
         kubeletMaxPods: 110
-        loadBalancer: {address: 10.6.0.100, port: 6443}
+        loadBalancer: {address: 10.6.0.100, port: 6443, replaces: "lb.example.org:6443"}
         managementKubeconfig: /root/.kube/management
         controlPlaneTakesPods: true
         variables: {kube_network_plugin: calico, container_manager: containerd}

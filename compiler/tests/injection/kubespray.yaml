@@ -16,7 +16,7 @@ spec:
         kubernetes: v1.34.3
         etcdDeployment: kubeadm
         kubeletMaxPods: 200
-        loadBalancer: {address: 10.40.0.5, port: 8443}
+        loadBalancer: {address: 10.40.0.5, port: 8443, replaces: "lb.example.org:6443"}
         kubeVip: true
         skipTags: [multus]
   ssh: {user: ops}

@@ -33,12 +33,7 @@ fn a_kubelet_that_was_given_back_its_address_is_kept_anew_by_the_next_try() {
         "systemctl",
         "[ \"$1\" != show ] || { date=$(cat \"$root/date\" 2>/dev/null); echo \"$((date + 1))\" | tee \"$root/date\"; }",
     );
-    machine.program(
-        "kubectl",
-        "for last; do :; done\nfor word; do case $word in --kubeconfig=*) file=${word#*=} ;; --server=*) server=${word#*=} ;; esac; done\n\
-                                case $* in *set-cluster*) echo \"$server\" > \"$file\" ;; *) echo name ;; esac",
-    );
-    for address in ["first", "second"] {
+    for address in ["server: https://first", "server: https://second"] {
         machine.write("/etc/kubernetes/kubelet.conf", address);
         machine.done(&on(&plan, step, "run", "node-1"));
         assert!(machine.read("/etc/kubernetes/kubelet.conf").contains("10.200.20.241"));

@@ -59,3 +59,18 @@ fn a_server_is_marked_as_down_in_nginx_by_address_and_by_name() {
     assert_eq!(shell.run("nginx_mark_server b down; nginx_mark_server b down; cat api.conf").out, text(" down"));
     assert_eq!(shell.run("nginx_mark_server b; cat api.conf").out, text(""));
 }
+
+#[test]
+fn the_server_of_a_kubelet_changes_whatever_the_name_of_its_cluster() {
+    let shell = Shell::new("");
+    let replace = "kubeconfig_replace_server 'https://[fd00::5]:8443' kubelet.conf";
+    let cluster = |name: &str, server: &str| format!("- cluster:\n    server: {server}\n  name: {name}\n");
+    for name in ["default-cluster", "kubernetes"] {
+        fs::write(shell.path("kubelet.conf"), cluster(name, "https://localhost:6443")).unwrap();
+        assert_eq!(shell.run(&format!("{replace}; cat kubelet.conf")).out, cluster(name, "https://[fd00::5]:8443"));
+    }
+    fs::write(shell.path("kubelet.conf"), r#"{"clusters":[{"cluster":{"server":"https://a:6443"}}]}"#).unwrap();
+    assert_eq!(shell.run(&format!("{replace}; cat kubelet.conf")).out, r#"{"clusters":[{"cluster":{"server":"https://[fd00::5]:8443"}}]}"#);
+    fs::write(shell.path("kubelet.conf"), cluster("a", "https://a") + &cluster("b", "https://b")).unwrap();
+    shell.run(replace).says(97, &["found 2"]);
+}

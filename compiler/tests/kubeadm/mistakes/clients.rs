@@ -14,8 +14,7 @@ fn a_kubelet_is_sent_to_an_address_that_its_authority_vouches_for_and_reads_it()
         assert_eq!(plan.calls(&id, "preconditions"), format!("{node}: api_assert_responds {VIRTUAL_IP} /etc/kubernetes/pki/ca.crt\n"));
         assert_eq!(plan.calls(&id, "run"), format!("{node}: kubelet_repoint {VIRTUAL_IP}\n"));
         in_order(&plan.function(&id, "run", "kubelet_set_server"), &["{kubelet,bootstrap-kubelet}.conf; do", "unit_restart kubelet"]);
-        // The cluster is called default-cluster in one and kubernetes in the other: its name is read.
-        in_order(&plan.function(&id, "run", "kubeconfig_set_server"), &["$(kubeconfig_cluster", "kubeconfig_set_entry \"$cluster\""]);
+        assert!(plan.function(&id, "run", "kubelet_set_server").contains("kubeconfig_replace_server"));
         assert!(!plan.part(&id, "run").contains("sed -i"));
     }
 }
