@@ -65,10 +65,12 @@ fn all_clients_get_a_new_load_balancer_before_the_first_playbook() {
 
 #[test]
 fn a_load_balancer_replaces_only_proxies_or_another_address() {
-    for replaces in ["10.0.0.5:8443", "localhost:6443", "https://10.0.0.4", "10.0.4"] {
+    for replaces in ["10.0.0.5:8443", "localhost:6443", "https://10.0.0.4", "10.0.4", "proxy"] {
         let spec = spec("m1 m2 m3", "w1 w2").replace("  policy:", &BALANCER.replace("proxies", &format!("\"{replaces}\"")));
         assert!(outcome(&spec, INVENTORY.as_bytes()).err().unwrap().contains("M616"), "{replaces}");
     }
+    let spec = spec("m1 m2 m3", "w1 w2").replace("  policy:", BALANCER).replace("target: {", "target: {joinAddress: m1, ");
+    assert!(outcome(&spec, INVENTORY.as_bytes()).err().unwrap().contains("M616"));
 }
 
 #[test]
