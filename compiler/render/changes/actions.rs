@@ -185,7 +185,7 @@ mod tests {
     fn every_action_has_a_declared_effect() {
         let spec = crate::source::SourceFile::new("migration.yaml", include_str!("../../../examples/kubeadm-workers/migration.yaml"));
         let plan: PlanDocument = crate::pipeline::compile(&spec, &[]).unwrap().tree.document().unwrap();
-        let cluster = Cluster::of(plan);
+        let cluster = Cluster::of(&plan);
         let sources = [
             include_str!("../../ir/action/mod.rs"),
             include_str!("../../ir/action/config.rs"),
