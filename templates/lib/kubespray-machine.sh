@@ -74,7 +74,7 @@ kubespray_save_host_settings() {
   cat "$(backup_directory)/before-kubespray"
 }
 
-# kubespray_use_own_api_server URL OTHER_URL...: kubeconfigs with one of the other URLs get that of this control plane, if it works. kubespray calls
+# kubespray_use_own_api_server URL [OTHER_URL]...: kubeconfigs with one of the other URLs get that of this control plane, if it works. kubespray calls
 # kubectl with admin.conf, which since kubernetes-sigs/kubespray#12870 keeps the `controlPlaneEndpoint` from the time of the join.
 kubespray_use_own_api_server() {
   local file new

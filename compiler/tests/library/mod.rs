@@ -78,3 +78,23 @@ impl Shell {
 fn example_plans() -> Vec<(PathBuf, PlanDocument)> {
     crate::examples::names().map(|name| (crate::examples::plan(name).to_owned(), crate::examples::document(name))).collect()
 }
+
+/// The calls with fewer arguments than the comment of their function requires.
+pub fn short_calls(plan: &PlanDocument) -> Vec<String> {
+    let calls = plan.steps.iter().flat_map(|step| step.commands()).filter_map(|command| command.call.as_ref());
+    let short = calls.filter_map(|call| {
+        let comment = replank::render::library::functions()[call[0].as_str()].documentation;
+        let signature = comment.lines().find(|line| line.starts_with(&format!("# {}", call[0])))?.split(": ").next()?;
+        let required = signature.split(' ').skip(2).take_while(|word| !word.starts_with('[')).count();
+        (call.len() <= required).then(|| format!("{signature} with {} arguments", call.len() - 1))
+    });
+    short.collect()
+}
+
+#[test]
+fn every_call_of_the_examples_has_the_arguments_of_its_function() {
+    let mut plans: Vec<PlanDocument> = example_plans().into_iter().map(|(_, plan)| plan).collect();
+    assert_eq!(plans.iter().flat_map(short_calls).collect::<Vec<_>>(), [""; 0]);
+    plans[0].steps[0].run[0].call = Some(vec!["node_drain".to_owned()]);
+    assert_eq!(short_calls(&plans[0]), ["# node_drain NAME [SECONDS] with 0 arguments"]);
+}

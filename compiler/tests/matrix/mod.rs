@@ -142,3 +142,13 @@ fn single_moves_compile_and_can_be_continued() {
         }
     });
 }
+
+/// A value that is empty in a template drops out of its call, and the later arguments take its place.
+#[test]
+#[ignore = "a minute: ./test release"]
+fn every_call_of_a_single_move_has_the_arguments_of_its_function() {
+    let singles: Vec<Case> = cases().into_iter().filter(|case| case.moves.len() == 1).collect();
+    let plans = singles.par_iter().filter_map(|case| replank::pipeline::compile(&case.run().1, &[]).ok());
+    let short: BTreeSet<String> = plans.flat_map_iter(|plan| crate::library::short_calls(&plan.tree.document().unwrap())).collect();
+    assert!(short.is_empty(), "{short:#?}");
+}

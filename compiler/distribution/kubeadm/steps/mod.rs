@@ -283,8 +283,9 @@ fn server(context: &mut Map<String, Value>, moment: &Moment<'_>, machine: &Machi
     context.insert("datastore".into(), json!(endpoints.join(",")));
     context.insert("datastore_members".into(), datastore.iter().map(|name| moment.member(name)).collect());
     context.insert("own_url".into(), json!(moment.api_url(machine)));
-    let host = moment.join_host(&JoinAddress::VirtualIp).or(moment.join_host(&JoinAddress::LoadBalancer)).unwrap_or_default();
-    context.insert("certificate_address".into(), json!(host));
+    // Without an address in front of the API, clients use that of a control plane.
+    let hosts = [JoinAddress::VirtualIp, JoinAddress::LoadBalancer, JoinAddress::Machine(machine.clone())];
+    context.insert("certificate_address".into(), json!(hosts.iter().find_map(|address| moment.join_host(address))));
     context
         .insert("lets_go".into(), json!(moment.migration.cluster.balancer.is_none() && moment.step.standing.virtual_ip.contains(machine)));
 }
