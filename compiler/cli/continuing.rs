@@ -166,7 +166,7 @@ fn remark_on_steps(resumption: &Resumption, runner: &str, output: &Output) {
     let by_hand = "If a command needs a failed machine, `run.sh show STEP` prints the others, to be run by hand";
     if !resumption.roll_back.is_empty() {
         let commands = commands("back ", &resumption.roll_back);
-        output.notice(&format!("the new spec describes the cluster without the steps that were begun. {by_hand}. First run:{commands}"));
+        output.notice(&format!("the new spec describes the cluster without these steps. {by_hand}. First run:{commands}"));
     }
     for step in &resumption.partial_joins {
         output.notice(&format!(
@@ -176,7 +176,7 @@ fn remark_on_steps(resumption: &Resumption, runner: &str, output: &Output) {
     }
     if !resumption.finish.is_empty() {
         let commands = commands("", &resumption.finish);
-        output.notice(&format!("the new plan takes machines that have left for new ones. {by_hand}. First run:{commands}"));
+        output.notice(&format!("the new spec describes the cluster after these steps. {by_hand}. First run:{commands}"));
     }
 }
 

@@ -36,6 +36,9 @@ pub(super) fn changes(document: &Document, edits: &[Edit], now: &Roles) -> Resul
     let mut editor = Editor { now, failed, lists: lists.collect(), machines: before.clone(), join_address: document.value(JOIN_ADDRESS) };
     let (failures, others): (Vec<_>, Vec<_>) = edits.iter().partition(|edit| matches!(edit, Edit::Fail(_)));
     others.into_iter().chain(failures).try_for_each(|edit| editor.apply(edit))?;
+    if editor.lists.iter().any(|(pointer, list)| pointer == "/spec/target/controlPlane" && list.is_empty()) {
+        return Err("expected a control plane in the new target, found none; add `--replace OLD=NEW:ADDRESS` for the last one".to_owned());
+    }
     let mut changes: Vec<Change> = editor.lists.into_iter().map(|(pointer, list)| Change::set(pointer, list)).collect();
     changes.push(Change { pointer: JOIN_ADDRESS.to_owned(), value: editor.join_address, behind: None });
     for (name, machine) in &editor.machines {

@@ -19,9 +19,9 @@ use crate::verify::{self, Roles, acceptance};
 #[non_exhaustive]
 pub struct Resumption {
     pub continuation: Continuation,
-    /// The steps of the old plan that were begun, and must be rolled back.
+    /// The steps of the old plan that must be rolled back, in this order.
     pub roll_back: Vec<String>,
-    /// Its steps that must still run. They change only machines that are out of the cluster.
+    /// Its steps that must still run: those for machines that are out of the cluster, and the rest of a cut-over.
     pub finish: Vec<String>,
     /// Its joins that were begun, and have no rollback. The new plan stops if their machines have joined in part.
     pub partial_joins: Vec<String>,

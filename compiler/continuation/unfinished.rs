@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use super::progress::{Position, Progress};
 use crate::format::StepDocument;
-use crate::ir::{Action, EndpointAction, EtcdAction, HostAction, NodeAction};
+use crate::ir::{Action, CutoverAction, EndpointAction, EtcdAction, HostAction, NodeAction};
 use crate::model::{MachineName, Migration};
 use crate::verify::Obstacle;
 
@@ -53,6 +53,7 @@ pub(super) fn settle(steps: &Steps<'_>, progress: &Progress, migration: &Migrati
         }
     }
     settlement.finish_changes_of_machines(steps, migration, fates);
+    settlement.leave_cut_over(steps, migration, fates);
     Ok(settlement)
 }
 
@@ -88,6 +89,34 @@ impl Settlement {
         Ok(())
     }
 
+    /// No spec describes a cluster of binaries inside its cut-over. After a failure, the operator finishes the cut-over or rolls it
+    /// back: in the direction that does not need the failed machine, and forward if both or neither do.
+    fn leave_cut_over(&mut self, steps: &Steps<'_>, migration: &Migration, fates: &Fates<'_>) {
+        let action = |index: usize| match steps.get(index) {
+            Some((_, Some(Action::Cutover(action)))) => Some(action),
+            Some(_) | None => None,
+        };
+        let find = |is_wanted: fn(&CutoverAction) -> bool| (0..steps.len()).rfind(|index| action(*index).is_some_and(is_wanted));
+        let first = find(|action| matches!(action, CutoverAction::InstallControlPlane { .. }));
+        let last = find(|action| matches!(action, CutoverAction::StartControllers { .. } | CutoverAction::RollDns { .. }));
+        let (Some(first), Some(last)) = (first, last) else { return };
+        if !self.done.contains(&first) || self.done.contains(&last) || !migration.machines.keys().any(fates.has_failed) {
+            return;
+        }
+        let (done, rest): (Vec<usize>, Vec<usize>) = (first..=last).partition(|index| self.done.contains(index));
+        let has_failed = |index: &usize| action(*index).is_some_and(|action| changed_by(action).into_iter().any(fates.has_failed));
+        let is_handed_over = done.iter().any(|index| matches!(action(*index), Some(CutoverAction::HandOverControlPlane { .. })));
+        if is_handed_over && !has_failed(&first) && (!rest.iter().any(has_failed) || done.iter().any(has_failed)) {
+            self.roll_back.retain(|index| !rest.contains(index));
+            self.done.extend(&rest);
+            self.finish.extend(rest);
+        } else {
+            self.done.retain(|index| !done.contains(index));
+            // The rollback of an installation on a machine that has failed changes nothing that the cluster uses.
+            self.roll_back.extend(done.into_iter().rev().filter(|index| *index != first || !has_failed(index)));
+        }
+    }
+
     /// A machine that has left to join again is like a new one when it is cleaned up or reinstalled, and has its address.
     fn finish_changes_of_machines(&mut self, steps: &Steps<'_>, migration: &Migration, fates: &Fates<'_>) {
         let (mut left, mut waiting) = (BTreeSet::new(), BTreeSet::new());
@@ -107,6 +136,15 @@ impl Settlement {
                 self.finish.push(index);
             }
         }
+    }
+}
+
+fn changed_by(action: &CutoverAction) -> Vec<&MachineName> {
+    match action {
+        CutoverAction::InstallControlPlane { machine, .. } | CutoverAction::StartControllers { machine } => vec![machine],
+        CutoverAction::HandOverControlPlane { from, to, .. } => vec![from, to],
+        CutoverAction::RepointNodes { nodes, .. } => nodes.iter().collect(),
+        CutoverAction::RollDns { .. } => Vec::new(),
     }
 }
 

@@ -106,7 +106,7 @@ fn resolve_parts<D: Rules>(context: &mut Context<'_>, section: &D::Written) -> O
     let in_place = in_place::resolve(context, &machines);
     let (mut source, target) = (source.finish()?, target.finish()?);
     (source.balancers, source.in_place) = (balancers, in_place);
-    storage::check(context, &storage, &source);
+    storage::check(context, &storage, &source, &machines);
     // A map has no order; what is listed later must not depend on how the spec was sorted.
     machines.sort_unstable_keys();
     let (cluster, distribution) = cluster?;

@@ -7,7 +7,7 @@ use std::collections::BTreeMap;
 use super::context::{Context, Machines};
 use super::hooks;
 use crate::diag::{Code, Diagnostic};
-use crate::model::{Application, Data, HookCommand, Label, MachineName, ObjectName, Operator, Owner, Topology, Volume};
+use crate::model::{Application, Data, HookCommand, Label, MachineName, MachineState, ObjectName, Operator, Owner, Topology, Volume};
 use crate::source::Place;
 use crate::spec::v1alpha1 as spec;
 
@@ -204,9 +204,10 @@ fn twice(context: &mut Context<'_>, place: &Place, first: Option<&Place>, what: 
     context.find(Diagnostic::at(Code::M115, place, label).related(first.span, "the first one is here"));
 }
 
-/// A volume that is bound to a machine is of use there only while the machine is a node.
-pub fn check(context: &mut Context<'_>, applications: &[Application], source: &Topology) {
-    let is_node = |machine: &MachineName| source.is_node(machine);
+/// A volume is on a node, or was lost with a failed machine whose node is deleted already.
+pub fn check(context: &mut Context<'_>, applications: &[Application], source: &Topology, machines: &Machines) {
+    let is_gone = |name: &MachineName| !source.has_role(name) && machines.get(name).is_some_and(|it| it.state == MachineState::Failed);
+    let is_node = |machine: &MachineName| source.is_node(machine) || is_gone(machine);
     for volume in applications.iter().flat_map(|application| &application.volumes).filter(|volume| !is_node(&volume.on.value)) {
         let label = format!("expected a machine of `source.controlPlane` or `source.workers`, found `{}`", volume.on.value);
         let diagnostic = Diagnostic::at(Code::M119, &volume.on.place, label).related(source.place.span, "the nodes of today");

@@ -208,7 +208,9 @@ pub fn compare(context: &mut Context<'_>, source: &Roles, target: &Roles, tempor
         .chain(temporary.roles())
         .map(|role| &role.value)
         .collect();
-    for machine in machines.values().filter(|machine| !used.contains(&machine.name)) {
+    let volumes = context.document.migration.spec.storage.iter().flat_map(|application| &application.volumes);
+    let has_volume: IndexSet<&str> = volumes.map(|volume| volume.on.0.as_str()).collect();
+    for machine in machines.values().filter(|machine| !used.contains(&machine.name) && !has_volume.contains(machine.name.as_str())) {
         let label = format!("`{}` is in no list of `source`, `target` or `temporary`", machine.name);
         context.find(Diagnostic::at(Code::M105, &machine.place, label).help("give it a role, or remove it"));
     }

@@ -203,3 +203,35 @@ fn a_begun_join_of_an_installer_is_named_because_it_has_no_rollback() {
     let rest = resume(&example, join, &[], |record, step| record.attempt(step, step.preconditions.len())).unwrap();
     assert_eq!((rest.partial_joins, rest.roll_back), (vec![join.to_owned()], vec![]));
 }
+
+#[test]
+fn a_cut_over_is_left_in_the_direction_that_does_not_need_the_failed_machine() {
+    let example = Example::named("systemd-relocate-master");
+    let phases = |steps: &[String]| steps.iter().map(|step| &step[..2]).collect::<Vec<_>>().join(" ");
+    let before = |step: &str, machine: &str| {
+        let spare = (machine == "master-new").then(|| Edit::Replace { old: machine.to_owned(), new: new("spare") });
+        let rest = match resume(&example, step, &Vec::from_iter(spare.into_iter().chain([failed(machine)])), |record, _| record) {
+            Err(NotResumed::Draft(draft, _)) => *draft,
+            other => other.unwrap(),
+        };
+        (phases(&rest.roll_back), phases(&rest.finish), spec(&rest)["source"]["controlPlane"][0].as_str().unwrap().to_owned())
+    };
+    let back = |steps: &str| (steps.to_owned(), String::new(), "master-old".to_owned());
+    let forward = |steps: &str| (String::new(), steps.to_owned(), "master-new".to_owned());
+    let second_batch = "65-repoint-clients/l-33-41";
+    assert_eq!(before("52-hand-over-control-plane/master-new", "etcd-old-1"), back("40"));
+    assert_eq!(before(second_batch, "etcd-old-1"), forward("65 66 69"));
+    assert_eq!(before(second_batch, "master-old"), forward("65 66 69"));
+    assert_eq!(before(second_batch, "l-33-39"), forward("65 66 69"));
+    assert_eq!(before(second_batch, "l-33-41"), back("65 65 52 40"));
+    assert_eq!(before(second_batch, "master-new"), back("65 65 52"));
+}
+
+#[test]
+fn a_volume_of_a_failed_machine_is_recreated_after_its_node_is_deleted() {
+    let rest =
+        resume(&Example::named("k3s-replace-dead-server"), "40-add-control-plane/lzx-test-add-node", &[], |record, _| record).unwrap();
+    assert_eq!(spec(&rest)["source"]["controlPlane"], json!(["lzx-ha-env-2", "lzx-ha-env-3"]));
+    let actions: Vec<String> = judge(&rest.continuation.spec).unwrap().plan.steps.iter().map(|step| step.action.to_string()).collect();
+    assert_eq!(actions.iter().filter(|action| action.starts_with("volume.")).count(), 3, "{actions:?}");
+}

@@ -15,7 +15,7 @@ use super::Example;
 const SAYABLE: &[(&str, usize, usize)] = &[
     ("k3s-embedded-grow", 15, 17),
     ("k3s-external-etcd", 45, 45),
-    ("k3s-replace-dead-server", 9, 13),
+    ("k3s-replace-dead-server", 13, 13),
     ("k3s-replace-one", 20, 20),
     ("kubeadm-only-control-plane", 16, 16),
     ("kubeadm-relocate-masters", 38, 38),
@@ -148,7 +148,11 @@ fn is_true(example: &Example, continuation: &Continuation, step: usize) {
     let rows = &judged.ledger.rows;
     let (before, after) = (&example.plan.steps[step].after, &example.plan.steps.last().unwrap().after);
     agree(&rows.first().unwrap().after, before, &at);
-    agree(&rows.last().unwrap().after, after, &at);
+    // The new plan may recreate a volume on another node.
+    let claims = |frame: &Frame| frame.storage.iter().map(|storage| storage.there.len()).collect::<Vec<_>>();
+    let end = &rows.last().unwrap().after;
+    assert_eq!(claims(end), after.storage.iter().map(|storage| storage.there.len()).collect::<Vec<_>>(), "{at}");
+    agree(&Frame { storage: Vec::new(), ..end.clone() }, &FrameDocument { storage: Vec::new(), ..after.clone() }, &at);
     assert_eq!(rows.first().unwrap().after.schedulable_nodes, before.schedulable_nodes + continuation.cordoned.len(), "{at}");
     assert_eq!(rows.last().unwrap().after.schedulable_nodes, after.schedulable_nodes, "{at}");
 }

@@ -115,8 +115,10 @@ impl Reached<'_> {
         (!without.is_empty()).then(|| format!("the certificate of {} does not include the virtual IP yet", listed(without)))
     }
 
+    /// A spec can have a volume on a failed machine without a node, but not on one that runs again.
     fn volumes_on_no_node(&self) -> Option<String> {
-        let (application, claim, on) = self.volumes().find(|(_, _, on)| self.state.nodes.get(on).is_none())?;
+        let is_lost = |on: &MachineName| self.migration.is_failed(on) && self.repaired().all(|name| name != on);
+        let (application, claim, on) = self.volumes().find(|(_, _, on)| self.state.nodes.get(on).is_none() && !is_lost(on))?;
         Some(format!("the volume {claim} of {application} was on {on}, which has left the cluster, and was not recreated"))
     }
 
