@@ -4,19 +4,20 @@ use std::net::SocketAddr;
 
 use serde_json::{Value, json};
 
+use super::external;
 use super::model::Kubeadm;
 use crate::model::{MachineName, Migration, PodsOnControlPlanes};
 use crate::spec::v1alpha1::word;
 use crate::spec::{Change, Document};
 use crate::verify::Reached;
 
-const ENDPOINTS: &str = "/spec/cluster/distribution/kubeadm/clusterConfiguration/etcd/external/endpoints";
 const KUBEADM: &str = "/spec/cluster/distribution/kubeadm";
 const TAINTED: &str = "/spec/cluster/distribution/kubeadm/tainted";
 
 pub fn changes(kubeadm: &Kubeadm, document: &Document, original: &Migration, reached: &Reached<'_>) -> Vec<Change> {
-    let mut changes = Vec::from_iter(published(original, reached));
-    changes.extend(endpoint(kubeadm, document, reached));
+    let (mut changes, published) = (endpoint(kubeadm, document, reached), published(kubeadm, original, reached));
+    changes.retain(|change| published.iter().all(|later| later.pointer != change.pointer));
+    changes.extend(published);
     if let Some(address) = reached.moving_endpoint() {
         let endpoint = SocketAddr::new(address, kubeadm.api_server_port.get()).to_string();
         let beside = Some(format!("{KUBEADM}/controlPlaneEndpoint")).filter(|pointer| document.has(pointer));
@@ -36,14 +37,16 @@ pub fn changes(kubeadm: &Kubeadm, document: &Document, original: &Migration, rea
     changes
 }
 
-/// kubeadm's own configuration lists the members of etcd, and is written when all others are settled.
-fn published(original: &Migration, reached: &Reached<'_>) -> Option<Change> {
-    let members = reached.published_members().filter(|_| !original.architecture().has_stacked_etcd())?;
-    let url = |name: &MachineName| {
-        let address = SocketAddr::new(original.machines.get(name)?.address, original.cluster.etcd.client_port.get());
-        Some(format!("{}://{address}", original.cluster.etcd.scheme()))
-    };
-    Some(Change::set(ENDPOINTS, members.iter().filter_map(url).collect::<Value>()))
+/// The keys that the plan has changed when it wrote the configuration of a cluster with an external etcd.
+fn published(kubeadm: &Kubeadm, original: &Migration, reached: &Reached<'_>) -> Vec<Change> {
+    let Some(members) = reached.published_datastore().filter(|_| !kubeadm.is_stacked) else { return Vec::new() };
+    let addresses: Vec<_> = members.iter().filter_map(|name| Some(original.machines.get(name)?.target_address())).collect();
+    let before = kubeadm.configuration_of_the_target(reached.moved_virtual_ip().and_then(|virtual_ip| virtual_ip.former.as_deref()));
+    let mut after = before.clone();
+    external::complete(&mut after, original, &addresses);
+    let keys = ["/etcd/external/endpoints", "/etcd/external/httpEndpoints", "/controlPlaneEndpoint", "/apiServer"];
+    let changed = keys.into_iter().filter(|key| before.pointer(key) != after.pointer(key));
+    changed.filter_map(|key| Some(Change::set(format!("{KUBEADM}/clusterConfiguration{key}"), after.pointer(key)?.clone()))).collect()
 }
 
 /// What was the target has become the cluster's own configuration. `target` stays until every client has followed.

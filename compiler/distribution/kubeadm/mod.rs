@@ -2,6 +2,7 @@
 
 mod continued;
 mod document;
+mod external;
 pub mod model;
 mod resolve;
 mod steps;

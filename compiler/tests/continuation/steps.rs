@@ -173,3 +173,21 @@ fn agree(new: &Frame, old: &FrameDocument, at: &str) {
     let expected = old.storage.iter().flat_map(|storage| &storage.there);
     assert_eq!(volumes, expected.map(|volume| (volume.claim.clone(), volume.on.clone())).collect(), "{at}");
 }
+
+#[test]
+fn the_rest_has_the_configuration_that_the_plan_has_published() {
+    let original = Example::named("kubeadm-relocate-masters").spec.text().to_owned();
+    let mut without_names: serde_json::Value = serde_yaml::from_str(&original).unwrap();
+    let pointer = "/spec/cluster/distribution/kubeadm/clusterConfiguration";
+    without_names.pointer_mut(pointer).unwrap()["apiServer"].as_object_mut().unwrap().remove("certSANs");
+    for text in [original, serde_yaml::to_string(&without_names).unwrap()] {
+        let example = Example::compiled("external", &text);
+        let step = example.plan.steps.iter().rposition(|step| step.verb() == "control-plane.publish").unwrap();
+        let files = pipeline::compile(&example.spec, &[]).unwrap().tree.files;
+        let uploaded =
+            serde_yaml::Deserializer::from_str(&files[&format!("steps/{}/kubeadm.yaml", example.plan.steps[step].id)]).next().unwrap();
+        let uploaded: serde_json::Value = serde::Deserialize::deserialize(uploaded).unwrap();
+        let rest = Interrupted::read(&example.spec, &example.plan, step).ok().unwrap().after(step).ok().unwrap().spec;
+        assert_eq!(serde_yaml::from_str::<serde_json::Value>(rest.text()).unwrap().pointer(pointer), Some(&uploaded));
+    }
+}

@@ -8,7 +8,7 @@ use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 use std::net::IpAddr;
 
-use crate::ir::{Action, CutoverAction, EtcdAction, Frame, NodeAction};
+use crate::ir::{Action, ConfigAction, CutoverAction, EtcdAction, Frame, NodeAction};
 use crate::model::{JoinAddress, Label, MachineName, Migration, ObjectName, OperatingSystem, VirtualIp};
 use crate::source::Located;
 use crate::verify::effects;
@@ -23,14 +23,17 @@ pub struct Reached<'m> {
     migration: &'m Migration,
     state: State,
     dns_is_rolled: bool,
+    is_published: bool,
     joined: BTreeSet<MachineName>,
 }
 
 /// Carries out the actions from the source on. Does not judge them: they belong to a plan that was judged.
 pub fn reached<'m, 'a>(migration: &'m Migration, actions: impl IntoIterator<Item = &'a Action>) -> Reached<'m> {
-    let mut reached = Reached { migration, state: State::source(migration), dns_is_rolled: false, joined: BTreeSet::new() };
+    let mut reached =
+        Reached { migration, state: State::source(migration), dns_is_rolled: false, is_published: false, joined: BTreeSet::new() };
     for action in actions {
         reached.dns_is_rolled |= matches!(action, Action::Cutover(CutoverAction::RollDns { .. }));
+        reached.is_published |= matches!(action, Action::Config(ConfigAction::PublishControlPlane { .. }));
         if let Action::Node(
             NodeAction::Join { machine, .. } | NodeAction::AddWorker { machine, .. } | NodeAction::AddControlPlane { machine, .. },
         )
@@ -198,6 +201,11 @@ impl Reached<'_> {
     pub fn published_members(&self) -> Option<&[MachineName]> {
         let now = &self.state.published;
         (*now != Published::of(self.migration)).then_some(&now.datastore)
+    }
+
+    /// The same wherever a step has written it, also with the same members.
+    pub(crate) fn published_datastore(&self) -> Option<&[MachineName]> {
+        self.is_published.then_some(&self.state.published.datastore)
     }
 
     /// Whether certificates, the cluster's own objects and all clients have the endpoint and the names of the target.

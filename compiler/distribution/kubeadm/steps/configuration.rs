@@ -4,8 +4,9 @@
 
 use serde_json::{Map, Value, json};
 
+use crate::distribution::kubeadm::external;
 use crate::distribution::kubeadm::model::Kubeadm;
-use crate::lower::moment::{Moment, bracketed};
+use crate::lower::moment::Moment;
 use crate::lower::shared::etcd::object;
 use crate::lower::shared::virtual_ip;
 use crate::model::{MachineName, PodsOnControlPlanes};
@@ -26,41 +27,11 @@ pub fn of_the_step(moment: &Moment<'_>, kubeadm: &Kubeadm) -> Value {
 /// With the endpoints of the moment, and an address and certificates for the virtual IP.
 pub fn with_datastore(moment: &Moment<'_>, kubeadm: &Kubeadm, datastore: &[MachineName]) -> Value {
     let mut configuration = of_the_step(moment, kubeadm);
-    let endpoints: Vec<String> = datastore.iter().map(|name| moment.client_url(name)).collect();
-    if let Some(external) = configuration.pointer_mut("/etcd/external").and_then(Value::as_object_mut) {
-        external.insert("endpoints".into(), json!(endpoints));
-        if let Some(listed) = external.get_mut("httpEndpoints") {
-            *listed = http_endpoints(moment, listed, datastore);
-        }
-    }
-    if let (Some(map), Some(virtual_ip)) =
-        (configuration.as_object_mut(), moment.migration.cluster.virtual_ip.as_ref().filter(|_| !kubeadm.is_stacked))
-    {
-        let address = virtual_ip.address.value.address;
-        let endpoint = std::net::SocketAddr::new(address, moment.migration.cluster.endpoint_port().get()).to_string();
-        map.entry("controlPlaneEndpoint").or_insert(json!(endpoint));
-        let server = map.entry("apiServer").or_insert_with(|| json!({}));
-        name_in_certificate(server, &address.to_string());
+    let members: Vec<_> = datastore.iter().filter_map(|name| moment.address(name)).collect();
+    if !kubeadm.is_stacked {
+        external::complete(&mut configuration, moment.migration, &members);
     }
     sorted_by_name(configuration)
-}
-
-/// From v1.35 on, kubeadm checks the members at these URLs (kubernetes/kubernetes#134890). All get the scheme and the port of the first.
-fn http_endpoints(moment: &Moment<'_>, listed: &Value, datastore: &[MachineName]) -> Value {
-    let first = listed.get(0).and_then(Value::as_str).and_then(|url| Some((url.split_once("://")?.0, url.rsplit_once(':')?.1)));
-    let Some((scheme, port)) = first else { return listed.clone() };
-    datastore.iter().filter_map(|name| moment.address(name)).map(|address| format!("{scheme}://{}:{port}", bracketed(address))).collect()
-}
-
-/// The names that every certificate must cover besides the machine's own, which kubeadm adds.
-fn name_in_certificate(server: &mut Value, address: &str) {
-    let Some(server) = server.as_object_mut() else { return };
-    let names = server.entry("certSANs").or_insert_with(|| json!([]));
-    if let Some(names) = names.as_array_mut()
-        && !names.iter().any(|name| name.as_str() == Some(address))
-    {
-        names.push(json!(address));
-    }
 }
 
 /// Keys that were added stand where their names belong.
