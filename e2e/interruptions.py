@@ -39,6 +39,8 @@ class Moment:
     # Whether run.sh is killed after a cut or reboot that it survives.
     ends_run: bool = False
     pauses: bool = False
+    # A shell command for the workstation, after which the interruption comes.
+    until: str = ""
 
     def commands(self, step: Step) -> list[str]:
         """The names of its command, and of those that run.sh runs after it."""
@@ -78,6 +80,10 @@ class Interrupter:
                 self._finish(step["id"])
         print("  interruptions:", ", ".join(f"{count} {what}" for what, count in sorted(self.counts.items())), flush=True)
         require(self.counts["missed"] <= len(steps) // 10, "run.sh had ended before too many interruptions")
+
+    def kill_in(self, step: Step, part: str, number: int, arguments: str, until: str = "") -> None:
+        """Kills run.sh in one command: at a seeded moment, or as soon as the shell command `until` has ended."""
+        self._interrupt(step, Moment(part, number, 0 if until else self.choices.uniform(0, 0.8), "kill", until=until), arguments)
 
     def _moments(self, step: Step) -> list[Moment]:
         """One for most steps. A removal has two more before the node stops, and a pause while it does."""
@@ -143,7 +149,7 @@ class Interrupter:
         self.workstation.run(f"while systemctl is-active -q {self.unit} && pgrep -f '^bash run.sh' > /dev/null; do sleep 0.2; done", seconds=1200)
         self.workstation.run(f"systemctl stop {self.unit} 2> /dev/null || true; systemctl reset-failed")
         self.plan.migration.periods.append((began, time.time()))
-        require(self.plan.states(step["id"]) != states, f"`run.sh {arguments}` has not begun {step['id']}")
+        require(self.plan.states(step["id"]) != states or states[-1:] == ["undoing"], f"`run.sh {arguments}` has not begun {step['id']}")
 
     def _start(self, arguments: str, commands: list[str], delay: float) -> bool:
         """Waits that long after the first command has started, at most for the last one. Returns whether run.sh still runs."""
@@ -157,6 +163,8 @@ class Interrupter:
 
     def _strike(self, step: Step, moment: Moment) -> None:
         machine = self._machine(step, step[moment.part][moment.number]["on"])
+        if moment.until:
+            self.workstation.run(f"{moment.until}; kill -KILL -- -$(systemctl show -p MainPID --value {self.unit}); pkill -KILL -f '^bash -c declare' || true")
         if machine and moment.kind == "cut":
             machine.run("pkill -KILL -x sshd-session || true")
         elif machine and moment.kind == "reboot":

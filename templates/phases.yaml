@@ -12,7 +12,7 @@
 52-hand-over-control-plane: {en: Hand over the API, zh: 切换 API server}
 55-remove-workers-first: {en: Remove workers, zh: 移除工作节点}
 60-add-workers: {en: Add workers, zh: 添加工作节点}
-61-recover-volumes: {en: Recreate volumes, zh: 重建卷}
+61-recover-volumes: {en: Volumes, zh: 处理卷}
 62-rebuild-workers: {en: Rebuild workers, zh: 重建工作节点}
 65-repoint-clients: {en: Repoint clients, zh: 切换客户端}
 66-start-controllers: {en: Start controllers, zh: 启动控制器}

@@ -209,7 +209,7 @@ fn remarks(continuation: &Continuation, runner: &str, output: &Output) {
     }
     if !continuation.clean_up.is_empty() {
         output.notice(&format!(
-            "machines have left the cluster and were not cleaned up, and the new plan does not know them; run.sh skips no step, so before you begin the new plan, print the commands of these steps, and run each where it belongs:\n  {}",
+            "machines that have left the cluster, or old copies of volumes, were not cleaned up, and the new plan does not know them; run.sh skips no step, so before you begin the new plan, print the commands of these steps, and run each where it belongs:\n  {}",
             continuation.clean_up.iter().map(|step| format!("bash {runner} show {step}")).collect::<Vec<_>>().join("\n  ")
         ));
     }

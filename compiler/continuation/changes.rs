@@ -46,6 +46,7 @@ pub fn roles(document: &Document, original: &Migration, reached: &Reached<'_>) -
     changes.extend(document.has(BALANCERS).then(|| balancers(document, reached)));
     changes.extend(priorities(document, reached, &roles.virtual_ip));
     changes.extend(volumes(document, reached));
+    changes.extend(local_volumes(document, original, reached));
     changes
 }
 
@@ -226,6 +227,21 @@ fn volumes(document: &Document, reached: &Reached<'_>) -> Vec<Change> {
         {
             let volume = written.volumes.iter().position(|volume| volume.claim.0 == claim.as_str());
             changes.extend(volume.map(|volume| Change::set(format!("/spec/storage/{index}/volumes/{volume}/on"), on.as_str())));
+        }
+    }
+    changes
+}
+
+/// A volume that waits on another node for its machine names that machine, while the edited target has it.
+fn local_volumes(document: &Document, original: &Migration, reached: &Reached<'_>) -> Vec<Change> {
+    let mut changes = Vec::new();
+    for (name, volume) in original.local_volumes() {
+        let (Some(now), at) = (reached.local_volume(name), |key: &str| format!("/spec/localVolumes/{name}/{key}")) else { continue };
+        let has_moved = *now != volume.on.value;
+        changes.extend(has_moved.then(|| Change::set(at("on"), now.as_str())));
+        match original.destination(volume).filter(|node| is_in_target(document, node) && (*node != now || !has_moved)) {
+            Some(node) => changes.extend(has_moved.then(|| Change::set(at("to"), node.as_str()).behind("on"))),
+            None => changes.extend(document.has(&at("to")).then(|| Change::remove(at("to")))),
         }
     }
     changes

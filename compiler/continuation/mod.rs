@@ -18,7 +18,7 @@ use crate::diag::Findings;
 use crate::diag::suggest::nearest;
 use crate::distribution;
 use crate::format::PlanDocument;
-use crate::ir::{Action, Frame, HostAction, Plan};
+use crate::ir::{Action, Frame, HostAction, Plan, VolumeAction};
 use crate::model::{self, MachineName};
 use crate::pipeline::{self, Refusal};
 use crate::source::SourceFile;
@@ -36,7 +36,7 @@ pub struct Continuation {
     pub spec: SourceFile,
     /// Nodes that earlier steps have cordoned, and that the new plan expects to be schedulable.
     pub cordoned: Vec<MachineName>,
-    /// Steps of the old plan that clean up machines which have left the cluster; the new plan knows nothing of these machines.
+    /// Steps of the old plan that clean up machines which have left the cluster, or delete old copies of volumes. The new plan has neither.
     pub clean_up: Vec<String>,
     /// The team's own steps that were carried out, and are in the new plan again.
     pub hooks: Vec<String>,
@@ -191,7 +191,11 @@ impl<'a> Interrupted<'a> {
         changes::remove_members(&mut changes, &reached, lost);
         let (spec, new) = self.described(&changes)?;
         let left: BTreeSet<&MachineName> = reached.left(&new).filter(|name| !original.is_failed(name)).collect();
-        let clean_up = self.steps(|action| matches!(action, Action::Host(HostAction::CleanUp { machine }) if left.contains(machine)));
+        let clean_up = self.steps(|action| match action.on_local_volume() {
+            Some(VolumeAction::DeleteCopy { volume, on }) => reached.has_old_copy(volume, on),
+            Some(VolumeAction::Move { .. }) => false,
+            None => matches!(action, Action::Host(HostAction::CleanUp { machine }) if left.contains(machine)),
+        });
         let hooks = crate::plan::plan(&new).map(|plan| self.hooks_again(done, &plan)).unwrap_or_default();
         let refusal = pipeline::judge(&spec).err();
         Ok((Continuation { spec, cordoned: comparison.cordoned, clean_up, hooks }, refusal))

@@ -128,6 +128,9 @@ impl Settlement {
                     waiting.insert(machine)
                 };
             }
+            if let Some(machine) = action.machine().filter(|_| adds_a_role(action)) {
+                left.remove(migration.predecessor(machine).unwrap_or(machine));
+            }
             let Some(machine) = changed_machine(action).filter(|_| !self.done.contains(&index)) else { continue };
             let old = migration.predecessor(machine).unwrap_or(machine);
             let returning = migration.successor(old).or(migration.rejoins(old).then_some(old));
@@ -172,7 +175,7 @@ fn removed_machine(action: &Action) -> Option<&MachineName> {
 
 /// Of an action on a machine that is out of the cluster.
 fn changed_machine(action: &Action) -> Option<&MachineName> {
-    let Action::Host(host) = action else { return None };
+    let Action::Host(host) = action else { return action.on_local_volume().and(action.machine()) };
     match host {
         HostAction::CleanUp { machine }
         | HostAction::Reinstall { machine, .. }

@@ -98,6 +98,7 @@ codes! {
     M126 Error "only-control-plane-away" "the only control plane or etcd member would be out of the cluster",
     M127 Error "replaces-another-role" "a machine replaces one that does not give up its role",
     M128 Error "address-changed-already" "an address has changed already, and the cluster cannot be repaired in place",
+    M129 Error "volume-cannot-be-copied" "a local volume cannot be copied from its machine, or to the one that is named",
     // Distribution, k3s and ports.
     M203 Error "k3s-too-old" "this k3s release is too old for the plan",
     M204 Warning "k3s-agent-deadlock" "agents of this k3s may hang when a server is removed",
@@ -276,6 +277,7 @@ codes! {
     V408 Error "data-would-be-lost" "data of an application would be lost",
     V409 Error "volume-left-behind" "a volume would be left behind",
     V410 Error "application-loses-redundancy" "an application would no longer survive the loss of any one machine",
+    V411 Error "no-whole-copy" "a local volume would have no whole copy, or an old one in the wrong place",
     // The shape of the plan.
     V501 Error "end-is-not-the-target" "the plan would not end at the target",
     V502 Error "need-comes-later" "a step needs a step that does not come before it",

@@ -95,6 +95,8 @@ pub(super) enum Subject {
     Workstation,
     /// Keys of `kubean` in the spec.
     Kubean,
+    /// A PersistentVolume of one node.
+    Volume,
 }
 
 /// Where a program reads settings. A later layer overrides an earlier one.

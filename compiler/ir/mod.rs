@@ -13,6 +13,7 @@ mod step;
 mod wave;
 mod workers;
 
+pub(crate) use action::VolumeAction;
 pub use action::{Action, ConfigAction, CutoverAction, EndpointAction, EtcdAction, HostAction, InventoryAction, MachineRole, NodeAction};
 pub use inventory::Inventory;
 pub use ledger::{AcceptedRisk, Exposure, Frame, Ledger, NodeChange, Row, StorageFrame, VirtualIpFrame};

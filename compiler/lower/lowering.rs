@@ -90,7 +90,10 @@ fn action(moment: &Moment<'_>, distribution: &dyn Lowering) -> Option<Sheet> {
         Action::Cutover(action) => distribution.cutover(moment, action),
         Action::Inventory(action) => distribution.inventory(moment, action),
         Action::FenceMachine { machine } => Some(shared::failed::fence(moment, machine)),
-        Action::RecoverVolume { application, claim, from, to } => Some(shared::storage::recover(moment, application, claim, [from, to])),
+        Action::RecoverVolume { application, claim, from, to } => match moment.step.action.on_local_volume() {
+            Some(action) => shared::local_volumes::step(moment, action),
+            None => Some(shared::storage::recover(moment, application, claim, [from, to])),
+        },
         Action::RunHook { hook } => Some(shared::hook::run(moment, hook)),
     }
 }

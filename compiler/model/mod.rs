@@ -15,6 +15,7 @@ mod expression;
 mod host_name;
 mod image;
 mod inheritance;
+mod local_volume;
 mod machine;
 mod migration;
 mod name;
@@ -40,6 +41,7 @@ pub use etcd_process::{EtcdProcess, StaticPod};
 pub use expression::Expression;
 pub use host_name::HostName;
 pub use image::Image;
+pub(crate) use local_volume::LocalVolume;
 pub use machine::{CriSocket, Leftovers, Machine, MachineState, NodeMetadata, OperatingSystems, Pods, Ssh, SshAddress};
 pub use migration::{Acceptance, AcceptanceScope, Hook, HookAnchor, HookCommand, HookMoment, HookPlace, Migration, SpecVersion, Temporary};
 pub use name::{

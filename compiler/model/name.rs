@@ -50,6 +50,18 @@ text_newtype!(
     /// The name of a Kubernetes object that may be longer, such as a claim or a workload: an RFC 1123 subdomain.
     ObjectName, dns_subdomain
 );
+
+impl ObjectName {
+    /// Stands for all objects of a group. No object has this name.
+    pub(crate) fn all() -> Self {
+        Self("*".into())
+    }
+
+    pub(crate) fn is_all(&self) -> bool {
+        &*self.0 == "*"
+    }
+}
+
 text_newtype!(
     /// The migration's name: an RFC 1123 label.
     MigrationName, dns_label

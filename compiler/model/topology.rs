@@ -4,8 +4,10 @@
 
 use std::collections::BTreeSet;
 
-use super::MachineName;
+use indexmap::IndexMap;
+
 use super::inheritance::Inheritance;
+use super::{Label, LocalVolume, MachineName};
 use crate::source::{Located, Place};
 
 /// Roles at one end. The lists hold no machine twice, and name only declared machines.
@@ -29,6 +31,8 @@ pub struct Topology {
     pub(crate) temporary_candidates: Vec<Located<MachineName>>,
     /// Of the source.
     pub(crate) in_place: Option<InPlace>,
+    /// Of the source, sorted by name.
+    pub(crate) local_volumes: IndexMap<Label, LocalVolume>,
 }
 
 /// The only control plane, and any workers, get other addresses without leaving the cluster. Nothing else changes.
@@ -73,6 +77,7 @@ impl Topology {
             balancers: None,
             temporary_candidates: Vec::new(),
             in_place: None,
+            local_volumes: IndexMap::new(),
         }
     }
 

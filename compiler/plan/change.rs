@@ -226,6 +226,7 @@ impl<'m> Change<'m> {
             && self.migration.in_place().is_none()
             && self.migration.architecture().endpoint_change.is_none()
             && !self.migration.moves_virtual_ip()
+            && !self.migration.relocates_a_volume()
             && !self.virtual_ip_is_reordered()
             && !self.inventory_is_reordered()
             && !self.migration.names_another_join_address()

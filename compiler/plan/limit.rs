@@ -17,5 +17,6 @@ const PER_MACHINE_AND_SERVER: usize = 4;
 pub fn most_steps(migration: &Migration) -> usize {
     let volumes: usize = migration.storage.iter().map(|application| application.volumes.len()).sum();
     let servers = migration.source.control_plane.len() + migration.target.control_plane.len() + migration.temporary.control_plane.len();
-    (migration.machines.len() + volumes).saturating_mul(PER_MACHINE + PER_MACHINE_AND_SERVER * servers).saturating_add(BASE)
+    let items = migration.machines.len() + volumes + migration.local_volumes().len();
+    items.saturating_mul(PER_MACHINE + PER_MACHINE_AND_SERVER * servers).saturating_add(BASE)
 }

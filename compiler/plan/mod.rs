@@ -8,6 +8,10 @@ mod limit;
 
 mod draft;
 
+mod placement;
+
+mod local_volumes;
+
 // Steps and decisions that several rules share.
 mod clients;
 mod inventory;

@@ -52,6 +52,7 @@ const TABLE: &[(Rule, &[Kind])] = &[
     (add_workers::apply, &[StackedEtcd, ExternalEtcd, Inventory]),
     (add_control_planes::after_new_workers, &[StackedEtcd]),
     (recover_volumes::apply, &[StackedEtcd, ExternalEtcd, Inventory]),
+    (move_local_volumes::apply, &[StackedEtcd, ExternalEtcd, Inventory]),
     (rebuild_workers::apply, &[StackedEtcd, ExternalEtcd, Inventory]),
     (repoint_clients::apply, &[StackedEtcd, ExternalEtcd]),
     (repoint_nodes_in_batches::apply, &[Binaries]),
@@ -65,6 +66,7 @@ const TABLE: &[(Rule, &[Kind])] = &[
     (demote_control_planes::apply, &[ExternalEtcd]),
     (swap_members::apply, ALL),
     // 6. Write the final configuration everywhere.
+    (move_local_volumes::finalize, &[StackedEtcd, ExternalEtcd, Inventory]),
     (update_etcd_endpoints::finalize, &[ExternalEtcd, Binaries]),
     (repoint_nodes_in_batches::finalize, &[Binaries]),
     (move_virtual_ip::finalize, &[StackedEtcd]),

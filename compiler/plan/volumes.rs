@@ -5,14 +5,17 @@ use std::collections::BTreeSet;
 
 use super::change::Change;
 use super::draft::{Draft, VolumeIndex};
+use super::local_volumes;
+use super::placement::{is_schedulable, lifetime};
 use crate::ir::{Action, Phase};
-use crate::model::{Application, MachineName, Migration, PodsOnControlPlanes, Volume};
+use crate::model::{Application, MachineName, Migration, Volume};
 
 /// Moves the volumes off a running machine, in steps below `group`. Those of a failed machine are left to `recover_failed`.
 pub fn evacuate(change: &Change<'_>, draft: &mut Draft, phase: Phase, machine: &MachineName, group: &str) {
     if change.migration.is_failed(machine) && !draft.machines().has_joined(machine) {
         return;
     }
+    local_volumes::evacuate(change, draft, phase, machine, group);
     for index in draft.volumes().on(machine).collect::<Vec<_>>() {
         recreate(change, draft, phase, &format!("{group}/"), index);
     }
@@ -62,36 +65,4 @@ fn select_node(
         (if survives_failure { 0 } else { siblings }, *lifetime, siblings, migration.source.is_node(node))
     });
     best.map(|(_, node)| node.clone())
-}
-
-/// How long a volume can stay on a node.
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-enum Lifetime {
-    Permanent,
-    /// The node is rebuilt, or gets another role, later in the plan.
-    UntilRebuild,
-    Temporary,
-}
-
-/// `None` for a node of the source that leaves.
-fn lifetime(migration: &Migration, draft: &Draft, node: &MachineName) -> Option<Lifetime> {
-    let is_rebuilt = migration.is_rebuilt(node) && !draft.machines().has_joined(node);
-    let changes_role = migration.target.is_control_plane(node) != draft.standing().api.contains(node);
-    let is_temporary = migration.temporary.roles().any(|entry| entry.value == *node);
-    match (migration.target.is_node(node), is_temporary) {
-        (true, _) if is_rebuilt || changes_role => Some(Lifetime::UntilRebuild),
-        (true, _) => Some(Lifetime::Permanent),
-        (false, true) => Some(Lifetime::Temporary),
-        (false, false) => None,
-    }
-}
-
-/// Whether pods without tolerations run on the node, now and at the end.
-fn is_schedulable(migration: &Migration, draft: &Draft, node: &MachineName) -> bool {
-    let is_control_plane = draft.standing().api.contains(node) || migration.becomes_control_plane(node);
-    match migration.architecture().pods_on_control_planes {
-        PodsOnControlPlanes::Always => true,
-        PodsOnControlPlanes::Source => !is_control_plane || migration.source_takes_pods(node),
-        PodsOnControlPlanes::Never => !is_control_plane,
-    }
 }

@@ -56,7 +56,9 @@ impl<'m> Waves<'m> {
         }
         let hooked = with_hooks(migration, phase);
         let is_plain = |name: &MachineName| is_only_a_worker(migration, name) && !hooked.contains(name.as_str());
-        let holds_volumes = |name: &MachineName| matches!(work, Work::Leave) && draft.volumes().on(name).next().is_some();
+        let has_copies = |name: &MachineName| draft.copies().live_on(name).chain(draft.copies().old_on(name)).next().is_some();
+        let holds_volumes =
+            |name: &MachineName| matches!(work, Work::Leave) && (draft.volumes().on(name).next().is_some() || has_copies(name));
         let may_be_in_a_wave = |name: &MachineName| is_plain(name) && is_plain(change.returning(name)) && !holds_volumes(name);
         let (workers, alone): (Vec<Entry<'m>>, _) = machines.iter().partition(|entry| may_be_in_a_wave(&entry.value));
         let groups = groups(migration, &workers, size, work);

@@ -138,7 +138,7 @@ pub struct StepReport {
     pub seconds: f64,
     /// Whether every command did what the plan says.
     pub played: bool,
-    /// A hook that was left out on demand.
+    /// A hook that was left out on demand, or a step for a local volume.
     pub skipped: bool,
     pub rolled_back: bool,
     pub interrupted: bool,

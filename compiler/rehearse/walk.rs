@@ -173,10 +173,14 @@ impl<'a> Walk<'a, '_> {
         self.afterwards(report, last, before, (number, begun))
     }
 
+    /// The cluster of a rehearsal has no local volumes with data.
+    fn skips(&self, step: &StepDocument) -> bool {
+        self.options.hooks == Hooks::Skip && step.verb() == "hook.run" || matches!(step.verb(), "volume.move" | "volume.delete-copy")
+    }
+
     /// The checks before the first step, which are there to be run by day, and change nothing.
     fn check(&mut self) -> Result<()> {
-        let hooks = |step: &StepDocument| step.action.starts_with("hook.");
-        if self.options.hooks == Hooks::Skip && self.stage.plan.steps.iter().any(hooks) {
+        if self.stage.plan.steps.iter().any(|step| self.skips(step)) {
             return Ok(());
         }
         (self.tell)(&Event::Doing { what: "run.sh check" });
@@ -195,7 +199,7 @@ impl<'a> Walk<'a, '_> {
     }
 
     fn step(&mut self, report: &mut StepReport, step: &StepDocument, before: &FrameDocument, number: usize) -> Result<()> {
-        if self.options.hooks == Hooks::Skip && step.action.starts_with("hook.") {
+        if self.skips(step) {
             report.skipped = true;
             runner::pass_over(self.stage, step)?;
             return self.look(report, &step.after);

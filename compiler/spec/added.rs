@@ -5,6 +5,8 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use serde_json::{Value, json};
 
+use super::local_volumes::{self, LocalVolume};
+
 const EDITED: &str = "edited";
 /// The value of `loadBalancer.replaces` for a cluster whose workers have local proxies.
 pub(crate) const PROXIES: &str = "proxies";
@@ -23,6 +25,7 @@ pub(crate) struct AddedKeys {
     pub changed_addresses: BTreeSet<String>,
     /// `loadBalancer.replaces` of an installer, after its pointer.
     pub replaced_endpoint: Option<(String, String)>,
+    pub local_volumes: BTreeMap<String, LocalVolume>,
 }
 
 impl AddedKeys {
@@ -35,9 +38,11 @@ impl AddedKeys {
             let parent = format!("/spec/cluster/distribution/{section}/loadBalancer");
             Some((format!("{parent}/replaces"), take(&parent, "replaces")?.as_str()?.to_owned()))
         });
+        let local_volumes = take("/spec", "localVolumes").and_then(|volumes| serde_json::from_value(volumes).ok()).unwrap_or_default();
         let edited = migration.pointer_mut("/spec/cluster/loadBalancer/configuration").filter(|value| *value == EDITED);
         let edits_load_balancer = edited.map(|value| *value = json!("whole")).is_some();
-        let mut keys = Self { edits_keepalived, edits_load_balancer, source_balancers, replaced_endpoint, ..Self::default() };
+        let mut keys =
+            Self { edits_keepalived, edits_load_balancer, source_balancers, replaced_endpoint, local_volumes, ..Self::default() };
         for (name, machine) in migration.pointer_mut("/spec/machines").and_then(Value::as_object_mut).into_iter().flatten() {
             let mut take = |parent: &str, key: &str| machine.pointer_mut(parent)?.as_object_mut()?.shift_remove(key);
             keys.replaces.extend(take("", "replaces").and_then(|old| Some((name.clone(), old.as_str()?.to_owned()))));
@@ -91,7 +96,10 @@ pub(super) fn extend_schema(schema: &mut Value) {
         ("ChangedAddress", "changed", changed),
         ("VirtualIp", "configuration", keepalived),
         ("Balancer", "sourceMachines", balancers),
+        ("Spec", "localVolumes", local_volumes::property()),
     ];
+    let definitions = schema.pointer_mut("/$defs").and_then(Value::as_object_mut);
+    definitions.into_iter().for_each(|definitions| drop(definitions.insert("LocalVolume".to_owned(), local_volumes::definition())));
     for (definition, key, property) in added {
         let properties = schema.pointer_mut(&format!("/$defs/{definition}/properties")).and_then(Value::as_object_mut);
         properties.into_iter().for_each(|properties| drop(properties.insert(key.to_owned(), property.clone())));

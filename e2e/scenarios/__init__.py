@@ -23,6 +23,8 @@ from . import (
     own_units,
     quorum,
     sqlite,
+    volume_speed,
+    volumes,
     waves,
 )
 
@@ -53,6 +55,9 @@ SCENARIOS: dict[str, Scenario] = {
     "kubeadm-lived-in": lived_in.replace_all,
     "kubeadm-kube-vip": kube_vip.kubeadm_replace_holders,
     "kubeadm-metallb": metallb.replace_announcing_node,
+    "kubeadm-volumes": volumes.kubeadm_cluster,
+    "k3s-volumes": volumes.k3s_cluster,
+    "k3s-volume-speed": volume_speed.move_and_return,
     "k3s-kube-vip": kube_vip.k3s_replace_all,
     "k3s-embedded-replace": k3s.embedded_replace,
     "k3s-interrupted": k3s.interrupted,

@@ -120,6 +120,7 @@ collect_cluster() {
   collect_config_map kubeadm-config.yaml collect_kubectl kube-system kubeadm-config ClusterConfiguration
   collect_workstation > "$directory/workstation.txt"
   collect_machines <<< "$machines"
+  (collect_volumes "$machines") > "$directory/volumes.txt" || { rm "$directory/volumes.txt"; echo 'not read: the local volumes' >&2; }
   machines=$(collect_etcd_machines "$machines")
   if [ -n "$machines" ]; then collect_machines <<< "$machines"; fi
 }

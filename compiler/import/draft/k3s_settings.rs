@@ -116,7 +116,7 @@ fn role_of(configuration: &Configuration, machine: Option<Id>, source: &Topology
             let joins = configuration.last("server").is_some() || configuration.origin.file.path.contains("agent");
             has_server_key || machine.map_or(!joins, |id| source.is_control_plane(id))
         }
-        Subject::Etcd | Subject::Kubelet | Subject::Machine | Subject::Workstation | Subject::Kubean => return None,
+        Subject::Etcd | Subject::Kubelet | Subject::Machine | Subject::Workstation | Subject::Kubean | Subject::Volume => return None,
     };
     Some(if is_server { Role::Server } else { Role::Agent })
 }

@@ -8,6 +8,7 @@ mod k3s_settings;
 mod kubeadm;
 mod kubean;
 mod kubespray;
+mod local_volumes;
 mod machines;
 mod ocboot;
 mod outline;
@@ -125,6 +126,7 @@ fn document(cluster: &mut Cluster<'_>, settings: Outline, [source, target]: [&To
     }
     spec.nested("source", source.outline(&cluster.machines, true));
     spec.nested("target", target.outline(&cluster.machines, false));
+    spec.nested("localVolumes", local_volumes::outline(cluster, edits));
     let mut document = Outline::default();
     document.constant("apiVersion", "replank/v1", "");
     document.constant("kind", "Migration", "");

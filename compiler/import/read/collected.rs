@@ -37,6 +37,7 @@ fn read_section(evidence: &mut Evidence, title: &str, body: &str, origin: &Origi
         ("machine", _) => Subject::Machine,
         ("workstation", _) => Subject::Workstation,
         ("kubean", _) => Subject::Kubean,
+        ("volume", _) => Subject::Volume,
         ("kubelet", _) => Subject::Kubelet,
         ("etcd", _) => Subject::Etcd,
         ("k3s", _) => Subject::K3sServer,

@@ -9,6 +9,7 @@ mod endpoint;
 mod etcd;
 mod host;
 mod inventory;
+mod local_volume;
 mod node;
 
 use std::fmt;
@@ -21,6 +22,7 @@ pub use endpoint::EndpointAction;
 pub use etcd::EtcdAction;
 pub use host::HostAction;
 pub use inventory::InventoryAction;
+pub(crate) use local_volume::VolumeAction;
 pub use node::NodeAction;
 
 /// What a machine can be to a cluster.
@@ -45,6 +47,7 @@ pub enum Action {
         machine: MachineName,
     },
     /// Recreates a volume of `from`, which leaves or has failed, empty on the node `to`, and waits until the application has healed it.
+    /// With the claim `*`, it is an action on the entry `application` of `localVolumes`, which `verb` names.
     RecoverVolume {
         application: Label,
         claim: ObjectName,
@@ -68,7 +71,8 @@ impl Action {
             Self::Config(action) => action.machine(),
             Self::Cutover(action) => action.machine(),
             Self::FenceMachine { machine } => Some(machine),
-            Self::Inventory(_) | Self::RecoverVolume { .. } | Self::RunHook { .. } => None,
+            Self::RecoverVolume { .. } => self.on_local_volume()?.machine(),
+            Self::Inventory(_) | Self::RunHook { .. } => None,
         }
     }
 
@@ -89,7 +93,7 @@ impl Action {
             )
             | Self::Cutover(CutoverAction::RepointNodes { nodes: machines, .. }) => machines.iter().collect(),
             Self::Cutover(CutoverAction::HandOverControlPlane { from, to, .. }) => vec![from, to],
-            Self::RecoverVolume { to, .. } => vec![to],
+            Self::RecoverVolume { to, .. } => self.on_local_volume().map_or_else(|| vec![to], VolumeAction::machines),
             other => other.machine().into_iter().collect(),
         }
     }
@@ -103,7 +107,8 @@ impl Action {
             Self::Host(action) => action.is_destructive(),
             Self::Node(action) => action.is_destructive(),
             Self::Cutover(action) => action.is_destructive(),
-            Self::FenceMachine { .. } | Self::RecoverVolume { .. } | Self::Config(ConfigAction::ConvertDatastore { .. }) => true,
+            Self::RecoverVolume { .. } => self.on_local_volume().is_none_or(VolumeAction::is_destructive),
+            Self::FenceMachine { .. } | Self::Config(ConfigAction::ConvertDatastore { .. }) => true,
             Self::Config(_) | Self::Inventory(_) | Self::RunHook { .. } => false,
         }
     }
@@ -119,7 +124,7 @@ impl Action {
             Self::Cutover(action) => action.verb(),
             Self::Inventory(action) => action.verb(),
             Self::FenceMachine { .. } => "machine.fence",
-            Self::RecoverVolume { .. } => "volume.recover",
+            Self::RecoverVolume { .. } => self.on_local_volume().map_or("volume.recover", VolumeAction::verb),
             Self::RunHook { .. } => "hook.run",
         }
     }
@@ -137,6 +142,7 @@ impl fmt::Display for Action {
             | Self::Inventory(InventoryAction::RepointBootstrap { to: server }) => server.to_string(),
             Self::Inventory(InventoryAction::ImportPackages { os }) => os.to_string(),
             Self::RunHook { hook } => hook.to_string(),
+            Self::RecoverVolume { application, claim, .. } if claim.is_all() => format!("{application}, {}", listed(self.machines())),
             Self::RecoverVolume { application, claim, .. } => format!("{application}, {claim}"),
             other => listed(other.machines()),
         };

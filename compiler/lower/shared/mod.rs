@@ -10,6 +10,7 @@ pub mod footprint;
 pub mod hook;
 pub(crate) mod in_place;
 pub mod load_balancer;
+pub(crate) mod local_volumes;
 pub mod machine;
 pub(crate) mod models;
 pub mod node_changes;

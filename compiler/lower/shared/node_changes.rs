@@ -53,6 +53,7 @@ pub fn check(moment: &Moment<'_>, given: impl Fn(&MachineName) -> NodeMetadata, 
     }));
     let claims = migration.storage.iter().flat_map(|application| application.volumes.iter().map(move |volume| (application, volume)));
     lines.extend(claims.map(|(application, volume)| format!("recreated|{}/{}", application.namespace, volume.claim)));
+    lines.extend(super::local_volumes::node_changes(moment));
     lines.extend(UPDATED.into_iter().chain(updated.iter().map(String::as_str)).map(|name| format!("updated|{name}")));
     sheet.with(workstation::list("node-changes", ArtifactKind::NodeList, &lines))
 }

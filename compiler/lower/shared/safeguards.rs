@@ -4,7 +4,7 @@
 use serde_json::json;
 
 use super::etcd::object;
-use super::models;
+use super::{local_volumes, models};
 use crate::ir::{Action, EtcdAction, HostAction, NodeAction, Phase};
 use crate::lower::moment::Moment;
 use crate::lower::sheet::Sheet;
@@ -19,7 +19,7 @@ pub(crate) fn add(moment: &Moment<'_>, mut sheet: Sheet) -> Sheet {
         return sheet;
     }
     if moment.step.action == Action::Host(HostAction::PrepareWorkstation) {
-        return sheet.join(record_services(moment));
+        return sheet.join(record_services(moment)).join(local_volumes::check(moment));
     }
     // A hook may be what makes a Service respond again.
     let is_hook = matches!(moment.step.action, Action::RunHook { .. });
@@ -76,7 +76,14 @@ fn around_reset(moment: &Moment<'_>, sheet: Sheet) -> Sheet {
     reset.retain(|name| !migration.is_failed(name));
     let Some(first) = reset.first() else { return sheet };
     let is_server = moment.step.standing.api.contains(first);
-    let context = json!({ "reset": reset, "reset_role": models::role(is_server), "stops_api_server": is_server, "stops_node": stops_node });
+    let leaves_for_good = |name: &&&MachineName| !migration.target.is_node(name) && migration.successor(name).is_none();
+    let context = json!({
+        "reset": reset,
+        "reset_role": models::role(is_server),
+        "stops_api_server": is_server,
+        "stops_node": stops_node,
+        "leaving_for_good": reset.iter().filter(leaves_for_good).collect::<Vec<_>>(),
+    });
     let after = Sheet { words: Vec::from_iter(stops_node.then_some("machine/after-reset")), context: object(context), ..Sheet::default() };
     sheet.and_words_first("machine/before-reset").join(after)
 }

@@ -18,6 +18,7 @@ mod hooks;
 mod in_place;
 mod inheritance;
 mod limits;
+mod local_volumes;
 pub mod machines;
 mod new_load_balancer;
 mod node_metadata;
@@ -128,6 +129,7 @@ fn resolve_parts<D: Rules>(context: &mut Context<'_>, section: &D::Written) -> O
         schedule,
         access: access::resolve(context),
     };
+    migration.source.local_volumes = local_volumes::resolve(context, &migration);
     migration.target.inheritance = inheritance::resolve(context, &migration);
     migration.target.temporary_candidates = stand_ins::candidates(&migration);
     Some((migration, distribution))

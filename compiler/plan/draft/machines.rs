@@ -14,6 +14,7 @@ pub struct Machines {
     nodes: IndexMap<MachineName, bool>,
     joined: BTreeSet<MachineName>,
     left: BTreeSet<MachineName>,
+    cordoned: BTreeSet<MachineName>,
     to_drain: Workers,
     has_inventory: bool,
     still_listed: Vec<MachineName>,
@@ -27,6 +28,7 @@ impl Machines {
             nodes: migration.source.nodes().map(|entry| (entry.value.clone(), !migration.is_failed(&entry.value))).collect(),
             joined: BTreeSet::new(),
             left: BTreeSet::new(),
+            cordoned: BTreeSet::new(),
             to_drain: leaving.filter(|name| change.is_drained_for_good(name)).cloned().collect::<Vec<_>>().into(),
             has_inventory: migration.architecture().has_inventory(),
             still_listed: Vec::new(),
@@ -35,6 +37,11 @@ impl Machines {
 
     pub fn record(&mut self, action: &Action) {
         let Action::Node(action) = action else { return };
+        if let NodeAction::Remove { cordoned, .. } | NodeAction::Leave { cordoned, .. } | NodeAction::AddControlPlane { cordoned, .. } =
+            action
+        {
+            self.cordoned.extend(cordoned.iter().cloned());
+        }
         match action {
             NodeAction::AddControlPlane { machine, .. } | NodeAction::AddWorker { machine, .. } => self.add(machine, true),
             NodeAction::Join { machine, roles, .. } => self.add(machine, *roles != [MachineRole::EtcdMember]),
@@ -53,6 +60,7 @@ impl Machines {
         }
         self.joined.insert(machine.clone());
         self.left.remove(machine);
+        self.cordoned.remove(machine);
         self.still_listed.retain(|name| name != machine);
     }
 
@@ -67,6 +75,15 @@ impl Machines {
     /// The running nodes, in the order of their first join.
     pub fn nodes(&self) -> impl Iterator<Item = &MachineName> {
         self.nodes.iter().filter(|(_, is_node)| **is_node).map(|(name, _)| name)
+    }
+
+    pub fn is_node(&self, machine: &MachineName) -> bool {
+        self.nodes.get(machine) == Some(&true)
+    }
+
+    /// Whether the drain of another node has cordoned it.
+    pub fn is_cordoned(&self, machine: &MachineName) -> bool {
+        self.cordoned.contains(machine)
     }
 
     /// Whether a step has added the machine, also if a later one has removed it. A separate step for its etcd member does not count.

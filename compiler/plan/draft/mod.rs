@@ -3,6 +3,7 @@
 //! The verifier simulates the same steps with its own code, so that it can find a mistake here.
 
 mod clients;
+mod copies;
 mod etcd_clients;
 mod load_balancers;
 mod machines;
@@ -19,6 +20,7 @@ use crate::model::MachineName;
 use crate::source::Place;
 
 use clients::Clients;
+use copies::Copies;
 use etcd_clients::EtcdClients;
 use load_balancers::LoadBalancers;
 use machines::Machines;
@@ -40,6 +42,7 @@ pub struct Draft {
     etcd_clients: EtcdClients,
     load_balancers: LoadBalancers,
     volumes: Placement,
+    copies: Copies,
 }
 
 /// Steps with a common prefix in their ids, and the line of the spec that caused them.
@@ -71,6 +74,7 @@ impl Draft {
             etcd_clients: EtcdClients::at_source(migration),
             load_balancers: LoadBalancers::at_source(migration),
             volumes: Placement::at_source(migration),
+            copies: Copies::at_source(migration),
         }
     }
 
@@ -92,6 +96,7 @@ impl Draft {
         self.etcd_clients.record(&action);
         self.load_balancers.record(&action);
         self.volumes.record(&action);
+        self.copies.record(&action);
         self.standing.record(&action);
         self.steps.push(Step { id, phase, action, because: because.clone(), needs, standing, in_wave: self.in_wave.clone() });
     }
@@ -145,6 +150,10 @@ impl Draft {
 
     pub fn volumes(&self) -> &Placement {
         &self.volumes
+    }
+
+    pub fn copies(&self) -> &Copies {
+        &self.copies
     }
 
     /// The steps, and the cluster after the last of them.

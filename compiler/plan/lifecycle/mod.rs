@@ -7,7 +7,7 @@ mod rebuild;
 
 use super::change::{Change, Entry};
 use super::draft::{Draft, StepGroup};
-use super::{clients, datastore, endpoint, inventory, volumes};
+use super::{clients, datastore, endpoint, inventory, local_volumes, volumes};
 use crate::ir::Phase;
 use crate::model::MachineName;
 
@@ -94,6 +94,7 @@ pub fn exit_to_return(change: &Change<'_>, draft: &mut Draft, phase: Phase, entr
 pub fn reenter(change: &Change<'_>, draft: &mut Draft, phase: Phase, left: Entry<'_>) {
     let entry = &rebuild::returning(change, left);
     add_all_roles(change, draft, phase, &format!("{}/add", entry.value), entry);
+    local_volumes::bring_to(change, draft, phase, &entry.value);
 }
 
 /// The second and third stage.

@@ -4,10 +4,12 @@ use crate::ir::{Action, HostAction, Phase};
 use crate::model::MachineName;
 use crate::plan::change::{Change, Entry};
 use crate::plan::draft::{Draft, StepGroup};
+use crate::plan::local_volumes;
 use crate::source::Located;
 
 /// The second stage of a rebuild: the machine is reinstalled or cleaned up, gets its address, and is prepared.
 pub fn change_machine(change: &Change<'_>, draft: &mut Draft, phase: Phase, left: Entry<'_>) {
+    local_volumes::delete_old_copies(change, draft, phase, &left.value);
     reset(change, draft, phase, left);
     let (migration, entry) = (change.migration, returning(change, left));
     let (machine, group) = (&entry.value, StepGroup { phase, name: entry.value.as_str(), because: &entry.place });

@@ -13,6 +13,7 @@ pub mod demote_control_planes;
 pub mod finalize_endpoint;
 pub mod finalize_inventory;
 pub mod move_endpoint;
+pub mod move_local_volumes;
 pub mod move_virtual_ip;
 pub mod prepare_installer;
 pub mod prepare_machines;

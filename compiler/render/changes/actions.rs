@@ -28,7 +28,7 @@ pub(super) struct Outcome<'a> {
     configures_all: bool,
 }
 
-/// Verbs that only check, back up or update API objects, or whose effect is a change of roles.
+/// Verbs that only check, back up or update API objects, or whose effect is a change of roles. The review has a section for copied volumes.
 const WITHOUT_EFFECT: &[&str] = &[
     "workstation.prepare",
     "machine.fence",
@@ -52,6 +52,8 @@ const WITHOUT_EFFECT: &[&str] = &[
     "endpoint.move",
     "bootstrap.repoint",
     "worker.add",
+    "volume.move",
+    "volume.delete-copy",
     "hook.run",
 ];
 
@@ -194,6 +196,7 @@ mod tests {
             include_str!("../../ir/action/etcd.rs"),
             include_str!("../../ir/action/host.rs"),
             include_str!("../../ir/action/inventory.rs"),
+            include_str!("../../ir/action/local_volume.rs"),
             include_str!("../../ir/action/node.rs"),
         ];
         let source = sources.concat();

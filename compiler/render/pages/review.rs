@@ -52,6 +52,7 @@ pub fn render(
         "disruptions": disruptions(steps),
         "hooks": numbers(steps, |step| step.verb() == "hook.run"),
         "waits": waits(steps, said),
+        "copies": copies(steps, said),
         "has_virtual_ip": steps.iter().map(|step| &step.after).chain([&head.before]).any(|frame| frame.virtual_ip.is_some()),
         "safe_from": safe_from(head, steps),
         "final": steps.iter().filter(|step| step.no_way_back.is_some()).count(),
@@ -122,6 +123,13 @@ fn disruptions(steps: &[StepDocument]) -> Vec<(Disruption, Vec<[usize; 2]>)> {
 /// Outlines have no title: it is read from the step's part of plan.json.
 fn title(said: &[Said<'_>], index: usize) -> Text {
     said.get(index).and_then(Said::whole).map(|step| step.title).unwrap_or_default()
+}
+
+/// The steps that copy a local volume. Their risk names the workloads that stop.
+fn copies(steps: &[StepDocument], said: &[Said<'_>]) -> Vec<Value> {
+    let moves = steps.iter().zip(said).zip(1..).filter(|((step, _), _)| step.verb() == "volume.move");
+    let whole = moves.filter_map(|((_, said), number)| Some((said.whole()?, number)));
+    whole.map(|(step, number): (StepDocument, usize)| json!({ "number": number, "title": step.title, "risk": step.words.risk })).collect()
 }
 
 /// Steps that wait for a person.

@@ -166,7 +166,7 @@ impl<'a> Reader<'a> {
         let (first, rest) = arguments.split_first().map_or((String::new(), arguments), |(first, rest)| (first.clone(), rest));
         let known = || arguments.iter().filter(|word| !word.is_empty() && !word.contains(['$', '{', '*'])).cloned();
         match name {
-            "on_machine" | "into_machine" | "on_machines" => {
+            "on_machine" | "into_machine" | "stream_machine" | "on_machines" => {
                 found.here.add_program("ssh");
                 let mut there = self.command("", rest);
                 there.add(self.command("", &["assert_host".to_owned()]));

@@ -20,7 +20,7 @@ const PACKAGES: &[(&str, Kind, &str)] = &[
     (
         "coreutils",
         Kind::Basic,
-        "base64 basename cat chmod chown cksum cp cut date df dirname du env head id install ln ls mkdir mktemp mv nproc paste readlink rm rmdir \
+        "base64 basename cat chmod chown cksum cp cut date dd df dirname du env head id install ln ls mkdir mkfifo mktemp mv nproc paste readlink rm rmdir \
          seq sha256sum sleep sort stat sync tail tee timeout touch tr uname uniq wc",
     ),
     ("findutils", Kind::Basic, "find xargs"),
@@ -52,7 +52,8 @@ const PACKAGES: &[(&str, Kind, &str)] = &[
     (
         "",
         Kind::Optional,
-        "ansible-inventory ansible-playbook chattr dce5-installer dpkg getenforce getsebool git iptables-restore iptables-save lsattr python3 rpm setenforce sudo",
+        "ansible-inventory ansible-playbook chattr dce5-installer dpkg getenforce getfattr getsebool git iptables-restore iptables-save lsattr \
+         python3 restorecon rpm rsync setenforce sudo",
     ),
 ];
 

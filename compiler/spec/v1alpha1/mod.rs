@@ -108,8 +108,8 @@ pub struct Spec {
     pub unsettled: bool,
     /// What must hold during the migration, and in which order machines are replaced. Default: the defaults of its keys.
     pub policy: Option<Policy>,
-    /// Applications that keep data on the local disks of single machines, such as volumes of `local-path`. Needed where such a machine
-    /// leaves or has failed.
+    /// Applications that keep data on the local disks of single machines, and whose volumes are recreated empty where such a machine
+    /// leaves or has failed. Volumes whose data is copied are in `localVolumes`.
     #[serde(default)]
     pub storage: Vec<Application>,
     /// Steps of your own between the steps of the plan, such as the backup of a database.

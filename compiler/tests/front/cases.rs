@@ -148,6 +148,10 @@ fn distribution() -> Vec<Case> {
         raw("M126", Spec::k3s("embedded", "a/w", "a/x").moving("a").text()),
         edit("M127", &[("new-2: {address: 10.20.0.22}", "new-2: {address: 10.20.0.22, replaces: work-1}")]),
         edit("M128", &[("work-1: {address: 10.20.0.31,", "work-1: {address: {source: 10.20.0.31, target: 10.20.0.131, changed: true},")]),
+        edit(
+            "M129",
+            &[("  source:\n", "  localVolumes:\n    db: {namespace: shop, claims: [data-db-0], on: work-1, to: old-1}\n  source:\n")],
+        ),
         edit("M203", &[("v1.31.4+k3s1", "v1.18.20+k3s1")]),
         edit("M204", &[("v1.31.4+k3s1", "v1.30.2+k3s1")]),
         edit("M205", &[(config, "serverConfig: {tls-sans: [api.example.org]}")]),

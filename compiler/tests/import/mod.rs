@@ -9,6 +9,7 @@ mod formats;
 mod messages;
 mod remarks;
 mod saved;
+mod volumes;
 
 use replank::import::{self, Draft, Edit, Evidence, Unread};
 use replank::pipeline;

@@ -1,4 +1,4 @@
-# The fields of a virtual IP that moves, of another container runtime and of waves, for the injection tests.
+# The fields of a virtual IP that moves, of another container runtime, of waves and of local volumes, for the injection tests.
 apiVersion: replank/v1
 kind: Migration
 metadata: {name: other-network}
@@ -21,3 +21,5 @@ spec:
   source: {controlPlane: [old-1], virtualIp: [old-1], workers: [work-1, work-2]}
   target: {controlPlane: [new-1], virtualIp: [new-1], workers: [work-1, work-2, more-1, more-2]}
   policy: {maxSurge: 50%, maxUnavailable: 50%}
+  localVolumes:
+    db: {namespace: shop, claims: [data-db-0], on: work-1, to: more-1, workloads: [statefulset/db], size: 2Gi}

@@ -9,6 +9,8 @@ mod etcd;
 mod files;
 mod keepalived_edited;
 mod linking;
+mod local_copy;
+mod local_volumes;
 mod messages;
 mod recovery;
 mod safety;

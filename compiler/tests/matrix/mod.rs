@@ -62,7 +62,24 @@ impl Case {
 
     /// The outcome, and the spec that has it.
     fn run(&self) -> (Outcome, SourceFile) {
-        let (mut editor, mut accepted) = (self.editor().unwrap(), BTreeSet::new());
+        self.run_edited(self.editor().unwrap())
+    }
+
+    /// The same with a local volume on every running node.
+    fn run_with_volumes(&self) -> (Outcome, SourceFile) {
+        let mut editor = self.editor().unwrap();
+        let nodes =
+            ["controlPlane", "workers"].into_iter().flat_map(|role| editor.spec["source"][role].as_array().cloned().unwrap_or_default());
+        for name in nodes.map(|name| name.as_str().unwrap().to_owned()).collect::<Vec<_>>() {
+            if editor.spec["machines"][&name]["state"] != "failed" {
+                editor.spec["localVolumes"][format!("of-{name}")] = json!({"namespace": "shop", "claims": [name], "on": name});
+            }
+        }
+        self.run_edited(editor)
+    }
+
+    fn run_edited(&self, mut editor: Editor) -> (Outcome, SourceFile) {
+        let mut accepted = BTreeSet::new();
         loop {
             let file = self.file(&editor.spec);
             match judge(&file) {
@@ -122,6 +139,15 @@ fn a_sample_has_its_outcomes() {
     let sample: Vec<Case> =
         cases().into_iter().zip(0..).filter(|(case, index)| case.moves.len() == 1 || index % 23 == 0).map(|(case, _)| case).collect();
     assert_snapshot("sample", &table(&sample));
+}
+
+#[test]
+fn local_volumes_move_in_every_plan_of_a_sample() {
+    let cases = cases();
+    cases.par_iter().enumerate().filter(|(index, case)| case.moves.len() == 1 || index % 23 == 1).for_each(|(_, case)| {
+        let (outcome, file) = case.run_with_volumes();
+        assert_has_a_way(case, &outcome, &file);
+    });
 }
 
 #[test]

@@ -1,6 +1,7 @@
 //! Volumes that lie on single machines, from the spec to the commands, for each distribution that moves nodes.
 
 mod commands;
+mod copied;
 mod judged;
 mod planned;
 mod refused;

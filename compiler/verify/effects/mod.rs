@@ -4,7 +4,7 @@
 //! as it is then; the moment after the last change is the caller's. Does not judge, and does not fail: an action that does not
 //! fit the state changes what it can.
 
-use crate::ir::{Action, ConfigAction, CutoverAction, EndpointAction, EtcdAction, HostAction, InventoryAction, NodeAction};
+use crate::ir::{Action, ConfigAction, CutoverAction, EndpointAction, EtcdAction, HostAction, InventoryAction, NodeAction, VolumeAction};
 use crate::model::{EtcdJoin, InPlace, JoinAddress, Label, MachineName, Membership, Migration, ObjectName, OperatingSystem};
 use crate::verify::scene::While;
 use crate::verify::state::{Member, NodeRole, Published, Serving, State, skew_milliseconds};
@@ -28,7 +28,12 @@ pub fn apply(action: &Action, state: &mut State, migration: &Migration, observe:
         Action::Inventory(action) => apply_inventory(action, state, migration, observe),
         Action::RunHook { .. } => {}
         Action::FenceMachine { machine } => drop(state.records.fenced.insert(machine.clone())),
-        Action::RecoverVolume { application, claim, to, .. } => recover_volume(state, application, claim, to, observe),
+        Action::RecoverVolume { application, claim, to, .. } => match action.on_local_volume() {
+            // The claims are bound to the new copy only when it is whole, and the old one is not changed.
+            Some(VolumeAction::Move { volume, to, .. }) => state.storage.copies.bind(volume, to),
+            Some(VolumeAction::DeleteCopy { volume, on }) => state.storage.copies.delete(volume, on),
+            None => recover_volume(state, application, claim, to, observe),
+        },
     }
 }
 
@@ -341,6 +346,7 @@ fn take_over_address(state: &mut State, machine: &MachineName, migration: &Migra
 
 fn clean_up(state: &mut State, machine: &MachineName) {
     state.etcd.wipe(machine);
+    state.storage.copies.lose(machine);
     state.api.remove(machine);
     state.records.prepared.remove(machine);
     state.records.cleaned.insert(machine.clone());

@@ -71,6 +71,10 @@ fn no_control_plane(scene: &Scene<'_>) -> Option<String> {
 /// A volume is made anew from where it lies, on a node that takes pods. On the machine itself only after that was made anew as well.
 fn no_volume(scene: &Scene<'_>) -> Option<String> {
     let Action::RecoverVolume { application, claim, from, to } = &scene.step.action else { return None };
+    if scene.step.action.on_local_volume().is_some() {
+        return (!scene.migration.local_volumes().contains_key(application))
+            .then(|| format!("expected a declared volume; found {application}"));
+    }
     let volume = scene.state.storage.get(application).and_then(|stored| stored.volume(claim));
     let Some(volume) = volume else { return Some(format!("expected a declared volume; found {claim} of {application}")) };
     if volume.on != *from {

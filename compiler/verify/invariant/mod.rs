@@ -26,6 +26,7 @@ mod etcd_is_not_restarted_as_a_whole;
 mod etcd_keeps_its_tolerance;
 mod etcd_keeps_more_than_one_voter;
 mod every_endpoint_reaches_the_api;
+mod every_local_volume_has_a_whole_copy;
 mod every_need_comes_before;
 mod every_server_finds_others_when_it_starts;
 mod every_step_has_its_own_place;
@@ -77,6 +78,7 @@ pub fn before(scene: &Scene<'_>, report: &mut Report) {
     who_failed_is_fenced_before_it_is_forgotten::check(scene, report);
     no_data_is_lost_with_a_volume::check(scene, report);
     no_volume_is_left_behind::check(scene, report);
+    every_local_volume_has_a_whole_copy::check_step(scene, report);
     an_address_has_one_machine_at_a_time::check(scene, report);
 }
 
@@ -93,6 +95,7 @@ pub fn at_every_moment(scene: &Scene<'_>, report: &mut Report) {
     what_is_drained_finds_room::check(scene, report);
     a_wave_leaves_a_node_to_spare::check(scene, report);
     an_application_keeps_what_it_needs::check(scene, report);
+    every_local_volume_has_a_whole_copy::check(scene, report);
 }
 
 /// Asked of the cluster at rest, after the step.
@@ -128,6 +131,7 @@ pub fn of_the_whole(whole: &Whole<'_>, report: &mut Report) {
     every_server_finds_others_when_it_starts::check(whole, report);
     the_installer_lists_who_is_there::check_the_end(whole, report);
     no_volume_is_left_behind::check_the_end(whole, report);
+    every_local_volume_has_a_whole_copy::check_the_end(whole, report);
     an_address_has_one_machine_at_a_time::check_the_end(whole, report);
     etcd_ends_with_an_odd_number_of_voters::check(whole, report);
     removed_etcd_members_stay_removed::check(whole, report);

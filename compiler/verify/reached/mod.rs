@@ -187,6 +187,15 @@ impl Reached<'_> {
         })
     }
 
+    /// The machine of the live copy of an entry of `localVolumes`.
+    pub(crate) fn local_volume(&self, volume: &Label) -> Option<&MachineName> {
+        self.state.storage.copies.machine(volume)
+    }
+
+    pub(crate) fn has_old_copy(&self, volume: &Label, machine: &MachineName) -> bool {
+        self.state.storage.copies.has(volume, machine) && self.local_volume(volume) != Some(machine)
+    }
+
     /// Whether pods of everybody are scheduled to a control plane.
     pub fn takes_pods(&self, server: &MachineName) -> bool {
         self.state.nodes.is_for_pods(server, self.migration)

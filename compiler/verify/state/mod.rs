@@ -5,6 +5,7 @@
 
 mod api;
 mod balancers;
+mod copies;
 mod dns;
 mod etcd;
 mod installer;

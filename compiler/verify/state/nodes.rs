@@ -93,6 +93,10 @@ impl Nodes {
         self.registered.get(machine).is_some_and(|node| takes_pods(machine, node.role, migration))
     }
 
+    pub(crate) fn is_cordoned(&self, machine: &MachineName) -> bool {
+        self.cordoned.contains(machine)
+    }
+
     /// Nodes that are there, and take no pods at this moment.
     pub fn closed(&self) -> impl Iterator<Item = &MachineName> {
         self.cordoned.iter()

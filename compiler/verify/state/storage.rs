@@ -6,6 +6,7 @@ use std::sync::Arc;
 
 use indexmap::IndexMap;
 
+use super::copies::Copies;
 use crate::model::{Label, MachineName, Migration, ObjectName};
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -38,9 +39,13 @@ pub struct StoredApplication {
     fatal_hosts: Vec<MachineName>,
 }
 
-/// In the order of the spec.
 #[derive(Debug, Clone, Default)]
-pub struct Storage(IndexMap<Label, StoredApplication>);
+pub struct Storage {
+    /// In the order of the spec.
+    applications: IndexMap<Label, StoredApplication>,
+    /// Those of `localVolumes`.
+    pub(crate) copies: Copies,
+}
 
 impl Storage {
     /// What lies on a machine that has failed is gone from the start.
@@ -57,20 +62,21 @@ impl Storage {
             stored.survived_any_one = stored.survives_any_one();
             applications.insert(application.name.clone(), stored);
         }
-        Self(applications)
+        Self { applications, copies: Copies::of(migration) }
     }
 
     pub fn iter(&self) -> impl Iterator<Item = (&Label, &StoredApplication)> {
-        self.0.iter()
+        self.applications.iter()
     }
 
     pub fn get(&self, application: &Label) -> Option<&StoredApplication> {
-        self.0.get(application)
+        self.applications.get(application)
     }
 
     /// What lies on a machine goes with it.
     pub fn lose(&mut self, machine: &MachineName) {
-        let affected = self.0.values_mut().filter(|application| application.lying_on(machine).next().is_some());
+        self.copies.lose(machine);
+        let affected = self.applications.values_mut().filter(|application| application.lying_on(machine).next().is_some());
         for application in affected {
             let volumes = application.volumes.values_mut();
             volumes.filter(|volume| volume.on == *machine).for_each(|volume| volume.contents = Contents::Gone);
@@ -80,7 +86,7 @@ impl Storage {
 
     /// A volume begins empty.
     pub fn begin_anew(&mut self, application: &Label, claim: &ObjectName) {
-        let Some(stored) = self.0.get_mut(application) else { return };
+        let Some(stored) = self.applications.get_mut(application) else { return };
         if let Some(volume) = stored.volumes.get_mut(claim) {
             volume.contents = Contents::Gone;
         }
@@ -90,7 +96,7 @@ impl Storage {
     /// A volume lies on this machine again. Where a command proves that it is whole, that proves all of them at once, and no volume while
     /// another is gone.
     pub fn heal(&mut self, application: &Label, claim: &ObjectName, to: &MachineName) {
-        let Some(stored) = self.0.get_mut(application) else { return };
+        let Some(stored) = self.applications.get_mut(application) else { return };
         if let Some(volume) = stored.volumes.get_mut(claim) {
             *volume = Volume { on: to.clone(), contents: Contents::Unproved };
         }

@@ -64,6 +64,11 @@ rollback:
     on: workstation
     call: "{% if wave %}k3s_restore_wave_cordons {{ wave.number }}{% else %}k3s_restore_cordons{% endif %} {{ here.name }}"
     timeoutSeconds: 300
+  - each: leaving_for_good
+    note: {en: "If this step has evicted replicas of Longhorn, allow them on the node again", zh: "若本步骤迁走了 Longhorn 副本，重新允许该节点存放副本"}
+    on: workstation
+    call: longhorn_undo_evict {{ item }}
+    retryEverySeconds: 5
   - note: {en: "If this step has excluded the node from load balancers, undo that", zh: "若本步骤曾将该节点排除在负载均衡之外，则撤销该操作"}
     on: workstation
     call: services_include_node {{ here.name }}
@@ -76,7 +81,7 @@ leaves:
   - "~/replank-backups/{{ migration }}"
 trouble:
   - symptom: {en: "`expected no local PersistentVolume`: volumes are bound to the node", zh: "`expected no local PersistentVolume`：有卷绑定在该节点上"}
-    action: {en: "A drain does not move them. Move the data with the application's own tools, as a hook before this phase, and compile the plan again.", zh: "排空节点不会迁移这些卷。请用应用自身的方式迁移数据，作为该阶段之前的 hook 写入 spec，然后重新生成计划。"}
+    action: {en: "A drain does not move their data. Declare them under `localVolumes` or `storage` in the spec, or move the data with a hook before this phase. Then compile the plan again.", zh: "排空节点不会迁移这些卷的数据。请在 spec 的 `localVolumes` 或 `storage` 中声明，或用该阶段之前的 hook 迁移数据，然后重新生成计划。"}
   - symptom: {en: "The drain does not finish, or fails because of a pod without a controller", zh: "drain 一直不结束，或因存在没有控制器的 Pod 而报错"}
     action: {en: "A PodDisruptionBudget or a pod without a controller blocks the drain. Fix that for the pod in the message; `--force` would delete a pod without a controller permanently. To give up, run the rollback.", zh: "排空被 PodDisruptionBudget 或没有控制器的 Pod 阻挡。请针对该 Pod 处理；`--force` 会将没有控制器的 Pod 永久删除。如要放弃，请执行回滚。"}
   - symptom: {en: "The step was interrupted", zh: "步骤中途中断"}

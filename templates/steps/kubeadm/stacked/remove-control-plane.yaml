@@ -97,7 +97,7 @@ noWayBack:
   zh: "被移除的成员无法再以原来的 ID 与数据加入。{% if comes_back %}后续步骤会将 {{ here.name }} 作为新机器重新加入。{% else %}若要让 {{ here.name }} 重新加入集群，请以包含它的 target 重新生成计划。{% endif %}"
 trouble:
   - symptom: {en: "`expected no local PersistentVolume`: volumes are bound to the node", zh: "`expected no local PersistentVolume`：有卷绑定在该节点上"}
-    action: {en: "A drain does not move their data. Move the data with the application's own tools, as a hook before this phase, and compile again.", zh: "排空节点不会迁移这些卷的数据。请用应用自身的工具迁移数据，作为该阶段之前的 hook 加入 spec，并重新生成计划。"}
+    action: {en: "A drain does not move their data. Declare them under `localVolumes` or `storage` in the spec, or move the data with a hook before this phase. Then compile the plan again.", zh: "排空节点不会迁移这些卷的数据。请在 spec 的 `localVolumes` 或 `storage` 中声明，或用该阶段之前的 hook 迁移数据，然后重新生成计划。"}
   - symptom: {en: "The drain does not finish, or fails because of a pod without a controller", zh: "drain 一直不结束，或因存在没有控制器的 Pod 而报错"}
     action: {en: "A PodDisruptionBudget or a pod without a controller blocks the drain. Fix that for the pod in the message; `--force` would delete a pod without a controller permanently. To stop here instead, uncordon the nodes that this step has cordoned.", zh: "排空被 PodDisruptionBudget 或裸 Pod（没有控制器的 Pod）阻挡。请针对该 Pod 处理；`--force` 会将裸 Pod 永久删除。若要放弃，请对本步骤 cordon 过的节点执行 uncordon。"}
   - symptom: {en: "The step was interrupted", zh: "步骤中途中断"}
