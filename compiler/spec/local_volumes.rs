@@ -49,6 +49,7 @@ pub(super) fn definition() -> Value {
                 "type": "array",
                 "maxItems": 100,
                 "items": {
+                    "description": "A workload.",
                     "type": "string",
                     "maxLength": 320,
                     "pattern": "^[A-Za-z][A-Za-z0-9]*/[a-z0-9][a-z0-9.-]*$",
@@ -56,7 +57,7 @@ pub(super) fn definition() -> Value {
                 },
             },
             "size": {
-                "description": "How much data the PVCs have, for the review. `run.sh check` measures it again.",
+                "description": "A quantity with a unit. The review shows it as the size of the data; `run.sh check` measures that again.",
                 "type": "string",
                 "maxLength": 20,
                 "pattern": "^[0-9]+(\\.[0-9]+)?([KMGTP]i|[kMGTP])$",

@@ -73,7 +73,8 @@ def _with_memory(measure: Callable[[], float]) -> tuple[float, int]:
 
 def _tar_over_ssh(source: Machine, target: Machine, path: str) -> float:
     began = time.monotonic()
-    source.run(f"tar -C {path} --exclude beats -cf - . | ssh -i /root/key -o StrictHostKeyChecking=no {target.address} 'mkdir /var/copy; tar -C /var/copy -xf -'")
+    ssh = f"ssh -i /root/key -o StrictHostKeyChecking=no {target.address}"
+    source.run(f"tar -C {path} --exclude beats -cf - . | {ssh} 'mkdir /var/copy; tar -C /var/copy -xf -'")
     seconds = time.monotonic() - began
     target.run("rm -r /var/copy; sync -f /var")
     return seconds
@@ -85,6 +86,7 @@ def move_and_return(lab: Lab) -> Figures:
     k3s.add_workstation(lab, version, "10.0.0.2")
     server, agent = lab.add(version.image, {"server-1": "10.0.0.11", "agent-1": "10.0.0.21"})
     migration, workloads = Migration(k3s.sqlite(version, server, [agent])), [Workload(lab, name) for name in SHAPES]
+    migration.cluster.has_etcd = False
     lab.kubectl("cordon agent-1")
     for workload in workloads:
         workload.create(server)

@@ -103,6 +103,7 @@ def k3s_cluster(lab: Lab) -> Figures:
     k3s.add_workstation(lab, version, "10.0.0.2")
     server, old, new = lab.add(version.image, {"server-1": "10.0.0.11", "agent-1": "10.0.0.21", "agent-2": "10.0.0.22"})
     migration, database = Migration(k3s.sqlite(version, server, [old])), Database(lab, server)
+    migration.cluster.has_etcd = False
     provide_media(new, version)
     database.start(old.name)
     identities, plan = _identities(lab), migration.compile(migration.imported("--replace agent-1=agent-2:10.0.0.22"))

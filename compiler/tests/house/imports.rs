@@ -243,6 +243,8 @@ const PLANNER: &[&str] = &[
     "change",
     "limit",
     "draft",
+    "placement",
+    "local_volumes",
     "clients",
     "inventory",
     "keepalived",

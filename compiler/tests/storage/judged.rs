@@ -111,6 +111,13 @@ fn one_machine_must_not_come_to_hold_what_an_application_cannot_spare() {
 }
 
 #[test]
+fn a_local_volume_that_no_node_can_take_has_no_whole_copy() {
+    let volume = serde_json::json!({"namespace": "shop", "claims": ["data-db-0"], "on": "m-w"});
+    let spec = crate::moves::Spec::kubeadm(crate::moves::BALANCER, "abc/w", "abc/").with("localVolumes/db", volume);
+    exactly(Code::V411, &accepting(&spec.text(), &[("no-room-for-pods", "70-remove-nodes")]), None);
+}
+
+#[test]
 fn a_volume_is_made_anew_only_from_where_it_lies_and_where_pods_go() {
     let text = with(K3S, &[store(2, &["vm-1", "vm-2", "vm-3"])]);
     let (migration, plan) = planned(&text);

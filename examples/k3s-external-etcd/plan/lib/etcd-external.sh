@@ -27,14 +27,18 @@ etcd_without_defaults() {
     !index(own, " " $1 " ") && !/^(enable-v2=false|metrics=basic)$/ && !(pod != "" && $0 == "listen-metrics-urls=http://127.0.0.1:2381")'
 }
 
-# etcd_assert_flags [NAME=VALUE]...: the member runs with the flags that new members will get.
+# etcd_assert_flags [NAME=VALUE]...: the member runs with the flags that new members will get. After a recovery by hand, the running process
+# still has force-new-cluster, which matters only at a start.
 etcd_assert_flags() {
-  local pid running
+  local pid running files forced
   if [ -n "$PLAN_ETCD_MANIFEST" ]; then assert_files "$PLAN_ETCD_MANIFEST"; runtime_assert_responds; fi
   pid=$("${PLAN_ETCD_RUNNER}_pid")
-  running=$(etcd_settings "$pid" | etcd_without_defaults)
-  assert_same_settings "etcd on $THIS_HOST" cluster.etcd.flags "$running" "$(printf '%s\n' "$@" | etcd_without_defaults)" \
-    "$PLAN_ETCD_MANIFEST" {/usr/lib,/etc}/systemd/system/etcd.service{,.d/*} /etc/default/etcd "$(etcd_configuration_file "$pid")"
+  running=$(etcd_settings "$pid" | etcd_without_defaults | sed '/^force-new-cluster=/d')
+  files=("$PLAN_ETCD_MANIFEST" {/usr/lib,/etc}/systemd/system/etcd.service{,.d/*} /etc/{default/etcd,etcd.env} "$(etcd_configuration_file "$pid")")
+  forced=$({ grep -His -d skip '^[^#]*force.new.cluster' -- "${files[@]}" || true; } |
+    awk -F : 'tolower($0) !~ /force.new.cluster[=:" \047]*false/ { print $1 }')
+  [ -z "$forced" ] || fail 'no force-new-cluster in the configuration of etcd' "it in $forced" 'remove it: at its next start, etcd would drop all other members'
+  assert_same_settings "etcd on $THIS_HOST" cluster.etcd.flags "$running" "$(printf '%s\n' "$@" | etcd_without_defaults)" "${files[@]}"
 }
 
 # runtime_assert_responds

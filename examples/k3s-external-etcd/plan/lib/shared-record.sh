@@ -46,7 +46,7 @@ shared_pack() {
   cp "$record"/{run,cluster-uid,machine-ids} "$1"
   touch "$record/steps-$(record_plan | cut -d ' ' -f 2)"
   cp "$record/steps-$(record_plan | cut -d ' ' -f 2)" "$1/progress"
-  for file in "$record"/{health-before-the-first-removal,wave-*,*.cordoned,*.holder,*.node,*.workloads}; do
+  for file in "$record"/{health-before-the-first-removal,wave-*,*.cordoned,*.holder,*.node,*.workloads,*.longhorn,*.volume-*}; do
     if [ -f "$file" ]; then cp "$file" "$1" 2> /dev/null || [ ! -e "$file" ]; fi
   done
   { ls "$record"; cat "$record/files-elsewhere" 2> /dev/null || true; } | sort -u > "$1/files-elsewhere"

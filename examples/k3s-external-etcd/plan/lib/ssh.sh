@@ -63,16 +63,12 @@ machine_send() {
   while printf .; do command sleep 8 > /dev/null & wait "$!"; done 2> /dev/null
 }
 
-# into_machine NAME COMMAND...: runs a function or a program as root on the machine, and passes standard input to it. No argument appears in a process
-# list, and nothing runs before script and input have arrived. The machine compares its identity with the record, takes its lock, and ends the command
-# when the connection ends or is silent for a minute.
-into_machine() (
-  local identity script sender status=0 sudo='sudo -n -H '
+# machine_run_script NAME WHAT SENDER SCRIPT: runs the script as root. `SENDER SCRIPT` prints it with a NUL, and then its input.
+machine_run_script() (
+  local sender status=0 sudo='sudo -n -H '
   case ${PLAN_MACHINES[$1]} in *' root@'*) sudo='' ;; esac
-  identity=$(machine_identity "$1") || exit
-  script=$(link_call "$1" machine_serve "${REPLANK_ATTEMPT:-$HOSTNAME.$$}" "$identity" "$(print_words "${@:2}")") || exit
   exec 7<&0
-  exec < <(machine_send "$script" <&7) 7<&-
+  exec < <("$3" "$4" <&7) 7<&-
   sender=$!
   ssh_to "$1" "${sudo}bash -c 'IFS= read -r -d \"\" script && eval \"\$script\"'" || status=$?
   kill "$sender" 2> /dev/null || true
@@ -83,7 +79,32 @@ into_machine() (
   esac
 )
 
-# on_machine NAME COMMAND...: the same without input.
+# into_machine NAME COMMAND...: runs a function or a program as root on the machine, and passes standard input to it. No argument appears in a process
+# list, and nothing runs before script and input have arrived. The machine compares its identity with the record, takes its lock, and ends the command
+# when the connection ends or is silent for a minute.
+into_machine() (
+  local identity script
+  identity=$(machine_identity "$1") || exit
+  script=$(link_call "$1" machine_serve "${REPLANK_ATTEMPT:-$HOSTNAME.$$}" "$identity" "$(print_words "${@:2}")") || exit
+  machine_run_script "$1" "$2" machine_send "$script"
+)
+
+# machine_serve_stream IDENTITY COMMAND...: on a machine. The other end of stream_machine.
+machine_serve_stream() { machine_assert_identity "$THIS_HOST" "$1"; "${@:2}"; }
+
+# machine_send_stream SCRIPT
+machine_send_stream() { printf '%s\0' "$1"; exec cat; }
+
+# stream_machine NAME COMMAND...: the same for input of any size, which the command reads as it arrives. The machine compares its identity. It takes no
+# lock, and does not notice a silent connection: a later attempt must end the command.
+stream_machine() (
+  local identity script
+  identity=$(machine_identity "$1") || exit
+  script=$(link_call "$1" machine_serve_stream "$identity" "${@:2}") || exit
+  machine_run_script "$1" "$2" machine_send_stream "$script"
+)
+
+# on_machine NAME COMMAND...: into_machine without input.
 on_machine() { into_machine "$@" < /dev/null; }
 
 # on_machines NAMES COMMAND...: on one machine after the other.

@@ -173,7 +173,8 @@ workloads_check_data() {
       print "note host-path/" $6, "the volume is " $7 " of " used_on[$6] ", and is empty on another node"
     }'
   workloads_bound_volumes |
-    awk '{ print "problem local-volume/" ($2 == "/" ? $1 : $2), "its data is on " $3 "; move it, or declare it under storage in the spec" }'
+    awk '{ print "problem local-volume/" ($2 == "/" ? $1 : $2),
+      "its data is on " $3 "; declare it in the spec under localVolumes, to copy it, or under storage" }'
 }
 
 # workloads_check_placement: puts each pod that moves on the next node that fits its selectors, its tolerations and its requests.
@@ -186,6 +187,7 @@ workloads_check_placement() {
       return text
     }
     function is_allowed(p, name,   list, i, key) {
+      if (p in follows && name != follows[p]) return 0
       if (name in away || name == host[p] || !matches(selector[p], node_labels[name]) || !matches_any(terms[p], node_labels[name])) return 0
       for (i = split(taints[name], list, ",") - 1; i > 0; i--) if (list[i] ~ /:No(Schedule|Execute)$/) {
         key = list[i]; sub(/[=:].*/, "", key)
@@ -194,10 +196,13 @@ workloads_check_placement() {
       return 1
     }
     $1 == "unmeasured" { print "problem size/" $2, "expected the processors and memory of " $2 ", found no response; check again when ssh works" }
+    $1 == "copied" { copied_to[$2] = $3 }
     $1 == "Node" { cpu[$3] = amount($7); memory[$3] = amount($8) }
     $1 == "Pod" && is_live {
       selector[pod] = $5; terms[pod] = $9; tolerated[pod] = "," $10
       for (i = split($11, list, ",") - 1; i > 0; i--) { split(list[i], part, " "); pod_cpu[pod] += amount(part[1]); pod_memory[pod] += amount(part[2]) }
+      for (i = split($12, list, ",") - 1; i > 0; i--)
+        if (sub(/^persistentVolumeClaim /, $2 "/", list[i]) && list[i] in copied_to) follows[pod] = copied_to[list[i]]
       used_cpu[$6] += pod_cpu[pod]; used_memory[$6] += pod_memory[pod]
     }
     END {
@@ -210,7 +215,9 @@ workloads_check_placement() {
           allowed = 1; fits = (!pod_cpu[p] || used_cpu[name] + pod_cpu[p] <= cpu[name]) && (!pod_memory[p] || used_memory[name] + pod_memory[p] <= memory[name])
         }
         if (fits && host[p] in away) { used_cpu[name] += pod_cpu[p]; used_memory[name] += pod_memory[p] }
-        if (!allowed) print "problem pinned/" workload[p], "its selectors and tolerations allow no other node than " host[p] \
+        if (p in follows && !fits) print "problem " (allowed ? "capacity/" : "pinned/") workload[p], "its volume is copied to " follows[p] ", where its " \
+          (allowed ? "requests do not fit" : "selectors and tolerations do not allow it") "; change them, or choose another node with `to` in localVolumes"
+        else if (!allowed) print "problem pinned/" workload[p], "its selectors and tolerations allow no other node than " host[p] \
           " that stays; change them, or give a new machine the label under node in the spec"
         else if (!fits) print "problem capacity/" workload[p], "no node that stays has room for its requests of " pod_cpu[p] " CPU and " \
           int(pod_memory[p] / 1048576) " MiB; add a node, or lower the requests"

@@ -26,6 +26,8 @@ run on=workstation within=300 every=5 note='Cordon the nodes that will be remove
   -- node_cordon vm-2,vm-3
 run on=workstation within=1900 every=5 note='No workload and no replicated storage is worse than before the first removal' \
   -- workloads_wait_no_worse vm-2
+run on=workstation within=43300 note='If the node has replicas of Longhorn, move them to other nodes' \
+  -- longhorn_evict vm-2
 run on=workstation within=120 every=5 note='Record how many Ready pods the workloads on the node have' \
   -- node_save_workloads vm-2
 run on=workstation within=960 note='Drain the node' \
@@ -52,6 +54,8 @@ rollback on=vm-2 within=120 note='Start k3s again; the node registers itself' \
   -- k3s_undo_stop k3s
 rollback on=workstation within=300 note='Uncordon the nodes that this step cordoned, and no others' \
   -- k3s_restore_cordons vm-2
+rollback on=workstation within=120 every=5 note='If this step has evicted replicas of Longhorn, allow them on the node again' \
+  -- longhorn_undo_evict vm-2
 rollback on=workstation within=60 every=5 note='If this step has excluded the node from load balancers, undo that' \
   -- services_include_node vm-2
 rollback on=workstation within=120 note='Put its archive aside: the next attempt makes a new one' \

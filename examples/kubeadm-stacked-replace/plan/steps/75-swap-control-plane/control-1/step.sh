@@ -33,6 +33,8 @@ run on=workstation within=300 every=5 note='Cordon the nodes that will be remove
   -- node_cordon control-1
 run on=workstation within=1900 every=5 note='No workload and no replicated storage is worse than before the first removal' \
   -- workloads_wait_no_worse control-1
+run on=workstation within=43300 note='If the node has replicas of Longhorn, move them to other nodes' \
+  -- longhorn_evict control-1
 run on=workstation within=120 every=5 note='Record how many Ready pods the workloads on the node have' \
   -- node_save_workloads control-1
 run on=workstation within=960 note='Drain the node' \

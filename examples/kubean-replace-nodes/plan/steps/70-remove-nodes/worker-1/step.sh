@@ -38,6 +38,8 @@ run on=workstation within=60 note='Record which pods are Pending before the firs
   -- kubespray_save_pending_pods
 run on=workstation within=1900 every=5 note='No workload and no replicated storage is worse than before the first removal' \
   -- workloads_wait_no_worse worker-1
+run on=workstation within=43300 note='If the node has replicas of Longhorn, move them to other nodes' \
+  -- longhorn_evict worker-1
 run on=workstation within=120 every=5 note='Record how many Ready pods the workloads on the node have' \
   -- node_save_workloads worker-1
 run on=workstation within=960 note='Drain the node' \
