@@ -78,7 +78,7 @@ local_volume_add_up() {
       if (sizes[disk] > room)
         printf "problem volume-space/%s the copies need %.0f MiB at %s, and %.0f MiB can be used; free space, or choose another node\n", \
           $2, sizes[disk] / 1024, path, (room > 0 ? room / 1024 : 0)
-      if (counts[disk] > inodes) print "problem volume-inodes/" $2, "the copies need " counts[disk] " inodes at " path ", and fewer are free; choose another node"
+      if (counts[disk] > inodes) print "problem volume-inodes/" $2, "the copies need " counts[disk] " inodes at " path ", and fewer are free; use another node"
       printf "note volume-size/%s %.0f MiB in %.0f files and directories are copied to %s\n", $4, size / 1024, count, $2
       size = count = 0; next
     }

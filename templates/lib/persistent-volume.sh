@@ -3,6 +3,7 @@
 
 # pv_template: prints the template of kubectl whose output pv_describe reads.
 pv_template() {
+  # shellcheck disable=SC2016 # a template of kubectl
   printf %s '{{- define "rules"}}{{range .}}{{.key}} {{.operator}}{{range .values}} {{.}}{{end}},{{end}}{{end}}
     {{- range .items}}{{.kind}}|{{.metadata.name}}|
     {{- if eq .kind "Node"}}{{range $key, $value := .metadata.labels}}{{$key}} In {{$value}},{{end}}
