@@ -129,10 +129,15 @@ fn resolve_parts<D: Rules>(context: &mut Context<'_>, section: &D::Written) -> O
         schedule,
         access: access::resolve(context),
     };
-    migration.source.local_volumes = local_volumes::resolve(context, &migration);
-    migration.target.inheritance = inheritance::resolve(context, &migration);
-    migration.target.temporary_candidates = stand_ins::candidates(&migration);
+    resolve_derived_parts(context, &mut migration);
     Some((migration, distribution))
+}
+
+/// The parts that depend on the rest of the migration.
+fn resolve_derived_parts(context: &mut Context<'_>, migration: &mut Migration) {
+    migration.source.local_volumes = local_volumes::resolve(context, migration);
+    migration.target.inheritance = inheritance::resolve(context, migration);
+    migration.target.temporary_candidates = stand_ins::candidates(migration);
 }
 
 fn spec_version(document: &Document) -> super::SpecVersion {
