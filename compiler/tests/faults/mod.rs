@@ -44,6 +44,7 @@ cases! {
     as_root_join_outlives_interrupt
     as_root_killed_process_group
     as_root_lease_gate_fails_open
+    as_root_longhorn_replica_stays
     as_root_member_is_not_reset
     as_root_mounts_and_links
     as_root_next_plan_of_the_same_name

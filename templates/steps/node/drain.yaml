@@ -5,11 +5,7 @@ run:
     call: "{% if wave %}wave_wait_no_worse {{ wave.number }} {{ wave.workers | names }}{% else %}workloads_wait_no_worse {{ here.name }}{% endif %}"
     timeoutSeconds: 1900
     retryEverySeconds: 5
-  - each: leaving_for_good
-    note: {en: "If the node has replicas of Longhorn, move them to other nodes", zh: "若该节点上有 Longhorn 副本，将其迁到其他节点"}
-    on: workstation
-    call: longhorn_evict {{ item }}
-    timeoutSeconds: 43300
+  - include: node/evict-replicas
   - note: {en: "Record how many Ready pods the workloads on the node have", zh: "记录该节点上各工作负载的就绪 Pod 数量"}
     on: workstation
     call: "{% if wave %}wave_save_workloads {{ wave.number }}{% else %}node_save_workloads{% endif %} {{ wave.workers | names if wave and wave.is_one_operation else here.name }}"

@@ -82,6 +82,7 @@ run:
     timeoutSeconds: 60
   - {when: wave, include: node/cordon}
   - {when: drains_before_operation, include: node/drain}
+  - {when: drains_in_operation, include: node/evict-replicas}
   - when: is_member
     note: {en: "Take a snapshot of etcd before the change", zh: "变更前创建 etcd 快照"}
     on: "{{ etcd.witness.name }}"

@@ -124,6 +124,7 @@ pub fn leave(moment: &Moment<'_>, runner: &dyn Runner, machine: &MachineName, le
     // A playbook that the spec runs before a removal is part of the operation, and expects the pods still on the node.
     let has_playbook_before = runner.has_playbook_before_removal();
     context.insert("drains_before_operation".into(), json!(drains && !has_playbook_before));
+    context.insert("drains_in_operation".into(), json!(drains && has_playbook_before));
     context.insert("at_once".into(), json!(shared::workstation::ASKED_AT_ONCE));
     let sheet = sheet(moment, ["playbooks/leave", "playbooks/leave-wave"], context).with(shared::workstation::machines(listed(moment)));
     with_operation(sheet, moment, runner)

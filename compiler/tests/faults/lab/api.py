@@ -106,6 +106,8 @@ def answer(method, path, query, body, wants_table):
         for o in objects
         if o["kind"] == kind and namespace in (None, o["metadata"].get("namespace")) and words[1:] in ([], [o["metadata"]["name"]]) and selected(o, query)
     ]
+    # Kubernetes and Longhorn both have the kind Node.
+    items = [o for o in items if kind != "Node" or o.get("apiVersion", "v1") == group]
     for item in items:
         item["apiVersion"] = group
     if words[1:] and not items:
