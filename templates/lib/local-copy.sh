@@ -80,12 +80,18 @@ local_stream_manifest() {
   getfattr -R -P -h -d -m - -e hex . | awk 'sub(/^# file: /, "") { file = $0; next } NF && !/^security[.]selinux=/ { print file ": " $0 }' | sort
 }
 
-# local_copy_method FROM TO: prints `rsync`, `tar attributes` or `tar`. Where only the target has SELinux, rsync would try to remove its labels.
+# local_copy_choose FROM_TOOLS TO_TOOLS: prints `rsync`, `tar attributes` or `tar`. Where only the target has SELinux, rsync would try to remove its labels.
+local_copy_choose() {
+  if [[ $1 == *rsync* && $2 == *rsync* && ($2 != *selinux* || $1 == *selinux*) ]]; then echo rsync; return; fi
+  if [[ $1 == *getfattr* && $2 == *getfattr* ]]; then echo tar attributes; else echo tar; fi
+}
+
+# local_copy_method FROM TO
 local_copy_method() {
   local from to
-  from=$(on_machine "$1" local_data_tools) to=$(on_machine "$2" local_data_tools)
-  if [[ $from == *rsync* && $to == *rsync* && ($to != *selinux* || $from == *selinux*) ]]; then echo rsync; return; fi
-  if [[ $from == *getfattr* && $to == *getfattr* ]]; then echo tar attributes; else echo tar; fi
+  from=$(on_machine "$1" local_data_tools)
+  to=$(on_machine "$2" local_data_tools)
+  local_copy_choose "$from" "$to"
 }
 
 # local_copy_open FROM TO CLAIM PATH TOKEN
@@ -93,7 +99,7 @@ local_copy_open() {
   local parents
   parents=$(on_machine "$1" local_data_parents "$4")
   # shellcheck disable=SC2086 # one word for each directory
-  on_machine "$2" local_data_open "$3" "$4" "$5" $parents
+  on_machine "$2" local_data_open "$3" "$4" "$5" $parents > /dev/null
 }
 
 # local_copy_rsync FROM TO CLAIM PATH TOKEN live|quick|checksum|compare
@@ -108,7 +114,6 @@ local_copy_rsync() (
 
 # local_copy_with_rsync FROM TO CLAIM PATH TOKEN: the quick pass misses a change that keeps the size and the second.
 local_copy_with_rsync() {
-  local_copy_open "$@"
   local_copy_rsync "$@" quick
   if local_copy_rsync "$@" compare; then return; fi
   echo 'copying the files whose checksums differ'
@@ -122,9 +127,7 @@ local_copy_with_tar() (
   directory=$(mktemp -d)
   # shellcheck disable=SC2064 # the variable is gone when the trap runs
   trap "delete_temporary $(print_words "$directory")" EXIT
-  on_machine "$2" local_data_close "$3"
-  on_machine "$2" local_data_clear "$3" "$4"
-  local_copy_open "${@:1:5}"
+  on_machine "$2" local_data_empty "$3" "$4"
   on_machine "$1" local_stream_manifest "$4" "${6:-}" > "$directory/from" &
   reader=$!
   on_machine "$1" local_stream_archive "$4" | stream_machine "$2" local_stream_extract "$3" "$4" "$5"
@@ -147,9 +150,13 @@ local_copy_live() {
 
 # local_copy_final FROM TO CLAIM PATH: copies, compares and syncs. Prints the fingerprint that the source had before.
 local_copy_final() {
-  local method before after token=$$-$RANDOM$RANDOM
-  method=$(local_copy_method "$1" "$2") before=$(on_machine "$1" local_data_fingerprint "$4")
-  case $method in
+  local found before parents from to after token=$$-$RANDOM$RANDOM
+  found=$(on_machine "$1" local_data_describe_source "$3" "$4")
+  IFS='|' read -r before parents from <<< "${found//$'\n'/ }"
+  # shellcheck disable=SC2086 # one word for each directory
+  to=$(on_machine "$2" local_data_open "$3" "$4" "$token" $parents)
+  found=$(local_copy_choose "$from" "$to")
+  case $found in
     rsync) local_copy_with_rsync "$@" "$token" ;;
     tar) local_copy_with_tar "$@" "$token" ;;
     *) local_copy_with_tar "$@" "$token" attributes ;;
@@ -160,6 +167,5 @@ local_copy_final() {
   if [ "$((${after#* } + 2))" -lt "$((${before#* } * 9 / 10))" ]; then
     findings_report_with_record <<< "problem volume-holes/$3 its files have ${before#* } MiB of holes, and their copies ${after#* } MiB"
   fi
-  on_machine "$1" local_data_note "$3" "$4" served
   echo "${before% *}"
 }

@@ -116,7 +116,8 @@ local_data_create() {
   if command -v restorecon > /dev/null; then restorecon "$1"; fi
 }
 
-# local_data_open CLAIM PATH TOKEN [PARENT]...: prepares the directory for one writer. Missing parents get owner, group and mode of those on the source.
+# local_data_open CLAIM PATH TOKEN [PARENT]...: prepares the directory for one writer, and prints the tools of the machine. Missing parents get owner,
+# group and mode of those on the source.
 local_data_open() {
   local parent='' rest=${2#/} entry
   local_data_close "$1"
@@ -129,6 +130,7 @@ local_data_open() {
   done
   local_data_create "$2" -m 0700
   : > "$(local_data_notes "$1")/writer-$3"
+  local_data_tools
 }
 
 # local_data_flush PATH: sync has no -f before coreutils 8.24.
@@ -142,6 +144,16 @@ local_data_fingerprint() {
     holes=$(find "$1/" -xdev -type f -size +1M -printf '%s %b\n' | awk '$1 > $2 * 512 { sum += $1 - $2 * 512 } END { printf "%.0f", sum / 1048576 }')
   fi
   echo "${sum// /-} $holes"
+}
+
+# local_data_describe_source CLAIM PATH: before the last pass, and in one connection, because the pods are stopped. Prints `FINGERPRINT|PARENTS|TOOLS`.
+local_data_describe_source() {
+  local fingerprint parents tools
+  fingerprint=$(local_data_fingerprint "$2")
+  parents=$(local_data_parents "$2")
+  tools=$(local_data_tools)
+  local_data_note "$1" "$2" served
+  echo "$fingerprint|$parents|$tools"
 }
 
 # local_data_seal CLAIM PATH: after the comparison. Prints the fingerprint.
@@ -168,6 +180,12 @@ local_data_clear() {
   [ -d "$real" ] || return 0
   delete_entry "$real"
   if [ -L "$2" ]; then mkdir -p "$real"; fi
+}
+
+# local_data_empty CLAIM PATH: before tar writes it.
+local_data_empty() {
+  local_data_clear "$1" "$2"
+  local_data_create "$2" -m 0700
 }
 
 # local_data_delete CLAIM PATH

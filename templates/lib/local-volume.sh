@@ -11,11 +11,12 @@ local_volume_stopped_file() { echo "$(record_directory)/stopped.volume-$(checksu
 
 # local_volume_states FROM TO NAMESPACE CLAIMS: prints `claim|volume|state|` and the line of pv_describe. The state is from, to, or deleted.
 local_volume_states() {
-  local claim volume found phase node obstacle
-  for claim in ${4//,/ }; do
-    volume=$(kube -n "$3" get pvc "$claim" -o jsonpath='{.spec.volumeName}') || fail "the PVC $3/$claim" 'the error above'
-    [ -n "$volume" ] || fail "a volume that is bound to the PVC $3/$claim" 'none' 'remove it from localVolumes in the spec'
-    found=$(pv_list "node/$1" "node/$2" "pv/$volume" --ignore-not-found) || exit
+  local bound names volumes claim volume found phase node obstacle
+  bound=$(pv_names_of_claims "$3" "$4") || exit
+  mapfile -t names < <(awk '{ print "pv/" $2 }' <<< "$bound")
+  volumes=$(pv_list "node/$1" "node/$2" "${names[@]}" --ignore-not-found) || exit
+  while read -r claim volume; do
+    found=$(awk -F '|' -v name="$volume" '$1 == name ""' <<< "$volumes")
     IFS='|' read -r _ _ phase _ node _ _ obstacle _ <<< "$found"
     if [ -z "$found" ] || [ "$phase" = Terminating ]; then echo "$claim|$volume|deleted|$found"; continue; fi
     [ -z "$obstacle" ] || fail "a directory of one node as the volume of $3/$claim" "$obstacle" 'move it with your own tools'
@@ -24,7 +25,7 @@ local_volume_states() {
       "$2") echo "$claim|$volume|to|$found" ;;
       *) fail "the volume of $3/$claim on $1 or $2" 'it on neither' "see kubectl get pv $volume -o yaml, and correct localVolumes in the spec" ;;
     esac
-  done
+  done <<< "$bound"
 }
 
 # local_volume_each FUNCTION FROM TO NAMESPACE CLAIMS: calls `FUNCTION FROM TO NAMESPACE/CLAIM PATH VOLUME` for each volume that points to FROM. One that
@@ -44,7 +45,8 @@ local_volume_each() {
 # local_volume_print_manifest LINE VOLUME
 local_volume_print_manifest() { echo "$1"; kube get pv "$2" -o json; }
 
-# local_volume_save FROM TO NAMESPACE CLAIMS: saves each PersistentVolume in the record, and on FROM for a workstation that takes over.
+# local_volume_save FROM TO NAMESPACE CLAIMS: saves each PersistentVolume in the record, and on FROM for a workstation that takes over. Its manifest
+# for TO is written now, while the pods run.
 local_volume_save() {
   local states claim volume state line file copy
   states=$(local_volume_states "$@")
@@ -54,6 +56,7 @@ local_volume_save() {
     if [ "$state" = from ]; then into_machine "$1" save_output "$copy" cat < "$file"; fi
     [ -e "$file" ] || save_output "$file" on_machine "$2" cat "$copy" 2> /dev/null || save_output "$file" on_machine "$1" cat "$copy" ||
       fail "the volume $volume of $claim, or its saved manifest" 'neither' "copy $file from the workstation that began this step"
+    if [ "$state" != to ]; then save_output "$(local_volume_file "$volume" next)" pv_manifest_for "$file" "$2"; fi
   done <<< "$states"
 }
 
@@ -77,9 +80,11 @@ local_volume_evict() {
 
 # local_volume_stop_pods FROM TO NAMESPACE CLAIMS: while FROM is cordoned, their replacements stay Pending. A Job may have ended when its turn comes.
 local_volume_stop_pods() {
-  local claims file pods
-  claims=$(local_volume_states "$@" | awk -F '|' '$3 != "to" { printf "%s,", $1 }')
+  local states claims volume state file pods
+  states=$(local_volume_states "$@")
+  claims=$(awk -F '|' '$3 != "to" { printf "%s,", $1 }' <<< "$states")
   if [ -z "$claims" ]; then echo "all volumes point to $2"; return; fi
+  while IFS='|' read -r _ volume state _; do if [ "$state" = from ]; then pv_set_policy "$volume" Retain; fi; done <<< "$states"
   file=$(local_volume_stopped_file "$3" "$4") pods=$(local_volume_pods_on "$1" "$3" "$4")
   pods=$(awk -F '|' 'list == "file" { known[$0] = 1; print; next } $3 == "True" && $4 == "" && $5 !~ /^job\// && !($5 in known) { print $5 }' \
     list=file <(cat "$file" 2> /dev/null || true) list=pods - <<< "$pods")
@@ -111,10 +116,10 @@ local_volume_copy_one_final() {
   echo "$4 of $2 is equal to that of $1"
 }
 
-# local_volume_create VOLUME NODE
+# local_volume_create VOLUME NODE COMMAND...: the command prints the manifest.
 local_volume_create() {
   local manifest
-  manifest=$(pv_manifest_for "$(local_volume_file "$1" saved)" "$2")
+  manifest=$("${@:3}")
   kube create -f - <<< "$manifest"
   save_output "$(local_volume_file "$1" created)" echo "$2"
 }
@@ -129,22 +134,32 @@ local_volume_is_unchanged() {
   [ -z "$pods" ] && [ "${found% *}" = "${compared#* }" ]
 }
 
-# local_volume_switch FROM TO NAMESPACE CLAIMS: the node affinity is immutable, so each volume is deleted, and created with the same name.
+# local_volume_replace FROM TO CLAIM VOLUME STATE POLICY: the node affinity is immutable, so the volume is deleted, and created with the same name.
+local_volume_replace() {
+  local next
+  next=$(local_volume_file "$4" next)
+  [ -s "$next" ] || fail "the manifest of the volume $4 for $2" 'none' 'run this step again'
+  if [ "$5" = from ]; then
+    grep -qs "^$1 " "$(local_volume_file "$4" compared)" || fail "a compared copy of $3 on $2" 'none' 'run this step again'
+    [ "$6" = Retain ] || pv_set_policy "$4" Retain
+    kube delete pv "$4" --wait=false
+  fi
+  wait_until 120 0.1 pv_is_gone "$4" || fail "the volume $4 to be deleted" 'it still there'
+  if local_volume_is_unchanged "$1" "$3" "$4"; then local_volume_create "$4" "$2" cat "$next"; return; fi
+  local_volume_create "$4" "$1" pv_manifest_for "$(local_volume_file "$4" saved)" "$1"
+  fail "no write to $3 on $1 after the comparison" 'one' "the volume is on $1 again: stop the program that writes there, and run this step again"
+}
+
+# local_volume_switch FROM TO NAMESPACE CLAIMS
 local_volume_switch() {
-  local states claim volume state
+  local states claim volume state policy is_replaced=''
   states=$(local_volume_states "$@")
-  while IFS='|' read -r claim volume state _; do
+  while IFS='|' read -r claim volume state _ _ _ policy _; do
     if [ "$state" = to ]; then save_output "$(local_volume_file "$volume" created)" echo "$2"; continue; fi
-    if [ "$state" = from ]; then
-      grep -qs "^$1 " "$(local_volume_file "$volume" compared)" || fail "a compared copy of $claim on $2" 'none' 'run this step again'
-      pv_set_policy "$volume" Retain
-      kube delete pv "$volume" --wait=false
-    fi
-    wait_until 120 0.1 pv_is_gone "$volume" || fail "the volume $volume to be deleted" 'it still there'
-    if local_volume_is_unchanged "$1" "$3/$claim" "$volume"; then local_volume_create "$volume" "$2"; continue; fi
-    local_volume_create "$volume" "$1"
-    fail "no write to $claim on $1 after the comparison" 'one' "the volume is on $1 again: stop the program that writes there, and run this step again"
+    local_volume_replace "$1" "$2" "$3/$claim" "$volume" "$state" "$policy" < /dev/null
+    is_replaced=yes
   done <<< "$states"
+  if [ -n "$is_replaced" ]; then pv_mark_claims "$3" "$4" "=$2"; fi
 }
 
 # local_volume_pods_are_ready NODE NAMESPACE CLAIMS WORKLOADS: prints what is missing.
@@ -174,8 +189,9 @@ local_volume_start_pods() {
   states=$(local_volume_states "${@:1:4}")
   while IFS='|' read -r claim volume state _; do
     [ "$state" = to ] || fail "the volume of $claim on $2" 'it elsewhere' 'run this step again'
-    rm -f "$(local_volume_file "$volume" compared)"
+    rm -f "$(local_volume_file "$volume" compared)" "$(local_volume_file "$volume" next)"
   done <<< "$states"
+  pv_mark_claims "$3" "$4" -
   node_uncordon
   found=$(kube get node "$2" -o jsonpath='{.spec.unschedulable}')
   if [ "$found" = true ]; then save_output "$(record_file volume-opened)" echo "$2"; kube uncordon "$2"; fi

@@ -51,6 +51,19 @@ pv_describe() {
 # pv_list ARGUMENT...: describes the volumes among these objects of `kubectl get`. At least two must be named, so that kubectl prints a list.
 pv_list() { kube get "$@" -o go-template="$(pv_template)" | pv_describe || fail 'the nodes and their PersistentVolumes' 'the error above'; }
 
+# pv_names_of_claims NAMESPACE CLAIMS: prints `claim volume` for each.
+pv_names_of_claims() {
+  local claims found claim volume
+  IFS=, read -r -a claims <<< "$2"
+  found=$(kube -n "$1" get pvc "${claims[@]}" --no-headers -o custom-columns=NAME:.metadata.name,VOLUME:.spec.volumeName) ||
+    fail "the PVCs $2 in the namespace $1" 'the error above'
+  for claim in "${claims[@]}"; do
+    volume=$(awk -v name="$claim" '$1 == name "" && $2 != "<none>" { print $2 }' <<< "$found")
+    [ -n "$volume" ] || fail "a volume that is bound to the PVC $1/$claim" 'none' 'remove it from localVolumes in the spec'
+    echo "$claim $volume"
+  done
+}
+
 # pv_pods_template: prints the template for `pod|node|ready|deleted|workload|owner|traits|claims|namespace`, of pods that have not ended.
 pv_pods_template() {
   printf %s '{{range .items}}{{if not (eq .status.phase "Succeeded" "Failed")}}{{.metadata.name}}|{{or .spec.nodeName ""}}|
@@ -129,8 +142,16 @@ pv_is_gone() {
   found=$(kube get pv "$1" --ignore-not-found -o jsonpath='{.metadata.name} {.metadata.deletionTimestamp}') || exit
   [ -n "$found" ] || return 0
   [ -n "${found#* }" ] || fail "the volume $1 to be deleted" 'that it was created again' 'suspend the tool that manages it, and run this step again'
-  kube patch pv "$1" --type merge -p '{"metadata":{"finalizers":null}}' > /dev/null
-  return 1
+  # The API server deletes the object with this update (k8s.io/apiserver, registry/generic/registry/store.go: ShouldDeleteDuringUpdate).
+  found=$(kube patch pv "$1" --type merge -p '{"metadata":{"finalizers":null}}' -o jsonpath='{.metadata.deletionTimestamp}') && [ -n "$found" ]
+}
+
+# pv_mark_claims NAMESPACE CLAIMS =VALUE|-: sets or removes an annotation. Kubernetes binds a Lost claim again when the claim changes, and otherwise
+# within 15 seconds (pv_controller.go: syncVolume queues no bound claim; --pvclaimbinder-sync-period). So a failure only costs time.
+pv_mark_claims() {
+  local claims
+  IFS=, read -r -a claims <<< "$2"
+  kube -n "$1" annotate --overwrite pvc "${claims[@]}" "replank/moved-to$3" > /dev/null || echo "note: the annotation replank/moved-to of $2 is unchanged"
 }
 
 # pv_is_bound NAMESPACE CLAIM VOLUME
