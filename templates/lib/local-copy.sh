@@ -148,9 +148,20 @@ local_copy_live() {
   on_machine "$2" local_data_flush "$4"
 }
 
+# local_copy_compare_holes TO CLAIM PATH MIB: file systems allocate blocks differently, so a tenth of the holes, and 2 MiB, may be missing.
+local_copy_compare_holes() {
+  local found
+  assert_number "the holes in $3" "$4"
+  [ "$4" -gt 2 ] || return 0
+  found=$(on_machine "$1" local_data_fingerprint "$3")
+  assert_number "the holes in its copy" "${found#* }"
+  [ "$((${found#* } + 2))" -lt "$(($4 * 9 / 10))" ] || return 0
+  findings_report_with_record <<< "problem volume-holes/$2 its files have $4 MiB of holes, and their copies ${found#* } MiB"
+}
+
 # local_copy_final FROM TO CLAIM PATH: copies, compares and syncs. Prints the fingerprint that the source had before.
 local_copy_final() {
-  local found before parents from to after token=$$-$RANDOM$RANDOM
+  local found before parents from to token=$$-$RANDOM$RANDOM
   found=$(on_machine "$1" local_data_describe_source "$3" "$4")
   IFS='|' read -r before parents from <<< "${found//$'\n'/ }"
   # shellcheck disable=SC2086 # one word for each directory
@@ -161,11 +172,7 @@ local_copy_final() {
     tar) local_copy_with_tar "$@" "$token" ;;
     *) local_copy_with_tar "$@" "$token" attributes ;;
   esac >&2
-  after=$(on_machine "$2" local_data_seal "$3" "$4")
-  assert_number "the holes in $4" "${before#* }"
-  assert_number "the holes in its copy" "${after#* }"
-  if [ "$((${after#* } + 2))" -lt "$((${before#* } * 9 / 10))" ]; then
-    findings_report_with_record <<< "problem volume-holes/$3 its files have ${before#* } MiB of holes, and their copies ${after#* } MiB"
-  fi
+  on_machine "$2" local_data_seal "$3" "$4"
+  local_copy_compare_holes "$2" "$3" "$4" "${before#* }"
   echo "${before% *}"
 }

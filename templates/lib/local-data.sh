@@ -138,12 +138,13 @@ local_data_flush() { sync -f "$1" 2> /dev/null || sync; }
 
 # local_data_fingerprint PATH: prints a checksum that changes with every write, and the MiB of holes in large files. ZFS counts compression as holes.
 local_data_fingerprint() {
-  local sum holes=0 type
-  sum=$(find "$1/" -xdev -printf '%i %C@ %s\n' | cksum) type=$(stat -f -c %T "$1/")
-  if [ "$type" != zfs ]; then
-    holes=$(find "$1/" -xdev -type f -size +1M -printf '%s %b\n' | awk '$1 > $2 * 512 { sum += $1 - $2 * 512 } END { printf "%.0f", sum / 1048576 }')
-  fi
-  echo "${sum// /-} $holes"
+  local found type
+  found=$(find "$1/" -xdev -printf '%i %C@ %s %b %y\n' | awk '{ print $1, $2, $3 | "cksum" }
+    $5 == "f" && $3 > 1048576 && $3 > $4 * 512 { holes += $3 - $4 * 512 } END { close("cksum"); printf "%.0f", holes / 1048576 }')
+  [[ $found =~ ^([0-9]+)\ ([0-9]+)$'\n'([0-9]+)$ ]] || fail "a checksum of the files in $1" "${found:-none}"
+  type=$(stat -f -c %T "$1/")
+  if [ "$type" = zfs ]; then found=0; else found=${BASH_REMATCH[3]}; fi
+  echo "${BASH_REMATCH[1]}-${BASH_REMATCH[2]} $found"
 }
 
 # local_data_describe_source CLAIM PATH: before the last pass, and in one connection, because the pods are stopped. Prints `FINGERPRINT|PARENTS|TOOLS`.
@@ -156,12 +157,11 @@ local_data_describe_source() {
   echo "$fingerprint|$parents|$tools"
 }
 
-# local_data_seal CLAIM PATH: after the comparison. Prints the fingerprint.
+# local_data_seal CLAIM PATH: after the comparison.
 local_data_seal() {
   local_data_close "$1"
   local_data_flush "$2"
   local_data_note "$1" "$2" served
-  local_data_fingerprint "$2"
 }
 
 # local_data_assert_served CLAIM PATH
