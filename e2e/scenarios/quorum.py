@@ -27,7 +27,10 @@ def _recover_by_hand(plan: Plan, lost: str, last: str) -> None:
     lab[last].write(drop_in, "[Service]\nEnvironment=ETCD_FORCE_NEW_CLUSTER=true\n")
     lab[last].run(f"systemctl daemon-reload; systemctl restart etcd; rm {drop_in}; systemctl daemon-reload")
     require("has its quorum again" in plan.run_sh("recover --yes"), "recover has not recognized the recovery by hand")
-    continue_as_printed(plan, [lost]).carry_out()
+    rest = continue_as_printed(plan, [lost])
+    # The scheduler has lost its lease, and the kubelet delays its restart.
+    eventually(lambda: rest.run_sh("check"), seconds=400)
+    rest.carry_out()
     require_equal("the nodes", sorted(lab.kubectl("get nodes -o name").split()), [f"node/{last}", "node/worker-1"])
 
 
