@@ -157,13 +157,14 @@ kubespray_pending_pods() {
 # kubespray_save_pending_pods: only before the first removal.
 kubespray_save_pending_pods() { save_once "$(operation_record pending-pods)" kubespray_pending_pods; }
 
-# kubespray_assert_no_more_pending_pods: than before the first removal.
+# kubespray_assert_no_more_pending_pods: than before the first removal. Pods that wait for their local volume do not count.
 kubespray_assert_no_more_pending_pods() {
-  local found before
+  local found before stopped
   found=$(kubespray_pending_pods)
   [ -e "$(operation_record pending-pods)" ] || return 0
   before=$(wc -w < "$(operation_record pending-pods)")
-  [ "$(wc -w <<< "$found")" -le "$before" ] || fail "at most $before Pending pods, as before the first removal" "$found"
+  stopped=$(workloads_stopped_for_volumes | wc -w)
+  [ "$(wc -w <<< "$found")" -le "$((before + stopped))" ] || fail "at most $before Pending pods, as before the first removal" "$found"
 }
 
 # kubespray_labels NAME: prints those that users have set: not those for the role, system or hardware of the node.

@@ -6,7 +6,7 @@
 # local_volume_file VOLUME SUFFIX: prints the path of a file of this step about the volume, whose name may have 253 characters.
 local_volume_file() { record_file "volume-$(checksum <<< "$1" | cut -c 1-12).$2"; }
 
-# local_volume_stopped_file NAMESPACE CLAIMS: the file has the workload of each pod that was Ready, until it is Ready again. workloads_worse reads it.
+# local_volume_stopped_file NAMESPACE CLAIMS: the file has the workload of each pod that was Ready, until it is Ready again.
 local_volume_stopped_file() { echo "$(record_directory)/stopped.volume-$(checksum <<< "$1/$2" | cut -c 1-12)"; }
 
 # local_volume_states FROM TO NAMESPACE CLAIMS: prints `claim|volume|state|` and the line of pv_describe. The state is from, to, or deleted.
