@@ -30,9 +30,14 @@ local_stream_relay() {
 # local_stream_send PATH live|quick|checksum|compare: rsync exits with 23 or 24 for files that a pod changes or deletes, and with 0 despite differences
 # (rsync(1), "EXIT VALUES").
 local_stream_send() {
-  local bytes=0 found status=0 options=(-aHAXS --numeric-ids --delete --one-file-system --blocking-io)
+  local bytes=0 allocated found status=0 options=(-aHAXS --numeric-ids --delete --one-file-system --blocking-io)
   case $2 in checksum) options+=(--checksum) ;; compare) options+=(--checksum --dry-run --itemize-changes) ;; esac
   if [ "$2" != compare ]; then bytes=$(local_data_size "$1" -b); fi
+  if [ "$2" = live ]; then
+    # rsync sends a hole as zeros. Compression slows other data down, so it is used only if holes are most of the size.
+    allocated=$(local_data_size "$1" -k)
+    if [ "$bytes" -gt "$((allocated * 2048))" ]; then options+=(--compress) bytes=$((allocated * 1024 + 1)); fi
+  fi
   cd "$1" || exit
   export -f local_stream_relay local_stream_meter local_stream_progress
   exec 3<&0 4>&1

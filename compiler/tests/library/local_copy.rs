@@ -41,6 +41,13 @@ fn both_methods_keep_modes_links_holes_and_attributes() {
 }
 
 #[test]
+fn the_first_pass_does_not_send_large_holes() {
+    let ran = shell("rsync").run("local_copy_live a b n/c $P 2>&1 | tail -n 1; assert_copied");
+    let sent: u32 = ran.says(0, &["MiB sent in"]).out.split(' ').next().unwrap().parse().unwrap();
+    assert!(sent < 20, "{sent} MiB");
+}
+
+#[test]
 fn a_change_that_keeps_size_and_time_is_found_by_its_checksum() {
     let change = "touch -r a/volume/file time; echo two > a/volume/file; touch -r time a/volume/file";
     let script = format!("local_copy_live a b n/c $P; {change}; local_copy_final a b n/c $P; assert_copied");

@@ -85,7 +85,7 @@ fn copies_on_one_disk_are_added_up_until_they_are_deleted() {
 
 #[test]
 fn a_pod_that_waits_for_its_volume_does_not_stop_the_next_removal_with_kubespray() {
-    let shell = Shell::new("kube() { cat pending; }");
+    let shell = Shell::new("PLAN_RUNNER=kubespray\nkube() { cat pending; }");
     shell.run(": > pending; kubespray_save_pending_pods; echo 'shop db-0' > pending").says(0, &[]);
     shell.run("kubespray_assert_no_more_pending_pods").says(97, &["shop/db-0"]);
     shell.run("echo statefulset/shop/db > \"$(local_volume_stopped_file shop data)\"; kubespray_assert_no_more_pending_pods").says(0, &[]);

@@ -58,13 +58,16 @@ workloads_unready_daemons() {
   done
 }
 
+# workloads_stopped_for_volumes: prints the workload of each pod that waits for its volume, as the steps that copy volumes record it.
+workloads_stopped_for_volumes() { cat "$(record_directory)"/stopped.volume-* 2> /dev/null || true; }
+
 # workloads_worse FILE LEAVING: prints a finding for each that is worse than in the file. The pods of DaemonSets on the leaving nodes do not count,
 # nor do those that wait for their volume.
 workloads_worse() {
   local health excused=''
   health=$(workloads_health) || exit
   if grep -q '^daemonset/[^ ]* [1-9]' <<< "$health"; then excused=$(workloads_unready_daemons "$2") || exit; fi
-  excused+=$'\n'$(cat "$(record_directory)"/stopped.volume-* 2> /dev/null || true)
+  excused+=$'\n'$(workloads_stopped_for_volumes)
   awk 'list == "before" { before[$1] = $2 } list == "excused" { excused[$1]++ }
     list == "now" && $1 in before && $2 - excused[$1] > before[$1] {
       name = $1; $1 = $2 = ""; print "problem degraded/" name, "expected it as before the first removal, found" substr($0, 2)
