@@ -3,7 +3,7 @@
 # The PersistentVolume decides which copy is the live one: a command copies a volume only while it points to FROM. So each can be repeated, and the
 # rollback is the same commands with FROM and TO exchanged.
 
-# local_volume_file VOLUME SUFFIX: prints the path of a file of this step about the volume, whose name may have 253 characters.
+# local_volume_file VOLUME[/NODE] SUFFIX: prints the path of a file of this step about the volume, whose name may have 253 characters.
 local_volume_file() { record_file "volume-$(checksum <<< "$1" | cut -c 1-12).$2"; }
 
 # local_volume_stopped_file NAMESPACE CLAIMS: the file has the workload of each pod that was Ready, until it is Ready again.
@@ -56,7 +56,7 @@ local_volume_save() {
     if [ "$state" = from ]; then into_machine "$1" save_output "$copy" cat < "$file"; fi
     [ -e "$file" ] || save_output "$file" on_machine "$2" cat "$copy" 2> /dev/null || save_output "$file" on_machine "$1" cat "$copy" ||
       fail "the volume $volume of $claim, or its saved manifest" 'neither' "copy $file from the workstation that began this step"
-    if [ "$state" != to ]; then save_output "$(local_volume_file "$volume" next)" pv_manifest_for "$file" "$2"; fi
+    if [ "$state" != to ]; then save_output "$(local_volume_file "$volume/$2" next)" pv_manifest_for "$file" "$2"; fi
   done <<< "$states"
 }
 
@@ -137,7 +137,7 @@ local_volume_is_unchanged() {
 # local_volume_replace FROM TO CLAIM VOLUME STATE POLICY: the node affinity is immutable, so the volume is deleted, and created with the same name.
 local_volume_replace() {
   local next
-  next=$(local_volume_file "$4" next)
+  next=$(local_volume_file "$4/$2" next)
   [ -s "$next" ] || fail "the manifest of the volume $4 for $2" 'none' 'run this step again'
   if [ "$5" = from ]; then
     grep -qs "^$1 " "$(local_volume_file "$4" compared)" || fail "a compared copy of $3 on $2" 'none' 'run this step again'
@@ -189,7 +189,7 @@ local_volume_start_pods() {
   states=$(local_volume_states "${@:1:4}")
   while IFS='|' read -r claim volume state _; do
     [ "$state" = to ] || fail "the volume of $claim on $2" 'it elsewhere' 'run this step again'
-    rm -f "$(local_volume_file "$volume" compared)" "$(local_volume_file "$volume" next)"
+    rm -f "$(local_volume_file "$volume" compared)" "$(local_volume_file "$volume/$1" next)" "$(local_volume_file "$volume/$2" next)"
   done <<< "$states"
   pv_mark_claims "$3" "$4" -
   node_uncordon
