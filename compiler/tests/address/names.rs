@@ -34,15 +34,15 @@ fn a_node_is_called_what_its_own_configuration_says() {
 /// ocboot's nodes are called by their host names.
 #[test]
 fn a_person_is_asked_where_the_host_name_counts() {
-    let step = step(OCBOOT, "10-prepare/lzx-test-add-node");
-    let looks = script(&step.preconditions, "lzx-test-add-node", "assert_hostname");
+    let step = step(OCBOOT, "10-prepare/cloud-replacement");
+    let looks = script(&step.preconditions, "cloud-replacement", "assert_hostname");
     let machine = Machine::new();
     machine.program("hostname", "echo db-7.example.org");
     assert!(
         machine
             .fails(looks)
-            .contains("found db-7.example.org; unless other services use it, run hostnamectl set-hostname lzx-test-add-node")
+            .contains("found db-7.example.org; unless other services use it, run hostnamectl set-hostname cloud-replacement")
     );
-    machine.program("hostname", "echo lzx-test-add-node");
+    machine.program("hostname", "echo cloud-replacement");
     machine.succeeds(looks);
 }

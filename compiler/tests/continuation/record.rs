@@ -230,8 +230,8 @@ fn a_cut_over_is_left_in_the_direction_that_does_not_need_the_failed_machine() {
 #[test]
 fn a_volume_of_a_failed_machine_is_recreated_after_its_node_is_deleted() {
     let rest =
-        resume(&Example::named("k3s-replace-dead-server"), "40-add-control-plane/lzx-test-add-node", &[], |record, _| record).unwrap();
-    assert_eq!(spec(&rest)["source"]["controlPlane"], json!(["lzx-ha-env-2", "lzx-ha-env-3"]));
+        resume(&Example::named("k3s-replace-dead-server"), "40-add-control-plane/cloud-replacement", &[], |record, _| record).unwrap();
+    assert_eq!(spec(&rest)["source"]["controlPlane"], json!(["cloud-node-2", "cloud-node-3"]));
     let actions: Vec<String> = judge(&rest.continuation.spec).unwrap().plan.steps.iter().map(|step| step.action.to_string()).collect();
     assert_eq!(actions.iter().filter(|action| action.starts_with("volume.")).count(), 3, "{actions:?}");
 }

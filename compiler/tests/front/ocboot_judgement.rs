@@ -32,7 +32,7 @@ fn one_broken_thing_is_one_kind_of_finding() {
     }
 }
 
-/// Seed: an ocboot of v3.11.10 for a Cloudpods of v3.11.9.
+/// An ocboot of v3.11.10 for a Cloudpods of v3.11.9.
 #[test]
 fn releases_are_known_or_refused() {
     let release = "master-v4.0.3-4";

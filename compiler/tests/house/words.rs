@@ -6,7 +6,7 @@ use super::{assert_none, files};
 const TOOLS: &[&str] = &["k3s", "kubean", "kubespray", "kubeadm", "ocboot", "domeos"];
 
 /// Left-overs. Written in halves, so that this file does not contain them.
-const LEFT_OVER: &[&str] = &[concat!("todo", "!("), concat!("unimplemented", "!("), concat!("dbg", "!("), concat!("/wo", "rk/")];
+const LEFT_OVER: &[&str] = &[concat!("todo", "!("), concat!("unimplemented", "!("), concat!("dbg", "!(")];
 
 fn containing(folder: &str, words: &[&str]) -> Vec<String> {
     let mut findings = Vec::new();

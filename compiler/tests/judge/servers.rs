@@ -18,9 +18,9 @@ const GROW: &str = include_str!("../k3s/grow.yaml");
 /// All three are replaced.
 const SWAP: &str = include_str!("../k3s/swap.yaml");
 
-const FENCE: &str = "25-recover-failed/lzx-ha-env.fence";
-const FORGET: &str = "25-recover-failed/lzx-ha-env";
-const NEWCOMER: &str = "40-add-control-plane/lzx-test-add-node";
+const FENCE: &str = "25-recover-failed/cloud-node.fence";
+const FORGET: &str = "25-recover-failed/cloud-node";
+const NEWCOMER: &str = "40-add-control-plane/cloud-replacement";
 
 /// Takes a step out and puts it before another one, into the same phase: that phases have an order is asked elsewhere.
 fn before(drafts: &mut Vec<Draft>, step: &str, other: &str) {
@@ -78,7 +78,7 @@ fn who_died_is_fenced_before_it_is_forgotten() {
 #[test]
 fn a_machine_that_answers_is_not_fenced() {
     let (story, mut drafts) = told(DEAD);
-    at(&mut drafts, FENCE).action = Action::FenceMachine { machine: machine("lzx-ha-env-2") };
+    at(&mut drafts, FENCE).action = Action::FenceMachine { machine: machine("cloud-node-2") };
     let (_, findings) = judge(&story.migration, &plan(&story.migration, &drafts));
     assert!(codes(&findings).contains(&Code::V405), "{}", text(&findings, &story));
 }
@@ -93,7 +93,7 @@ fn a_dead_voter_leaves_before_another_one_comes() {
 #[test]
 fn a_server_is_prepared_before_it_joins() {
     let (story, mut drafts) = told(DEAD);
-    without(&mut drafts, "10-prepare/lzx-test-add-node");
+    without(&mut drafts, "10-prepare/cloud-replacement");
     only(Code::V401, &story, &drafts);
 }
 
@@ -116,13 +116,13 @@ fn a_server_hands_the_address_over_before_it_leaves() {
 #[test]
 fn who_stays_is_told_of_somebody_who_stays() {
     let (story, mut drafts) = told(DEAD);
-    without(&mut drafts, "45-repoint-control-plane/lzx-ha-env-3");
+    without(&mut drafts, "45-repoint-control-plane/cloud-node-3");
     only(Code::V501, &story, &drafts);
     // Told of itself it finds nobody.
     let (story, mut drafts) = told(DEAD);
-    let itself = machine("lzx-ha-env-3");
+    let itself = machine("cloud-node-3");
     let join = JoinAddress::Machine(itself.clone());
-    at(&mut drafts, "45-repoint-control-plane/lzx-ha-env-3").action =
+    at(&mut drafts, "45-repoint-control-plane/cloud-node-3").action =
         Action::Node(NodeAction::RewriteServerConfig { machine: itself, join });
     only(Code::V501, &story, &drafts);
 }
@@ -130,11 +130,11 @@ fn who_stays_is_told_of_somebody_who_stays() {
 #[test]
 fn a_server_is_not_told_of_one_that_has_yet_to_come() {
     let (story, mut drafts) = told(DEAD);
-    let join = JoinAddress::Machine(machine("lzx-test-add-node"));
-    at(&mut drafts, "45-repoint-control-plane/lzx-ha-env-2").action =
-        Action::Node(NodeAction::RewriteServerConfig { machine: machine("lzx-ha-env-2"), join });
+    let join = JoinAddress::Machine(machine("cloud-replacement"));
+    at(&mut drafts, "45-repoint-control-plane/cloud-node-2").action =
+        Action::Node(NodeAction::RewriteServerConfig { machine: machine("cloud-node-2"), join });
     clean(&story, &drafts);
-    before(&mut drafts, "45-repoint-control-plane/lzx-ha-env-2", NEWCOMER);
+    before(&mut drafts, "45-repoint-control-plane/cloud-node-2", NEWCOMER);
     only(Code::V405, &story, &drafts);
 }
 
@@ -148,11 +148,11 @@ fn restarting(drafts: &mut Vec<Draft>, name: &str, step: &str) {
 #[test]
 fn the_restart_of_a_server_of_two_is_a_risk() {
     let (story, mut drafts) = told(DEAD);
-    restarting(&mut drafts, "lzx-ha-env-2", NEWCOMER);
+    restarting(&mut drafts, "cloud-node-2", NEWCOMER);
     only(Code::V211, &story, &drafts);
     // Of three it may.
     let (story, mut drafts) = told(DEAD);
-    restarting(&mut drafts, "lzx-ha-env-2", "50-move-virtual-ip/lzx-ha-env-2");
+    restarting(&mut drafts, "cloud-node-2", "50-move-virtual-ip/cloud-node-2");
     let (_, findings) = judge(&story.migration, &plan(&story.migration, &drafts));
     assert!(!codes(&findings).iter().any(|code| [Code::V201, Code::V211].contains(code)), "{}", text(&findings, &story));
 }
@@ -199,8 +199,8 @@ fn the_leader_moves_to_one_that_stays() {
 #[test]
 fn the_last_two_servers_do_not_become_one_by_way_of_a_dead_one() {
     // A dead one of two is half of the votes: nothing can be changed before the cluster is reset.
-    let text = DEAD.replace("[lzx-ha-env, lzx-ha-env-2, lzx-ha-env-3]", "[lzx-ha-env, lzx-ha-env-2]").replace(", lzx-ha-env-3: 80", "");
-    let text = text.replace("    lzx-ha-env-3: {address: 192.168.0.243}\n", "").replace("lzx-ha-env-3, ", "");
+    let text = DEAD.replace("[cloud-node, cloud-node-2, cloud-node-3]", "[cloud-node, cloud-node-2]").replace(", cloud-node-3: 80", "");
+    let text = text.replace("    cloud-node-3: {address: 192.168.0.243}\n", "").replace("cloud-node-3, ", "");
     let (story, drafts) = told(&text);
     let (_, findings) = judge(&story.migration, &plan(&story.migration, &drafts));
     assert!(codes(&findings).contains(&Code::V201), "{}", super::show::text(&findings, &story));

@@ -16,16 +16,16 @@ spec:
       interface: eth0
       routerId: 66
       password: {file: /etc/keepalived/vrrp-password}
-      sourcePriorities: {lzx-ha-env: 100, lzx-ha-env-2: 90, lzx-ha-env-3: 80}
+      sourcePriorities: {cloud-node: 100, cloud-node-2: 90, cloud-node-3: 80}
   machines:
-    lzx-ha-env: {address: 192.168.0.254, state: failed}
-    lzx-ha-env-2: {address: 192.168.0.244}
-    lzx-ha-env-3: {address: 192.168.0.243}
-    lzx-test-add-node: {address: 192.168.0.239}
+    cloud-node: {address: 192.168.0.254, state: failed}
+    cloud-node-2: {address: 192.168.0.244}
+    cloud-node-3: {address: 192.168.0.243}
+    cloud-replacement: {address: 192.168.0.239}
   source:
-    controlPlane: [lzx-ha-env, lzx-ha-env-2, lzx-ha-env-3]
-    virtualIp: [lzx-ha-env, lzx-ha-env-2, lzx-ha-env-3]
+    controlPlane: [cloud-node, cloud-node-2, cloud-node-3]
+    virtualIp: [cloud-node, cloud-node-2, cloud-node-3]
     joinAddress: virtualIp
   target:
-    controlPlane: [lzx-ha-env-2, lzx-ha-env-3, lzx-test-add-node]
-    virtualIp: [lzx-ha-env-2, lzx-ha-env-3, lzx-test-add-node]
+    controlPlane: [cloud-node-2, cloud-node-3, cloud-replacement]
+    virtualIp: [cloud-node-2, cloud-node-3, cloud-replacement]

@@ -9,11 +9,11 @@ use super::{DEAD, GROW, SWAP, edited};
 use crate::failed::said::nobody_asks;
 use crate::kubeadm::compiled::{Compiled, in_order, of};
 
-const DIED: &str = "lzx-ha-env";
-const FENCE: &str = "25-recover-failed/lzx-ha-env.fence";
-const FORGET: &str = "25-recover-failed/lzx-ha-env";
-const NEWCOMER: &str = "40-add-control-plane/lzx-test-add-node";
-const SURVIVORS: &str = "lzx-ha-env-2,lzx-ha-env-3";
+const DIED: &str = "cloud-node";
+const FENCE: &str = "25-recover-failed/cloud-node.fence";
+const FORGET: &str = "25-recover-failed/cloud-node";
+const NEWCOMER: &str = "40-add-control-plane/cloud-replacement";
+const SURVIVORS: &str = "cloud-node-2,cloud-node-3";
 const PARTS: [&str; 4] = ["preconditions", "run", "verify", "rollback"];
 
 fn text(value: &Value, key: &str) -> String {
@@ -29,7 +29,7 @@ fn commands(plan: &Compiled) -> Vec<(String, String, String)> {
     plan.steps().flat_map(of_step).collect()
 }
 
-/// The document drains the dead node, which waits for a kubelet that never answers, and ends that with Ctrl-C.
+/// A hand-written runbook drains the dead node, which waits for a kubelet that never answers, and ends that with Ctrl-C.
 #[test]
 fn a_dead_node_is_not_drained_but_deleted() {
     let plan = of(DEAD);
@@ -37,7 +37,7 @@ fn a_dead_node_is_not_drained_but_deleted() {
     for (id, _, shell) in about_it {
         assert!(!shell.contains(" drain "), "{id}: {shell}");
     }
-    assert!(plan.calls(FORGET, "run").contains("workstation: node_delete_with_password lzx-ha-env\n"));
+    assert!(plan.calls(FORGET, "run").contains("workstation: node_delete_with_password cloud-node\n"));
 }
 
 /// Whatever waits ends by itself: no step is one that a person has to interrupt.
@@ -67,15 +67,15 @@ fn a_live_server_is_drained_in_words_that_every_kubectl_knows() {
     }
 }
 
-/// The document looks at the members by hand, and does not say what to do with what it sees.
+/// A hand-written runbook looks at the members by hand, and does not say what to do with what it sees.
 #[test]
 fn the_dead_member_is_removed_by_hand_only_if_it_stays() {
     let plan = of(DEAD);
     in_order(
         &plan.calls(FORGET, "run"),
-        &["node_delete_with_password lzx-ha-env\n", &format!("k3s_await_member_removal {DIED} {SURVIVORS}\n")],
+        &["node_delete_with_password cloud-node\n", &format!("k3s_await_member_removal {DIED} {SURVIVORS}\n")],
     );
-    let awaits = plan.script(FORGET, "run", "lzx-ha-env-2", "k3s_await_member_removal");
+    let awaits = plan.script(FORGET, "run", "cloud-node-2", "k3s_await_member_removal");
     // k3s removes the member after two requests for the list, or never.
     for (lists, is_removed_by_plan) in [(2, false), (99, true)] {
         let node = Node::new();
@@ -95,13 +95,13 @@ fn the_dead_member_is_removed_by_hand_only_if_it_stays() {
     );
 }
 
-/// Four voters of which one is dead need three: the document adds first.
+/// Four voters of which one is dead need three: a hand-written runbook adds first.
 #[test]
 fn the_dead_member_is_gone_before_the_newcomer_joins() {
     let plan = of(DEAD);
     assert!(plan.place(FENCE) < plan.place(FORGET));
     assert!(plan.place(FORGET) < plan.place(NEWCOMER));
-    assert!(plan.calls(NEWCOMER, "preconditions").contains(&format!("etcd_assert_healthy {SURVIVORS} lzx-test-add-node\n")));
+    assert!(plan.calls(NEWCOMER, "preconditions").contains(&format!("etcd_assert_healthy {SURVIVORS} cloud-replacement\n")));
 }
 
 /// The hash of a node's password outlives the node for a while, and shuts out another machine of its name.
@@ -110,14 +110,14 @@ fn a_password_is_forgotten_with_its_node_and_for_no_other() {
     let (plan, node) = (of(DEAD), Node::new());
     node.program("kubectl", "echo \"$*\"");
     let asked = node.run(&plan.script(FORGET, "run", "workstation", "node_delete_with_password")).unwrap();
-    in_order(&asked, &["delete node lzx-ha-env --ignore-not-found", "delete secret lzx-ha-env.node-password.k3s --ignore-not-found"]);
+    in_order(&asked, &["delete node cloud-node --ignore-not-found", "delete secret cloud-node.node-password.k3s --ignore-not-found"]);
     for (id, _, shell) in commands(&plan).iter().filter(|(_, _, shell)| shell.contains("node-password")) {
-        assert!(shell.ends_with(" lzx-ha-env") || shell.ends_with(" lzx-test-add-node"), "{id}: {shell}");
+        assert!(shell.ends_with(" cloud-node") || shell.ends_with(" cloud-replacement"), "{id}: {shell}");
     }
-    assert!(plan.calls(NEWCOMER, "run").contains("k3s_free_node_name lzx-test-add-node\n"));
+    assert!(plan.calls(NEWCOMER, "run").contains("k3s_free_node_name cloud-replacement\n"));
 }
 
-/// The document asks one survivor for the address, on an interface that may be another one there.
+/// A hand-written runbook asks one survivor for the address, on an interface that may be another one there.
 #[test]
 fn every_survivor_is_asked_whether_it_holds_the_address() {
     let plan = of(DEAD);
@@ -142,13 +142,13 @@ fn a_person_confirms_that_the_dead_machine_is_off() {
         (FENCE, "run", "fence_wait_for_confirmation"),
         (FENCE, "verify", "fence_assert_silent"),
         (FORGET, "preconditions", "fence_assert_off"),
-        ("90-clean-up/lzx-ha-env", "run", "fence_assert_silent"),
+        ("90-clean-up/cloud-node", "run", "fence_assert_silent"),
     ] {
         assert!(plan.calls(id, part).starts_with(&format!("workstation: {function} {DIED}\n")), "{id}: {part}");
     }
 }
 
-/// The document prints the configuration, in which passwords stand.
+/// A hand-written runbook prints the configuration, in which passwords stand.
 #[test]
 fn no_secret_is_printed() {
     for base in [DEAD, GROW, SWAP] {
@@ -172,7 +172,7 @@ fn no_secret_is_printed() {
     }
 }
 
-/// The document saves nothing before it changes the members.
+/// A hand-written runbook saves nothing before it changes the members.
 #[test]
 fn a_snapshot_and_the_token_are_kept_first() {
     for base in [DEAD, GROW, SWAP] {
@@ -200,13 +200,13 @@ fn nobody_founds_a_cluster_and_nobody_asks_the_first_one() {
         assert!(file.contains("server: https://192.168.0.66:6443\n"), "{path}: {file}");
         assert!(!file.contains("cluster-init") && !file.contains("192.168.0.254"), "{path}: {file}");
     }
-    for id in ["45-repoint-control-plane/lzx-ha-env-2", "45-repoint-control-plane/lzx-ha-env-3"] {
+    for id in ["45-repoint-control-plane/cloud-node-2", "45-repoint-control-plane/cloud-node-3"] {
         assert!(plan.calls(id, "run").ends_with(": k3s_reconfigure_without_restart\n"), "{id}");
         let run = plan.part(id, "run");
         in_order(&run, &["  k3s_reconfigure k3s\n", "  k3s_assert_no_flags\n", "--(server|cluster-init|cluster-reset|token)"]);
         assert!(!run.contains("systemctl restart") && !run.contains("systemctl stop"), "{id}: {run}");
     }
-    let joins = plan.script(NEWCOMER, "run", "lzx-test-add-node", "k3s_join_server");
+    let joins = plan.script(NEWCOMER, "run", "cloud-replacement", "k3s_join_server");
     assert!(joins.contains("  k3s_write_unit k3s\n  k3s_assert_no_flags\n  systemctl restart"), "{joins}");
 }
 
@@ -241,42 +241,42 @@ fn a_live_server_leaves_etcd_before_it_stops() {
 /// A machine that has data of a cluster goes on with them, whatever its configuration says.
 #[test]
 fn data_of_another_cluster_are_found_before_a_server_joins() {
-    let (check, node) = (of(DEAD).script(NEWCOMER, "preconditions", "lzx-test-add-node", "k3s_assert_can_join"), Node::new());
+    let (check, node) = (of(DEAD).script(NEWCOMER, "preconditions", "cloud-replacement", "k3s_assert_can_join"), Node::new());
     node.program("timeout", "exit 0");
     node.run(&check).unwrap();
     node.write("/var/lib/rancher/k3s/server/db/etcd/name", "");
     assert!(node.run(&check).unwrap_err().contains("found data of an older cluster"));
 }
 
-/// The document reuses the dead machine's name for another one; replank lets a new one come under its own, and the same one come back.
+/// A hand-written runbook reuses the dead machine's name for another one; replank lets a new one come under its own, and the same one come back.
 #[test]
 fn the_same_machine_comes_back_under_its_name() {
     let plan = edited(
         DEAD,
         &[
             ("192.168.0.254, state: failed}", "192.168.0.254, state: failed, os: ubuntu-22.04}"),
-            ("    lzx-test-add-node: {address: 192.168.0.239}\n", ""),
+            ("    cloud-replacement: {address: 192.168.0.239}\n", ""),
             (
-                "    controlPlane: [lzx-ha-env-2, lzx-ha-env-3, lzx-test-add-node]\n",
-                "    controlPlane: [lzx-ha-env-2, lzx-ha-env-3, lzx-ha-env]\n",
+                "    controlPlane: [cloud-node-2, cloud-node-3, cloud-replacement]\n",
+                "    controlPlane: [cloud-node-2, cloud-node-3, cloud-node]\n",
             ),
             (
-                "    virtualIp: [lzx-ha-env-2, lzx-ha-env-3, lzx-test-add-node]\n",
-                "    virtualIp: [lzx-ha-env-2, lzx-ha-env-3, lzx-ha-env]\n",
+                "    virtualIp: [cloud-node-2, cloud-node-3, cloud-replacement]\n",
+                "    virtualIp: [cloud-node-2, cloud-node-3, cloud-node]\n",
             ),
         ],
     );
-    let steps = ["25-recover-failed/lzx-ha-env.fence", "25-recover-failed/lzx-ha-env", "25-recover-failed/lzx-ha-env/reinstall"];
+    let steps = ["25-recover-failed/cloud-node.fence", "25-recover-failed/cloud-node", "25-recover-failed/cloud-node/reinstall"];
     let places = steps.map(|id| plan.place(id));
     assert!(places.is_sorted(), "{places:?}");
-    assert!(plan.place("25-recover-failed/lzx-ha-env/add") < plan.place("50-move-virtual-ip/lzx-ha-env"));
-    assert!(plan.files.contains_key("steps/50-move-virtual-ip/lzx-ha-env/keepalived.conf"));
+    assert!(plan.place("25-recover-failed/cloud-node/add") < plan.place("50-move-virtual-ip/cloud-node"));
+    assert!(plan.files.contains_key("steps/50-move-virtual-ip/cloud-node/keepalived.conf"));
 }
 
 /// What counts the members says how many: an answer without the number would pass for any cluster.
 #[test]
 fn a_backup_asks_how_many_members_vote() {
-    for (base, members) in [(DEAD, "lzx-ha-env-2,lzx-ha-env-3 lzx-ha-env"), (GROW, "server-1"), (SWAP, "server-1,server-2,server-3")] {
+    for (base, members) in [(DEAD, "cloud-node-2,cloud-node-3 cloud-node"), (GROW, "server-1"), (SWAP, "server-1,server-2,server-3")] {
         let before = of(base).calls("20-back-up/etcd", "preconditions");
         assert!(before.contains(&format!(": etcd_assert_healthy {members}\n")), "{before}");
     }

@@ -167,15 +167,15 @@ fn a_configuration_that_was_laid_ready_is_not_overwritten() {
 #[test]
 fn a_dead_machine_may_have_lost_its_address() {
     let plan = of(DEAD);
-    let word = "/home/replank-backups/replace-dead-server/lzx-ha-env.is-off";
+    let word = "/home/replank-backups/replace-dead-server/cloud-node.is-off";
     let node = Node::new();
     // Everything answers.
     node.program("timeout", "exit 0");
-    let (fence, forget) = (("25-recover-failed/lzx-ha-env.fence", "verify"), ("25-recover-failed/lzx-ha-env", "preconditions"));
+    let (fence, forget) = (("25-recover-failed/cloud-node.fence", "verify"), ("25-recover-failed/cloud-node", "preconditions"));
     for (step, function) in [(fence, "fence_assert_silent"), (forget, "fence_assert_off")] {
-        node.write(word, "lzx-ha-env\n");
+        node.write(word, "cloud-node\n");
         assert!(run(&node, &plan, step, function).unwrap_err().contains("a response from 192.168.0.254 at port"), "{step:?}");
-        node.write(word, "lzx-ha-env\nits address belongs to another machine\n");
+        node.write(word, "cloud-node\nits address belongs to another machine\n");
         run(&node, &plan, step, function).unwrap();
     }
 }
@@ -184,12 +184,12 @@ fn a_dead_machine_may_have_lost_its_address() {
 #[test]
 fn a_machine_that_was_repaired_and_failed_again_is_asked_about_again() {
     let plan = of(DEAD);
-    let word = "/home/replank-backups/replace-dead-server/lzx-ha-env.is-off";
+    let word = "/home/replank-backups/replace-dead-server/cloud-node.is-off";
     let node = Node::new();
-    let waits = plan.script("25-recover-failed/lzx-ha-env.fence", "run", "workstation", "fence_wait_for_confirmation");
+    let waits = plan.script("25-recover-failed/cloud-node.fence", "run", "workstation", "fence_wait_for_confirmation");
     let ask = || node.run(&format!("sleep() {{ SECONDS=$((SECONDS + 3600)); }}\n{waits}"));
     let given = |when: &str| {
-        node.write(word, "lzx-ha-env\n");
+        node.write(word, "cloud-node\n");
         assert!(Command::new("touch").args(["-d", when]).arg(node.path(word)).status().unwrap().success());
     };
     assert!(ask().unwrap_err().contains("expected a confirmation within 4 hours"));
@@ -198,6 +198,6 @@ fn a_machine_that_was_repaired_and_failed_again_is_asked_about_again() {
     given("1 hour ago");
     assert!(ask().unwrap_err().contains("expected a confirmation within 4 hours"));
     given("25 hours ago");
-    let refusal = run(&node, &plan, ("25-recover-failed/lzx-ha-env", "preconditions"), "fence_assert_off").unwrap_err();
+    let refusal = run(&node, &plan, ("25-recover-failed/cloud-node", "preconditions"), "fence_assert_off").unwrap_err();
     assert!(refusal.contains("expected a confirmation from the last 24 hours"), "{refusal}");
 }

@@ -1,7 +1,7 @@
 //! Where the virtual IP goes when servers come with it: what the ledger shows, and that nothing else moves it.
 
 use super::played::Machine;
-use super::spec::{SEED, Servers, compiled};
+use super::spec::{SPEC, Servers, compiled};
 use crate::calls::FAST_CLOCK;
 use crate::compiled::document;
 use replank::ir::{Action, EndpointAction, NodeAction, Row};
@@ -12,13 +12,13 @@ fn holders(row: &Row) -> Vec<String> {
 
 #[test]
 fn a_run_of_ocboot_takes_the_address_to_the_first_candidate() {
-    let plan = compiled(SEED);
+    let plan = compiled(SPEC);
     let join = plan.plan.steps.iter().position(|step| matches!(step.action, Action::Node(NodeAction::Join { .. }))).unwrap();
-    assert_eq!(holders(&plan.ledger.rows[join]), ["lzx-ha-env-2", "lzx-ha-env-3"]);
-    assert_eq!(holders(&plan.ledger.rows[join + 1]), ["lzx-ha-env-2"]);
+    assert_eq!(holders(&plan.ledger.rows[join]), ["cloud-node-2", "cloud-node-3"]);
+    assert_eq!(holders(&plan.ledger.rows[join + 1]), ["cloud-node-2"]);
     let given = plan.ledger.rows[join + 1].after.virtual_ip.as_ref().unwrap().candidates.iter();
     let given: Vec<_> = given.map(|(name, priority)| format!("{name}={}", priority.unwrap())).collect();
-    assert_eq!(given, ["lzx-ha-env-2=100", "lzx-ha-env-3=90", "lzx-test-add-node=90"]);
+    assert_eq!(given, ["cloud-node-2=100", "cloud-node-3=90", "cloud-replacement=90"]);
 }
 
 /// Nor is a server described: ocboot has written its unit, and a configuration without ocboot's settings would take them away.
@@ -36,7 +36,7 @@ fn no_step_of_the_plan_moves_the_address_by_itself() {
             ) | Action::Node(NodeAction::RewriteServerConfig { .. })
         )
     };
-    for plan in [&plan, &compiled(SEED)] {
+    for plan in [&plan, &compiled(SPEC)] {
         assert!(!plan.plan.steps.iter().any(|step| moves(&step.action)));
     }
     let leave = document(&plan).steps.iter().find(|step| step.action.contains("leave")).unwrap();

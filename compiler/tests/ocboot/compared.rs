@@ -4,10 +4,10 @@
 use replank::pipeline::Compiled;
 
 use super::played::Machine;
-use super::spec::{SEED, compiled, joining};
+use super::spec::{SPEC, compiled, joining};
 use crate::calls::{is_call_of, script};
 
-const SURVIVOR: &str = "lzx-ha-env-2";
+const SURVIVOR: &str = "cloud-node-2";
 
 /// The script of a precondition of the step that runs ocboot.
 fn precondition(plan: &Compiled, function: &str) -> String {
@@ -42,7 +42,7 @@ esac"#;
 
 #[test]
 fn the_token_is_the_one_that_ocboot_writes() {
-    let (machine, plan) = (survivor(), compiled(SEED));
+    let (machine, plan) = (survivor(), compiled(SPEC));
     let command = precondition(&plan, "ocboot_assert_token");
     for same in ["K10c0ffee::server:mytoken@yunionio", "mytoken@yunionio"] {
         machine.write("var/lib/rancher/k3s/server/token", &format!("{same}\n"));
@@ -58,7 +58,7 @@ fn the_token_is_the_one_that_ocboot_writes() {
 /// k3s notes what it was started with, and leaves out what is its default.
 #[test]
 fn the_networks_are_those_that_run() {
-    let (machine, plan) = (survivor(), compiled(SEED));
+    let (machine, plan) = (survivor(), compiled(SPEC));
     let command = precondition(&plan, "ocboot_assert_networks");
     let runs = r#"["server","--cluster-init","--token","********","--cluster-cidr","10.40.0.0/16","--service-cidr","10.96.0.0/12","--disable","servicelb"]"#;
     machine.write("args", runs);
@@ -78,8 +78,8 @@ fn the_networks_are_those_that_run() {
 #[test]
 fn the_labels_are_those_of_the_spec() {
     let machine = survivor();
-    let both = precondition(&compiled(SEED), "ocboot_assert_labels");
-    let no_hosts = SEED.replace("stack: virt\n", "stack: virt\n          asHost: false\n");
+    let both = precondition(&compiled(SPEC), "ocboot_assert_labels");
+    let no_hosts = SPEC.replace("stack: virt\n", "stack: virt\n          asHost: false\n");
     let one = precondition(&compiled(&no_hosts), "ocboot_assert_labels");
     for (labels, fits, other) in [("enable   enable", &both, &one), ("enable   <none>", &one, &both), ("enable   disable", &one, &both)] {
         machine.write("labels", &format!("{labels}\n"));
@@ -91,7 +91,7 @@ fn the_labels_are_those_of_the_spec() {
 
 #[test]
 fn the_interface_is_the_one_under_the_bridge() {
-    let (machine, plan) = (survivor(), compiled(SEED));
+    let (machine, plan) = (survivor(), compiled(SPEC));
     let command = precondition(&plan, "ocboot_assert_host_network");
     machine.succeeds(&command);
     machine.write("etc/yunion/host.conf", "local_image_path:\n- /opt/cloud\nnetworks:\n- eth0/br0/192.168.0.244\n- eth1/br1/bcast1\n");
@@ -100,13 +100,13 @@ fn the_interface_is_the_one_under_the_bridge() {
     assert!(machine.fails(&command).contains("expected the network eth0/br0/192.168.0.244"));
     machine.write("holds", "bond0");
     assert!(machine.fails(&command).contains("on eth0 or br0, found it on bond0"));
-    let other = compiled(&SEED.replace("lzx-ha-env-2: eth0", "lzx-ha-env-2: ens3"));
+    let other = compiled(&SPEC.replace("cloud-node-2: eth0", "cloud-node-2: ens3"));
     machine.fails(&precondition(&other, "ocboot_assert_host_network"));
 }
 
 #[test]
 fn the_onecloud_cluster_is_what_ocboot_would_apply() {
-    let (machine, plan) = (survivor(), compiled(SEED));
+    let (machine, plan) = (survivor(), compiled(SPEC));
     let password = machine.path("password");
     machine.write("password", "s3cr3t\n");
     let command =
@@ -155,7 +155,7 @@ fn the_onecloud_cluster_is_what_ocboot_would_apply() {
 
 #[test]
 fn whether_resources_are_managed_follows_from_the_system_of_the_primary() {
-    let (machine, plan) = (survivor(), compiled(SEED));
+    let (machine, plan) = (survivor(), compiled(SPEC));
     let command = precondition(&plan, "onecloud_assert_resource_management");
     for (system, field, fits) in [
         ("openEuler", "", true),
@@ -172,14 +172,14 @@ fn whether_resources_are_managed_follows_from_the_system_of_the_primary() {
 
 #[test]
 fn the_control_planes_are_exactly_those_in_the_configuration() {
-    let (machine, command) = (survivor(), precondition(&compiled(SEED), "ocboot_assert_servers"));
+    let (machine, command) = (survivor(), precondition(&compiled(SPEC), "ocboot_assert_servers"));
     machine.program("kubectl", r#"cat "$STATE/nodes""#);
     for (third, further, complaint) in [
-        ("lzx-ha-env-3 True", "", None),
-        ("lzx-ha-env-3 True", "lzx-test-add-node False\n", None),
-        ("lzx-ha-env-3 True", "lzx-ha-env Unknown\n", Some("Not in the plan: lzx-ha-env.")),
-        ("lzx-ha-env-3 False", "", Some("lzx-ha-env-3 not Ready")),
-        ("lzx-test-add-node True", "", Some("Missing: lzx-ha-env-3.")),
+        ("cloud-node-3 True", "", None),
+        ("cloud-node-3 True", "cloud-replacement False\n", None),
+        ("cloud-node-3 True", "cloud-node Unknown\n", Some("Not in the plan: cloud-node.")),
+        ("cloud-node-3 False", "", Some("cloud-node-3 not Ready")),
+        ("cloud-replacement True", "", Some("Missing: cloud-node-3.")),
     ] {
         machine.write("nodes", &format!("{SURVIVOR} True\n{third}\n{further}"));
         match complaint {
@@ -191,7 +191,7 @@ fn the_control_planes_are_exactly_those_in_the_configuration() {
 
 #[test]
 fn the_keepalived_pod_has_the_settings_that_ocboot_writes() {
-    let (machine, step) = (survivor(), joining(&compiled(SEED)));
+    let (machine, step) = (survivor(), joining(&compiled(SPEC)));
     machine.program("systemctl", "exit 3");
     let settings = "VIRTUAL_IPS=#PYTHON2BASH:['192.168.0.66'] ROUTER_ID=66 PASSWORD=MTkyLjE2 PRIORITY=100 STATE=MASTER";
     let entry = |setting: &str| format!("- name: KEEPALIVED_{}\"\n", setting.replace('=', "\n  value: \""));

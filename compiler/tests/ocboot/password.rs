@@ -6,7 +6,7 @@ use std::os::unix::fs::PermissionsExt;
 use std::path::Path;
 use std::process::{Command, Output};
 
-use super::spec::{SEED, compiled, joining};
+use super::spec::{SPEC, compiled, joining};
 use crate::calls::script;
 use crate::confined::Confined;
 
@@ -58,7 +58,7 @@ impl Site {
     /// The plan's own command, of a spec whose ocboot lies here and is run by the workstation.
     fn run(&self, environment: &[(&str, &str)]) -> Output {
         let here = self.path().display().to_string();
-        let text = SEED.replace("/opt/ocboot", &here).replace("/root/.database-password", &format!("{here}/password"));
+        let text = SPEC.replace("/opt/ocboot", &here).replace("/root/.database-password", &format!("{here}/password"));
         let plan = compiled(&text);
         let file = plan.tree.files.iter().find(|(path, _)| path.ends_with("/ocboot.yaml")).unwrap();
         std::fs::write(self.path().join("replank.yaml"), file.1).unwrap();
@@ -143,7 +143,7 @@ fn ocboot_is_told_how_pods_reach_each_other() {
 
 #[test]
 fn no_file_and_no_command_of_a_plan_holds_a_password() {
-    let plan = compiled(SEED);
+    let plan = compiled(SPEC);
     for (path, text) in &plan.tree.files {
         for line in text.lines().filter(|line| line.contains("db_password")) {
             assert!(line.contains("REPLANK_DATABASE_PASSWORD"), "{path}: {line}");

@@ -3,7 +3,7 @@
 
 use super::played::Machine;
 use super::reader::{Truth, read};
-use super::spec::{SEED, Servers, compiled, joining, try_compile};
+use super::spec::{SPEC, Servers, compiled, joining, try_compile};
 use crate::calls::{is_call_of, script};
 use crate::compiled::document;
 use proptest::prelude::*;
@@ -31,7 +31,7 @@ fn configurations(plan: &Compiled) -> Vec<(String, Truth<'static>)> {
 
 #[test]
 fn the_published_case_is_read_back() {
-    let plan = compiled(SEED);
+    let plan = compiled(SPEC);
     let all = configurations(&plan);
     assert_eq!(all.len(), 1);
     for (text, truth) in &all {
@@ -46,7 +46,7 @@ fn the_published_case_is_read_back() {
 /// The mistakes that a person makes in this file, and of which ocboot says nothing before it has changed a server.
 #[test]
 fn the_reader_finds_what_ocboot_does_not_say() {
-    let all = configurations(&compiled(SEED));
+    let all = configurations(&compiled(SPEC));
     let (text, truth) = &all[0];
     let survivor = text.split("  - hostname: 192.168.0.243").nth(1).unwrap().split("  - hostname").next().unwrap();
     let only_the_newcomer = text.replace(&format!("  - hostname: 192.168.0.243{survivor}"), "");
@@ -116,7 +116,7 @@ proptest! {
 /// One pod that recovers must not hide another that has stopped: names are kept and compared, not their number.
 #[test]
 fn pods_that_did_not_run_before_are_known_by_name() {
-    let (machine, step) = (Machine::new(), joining(&compiled(SEED)));
+    let (machine, step) = (Machine::new(), joining(&compiled(SPEC)));
     let recorded = |commands, function| format!("REPLANK_RECORD=$STATE\n{}", script(commands, "workstation", function));
     let (back_up, compare) = (recorded(&step.run, "onecloud_back_up"), recorded(&step.verify, "onecloud_assert_recovered"));
     machine.program(

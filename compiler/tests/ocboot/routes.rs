@@ -1,7 +1,7 @@
 //! How pods reach each other is the cluster's, and no run of ocboot may change it: the first step looks whether this ocboot can leave it.
 
 use super::played::Machine;
-use super::spec::{SEED, compiled};
+use super::spec::{SPEC, compiled};
 use crate::calls::script;
 use crate::compiled::document;
 
@@ -16,9 +16,9 @@ const VXLAN: &str = "10.40.0.0/16   Always   <none>";
 
 #[test]
 fn the_first_step_finds_an_ocboot_that_would_change_the_routes_of_pods() {
-    let plan = compiled(SEED);
+    let plan = compiled(SPEC);
     let steps = &document(&plan).steps;
-    let preparing = steps.iter().find(|step| step.id.ends_with("/lzx-test-add-node")).unwrap();
+    let preparing = steps.iter().find(|step| step.id.ends_with("/cloud-replacement")).unwrap();
     assert!(preparing.id.starts_with("10-"), "{}", preparing.id);
     let looks = ["ocboot_assert_release", "ocboot_assert_keeps_routes"]
         .map(|name| script(&preparing.preconditions, "workstation", name))

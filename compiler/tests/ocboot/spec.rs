@@ -9,7 +9,7 @@ use replank::source::SourceFile;
 use crate::calls::is_call_of;
 use crate::compiled::document;
 
-pub const SEED: &str = "apiVersion: replank/v1alpha1
+pub const SPEC: &str = "apiVersion: replank/v1alpha1
 kind: Migration
 metadata: {name: replace-dead-server}
 spec:
@@ -27,20 +27,20 @@ spec:
           onecloudVersion: v3.11.9
           database: {host: 192.168.0.252, password: {file: /root/.database-password}}
           enableMinio: true
-          hostNetworks: {lzx-ha-env-2: eth0, lzx-ha-env-3: eth0, lzx-test-add-node: eth0}
+          hostNetworks: {cloud-node-2: eth0, cloud-node-3: eth0, cloud-replacement: eth0}
     virtualIp: {address: 192.168.0.66/24, interface: eth0, routerId: 66}
   machines:
-    lzx-ha-env: {address: 192.168.0.254, state: failed}
-    lzx-ha-env-2: {address: 192.168.0.244}
-    lzx-ha-env-3: {address: 192.168.0.243}
-    lzx-test-add-node: {address: 192.168.0.239}
+    cloud-node: {address: 192.168.0.254, state: failed}
+    cloud-node-2: {address: 192.168.0.244}
+    cloud-node-3: {address: 192.168.0.243}
+    cloud-replacement: {address: 192.168.0.239}
   source:
-    controlPlane: [lzx-ha-env, lzx-ha-env-2, lzx-ha-env-3]
-    virtualIp: [lzx-ha-env, lzx-ha-env-2, lzx-ha-env-3]
+    controlPlane: [cloud-node, cloud-node-2, cloud-node-3]
+    virtualIp: [cloud-node, cloud-node-2, cloud-node-3]
     joinAddress: virtualIp
   target:
-    controlPlane: [lzx-ha-env-2, lzx-ha-env-3, lzx-test-add-node]
-    virtualIp: [lzx-ha-env-2, lzx-ha-env-3, lzx-test-add-node]
+    controlPlane: [cloud-node-2, cloud-node-3, cloud-replacement]
+    virtualIp: [cloud-node-2, cloud-node-3, cloud-replacement]
 ";
 
 pub fn try_compile(text: &str) -> Result<Compiled, Refusal> {

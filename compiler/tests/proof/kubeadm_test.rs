@@ -23,7 +23,7 @@ fn as_root_the_address_moves_to_a_new_master_and_clients_hardly_notice() {
 #[test]
 #[ignore = "five minutes: ./test release"]
 fn as_root_three_masters_move_and_clients_at_the_virtual_ip_hardly_notice() {
-    // Cuts, rollbacks and interruptions are sampled by hand (docs/rehearsal/kubeadm.md): they would take several times as long.
+    // Cuts, rollbacks and interruptions are sampled by hand (compiler/rehearse/notes/kubeadm.md): they would take several times as long.
     let report = plays_as_promised(EXAMPLE, &QUICK);
     let without = report.virtual_ip.longest_without.as_ref().map_or(0.0, |gap| gap.seconds);
     assert!(without <= LONGEST_GAP_SECONDS, "{:?}", report.virtual_ip);

@@ -49,11 +49,11 @@ fn found(plan: &Plan, step: &str) -> Finding {
 #[test]
 #[ignore = "seven minutes: ./test release"]
 fn as_root_every_machine_gets_another_system_in_place_and_no_write_is_lost() {
-    // Cuts, rollbacks and interruptions are sampled by hand (docs/rehearsal/kubean.md): they would take as long again.
+    // Cuts, rollbacks and interruptions are sampled by hand (compiler/rehearse/notes/kubean.md): they would take as long again.
     plays_as_promised(EXAMPLE, &QUICK);
 }
 
-/// The document's own playbook has no `node`: then `kube_node` stands for it, and every control plane of this cluster is one of those.
+/// A hand-written playbook has no `node`: then `kube_node` stands for it, and every control plane of this cluster is one of those.
 #[test]
 #[ignore = "two minutes: ./test release"]
 fn as_root_a_hook_that_ends_every_api_server_is_found_at_its_step() {

@@ -5,15 +5,15 @@ use replank::write::{Force, replace};
 
 use super::readers::read_plans;
 use super::rehearsing::{QUICK, SAMPLED, plays_as_promised, spec_plays_as_promised};
-use crate::ocboot::spec::{SEED, Servers, compiled};
+use crate::ocboot::spec::{SPEC, Servers, compiled};
 
 #[test]
 fn as_root_every_program_accepts_a_plan_with_ocboot() {
-    let elsewhere = SEED.replace("          stack:", "          runsOn: lzx-ha-env-2\n          stack:");
+    let elsewhere = SPEC.replace("          stack:", "          runsOn: cloud-node-2\n          stack:");
     let variable = |text: &str| text.replace("{file: /root/.database-password}", "{env: DATABASE_PASSWORD}");
     let alive = Servers { failed: 0, leaving: 2, staying: 1, joining: 2, stack: "cmp", order: "addThenRemove" };
     let folder = tempfile::tempdir().unwrap();
-    let texts = [SEED.to_owned(), variable(SEED), variable(&elsewhere), elsewhere, alive.text()];
+    let texts = [SPEC.to_owned(), variable(SPEC), variable(&elsewhere), elsewhere, alive.text()];
     let plans: Vec<_> = texts
         .iter()
         .enumerate()

@@ -49,7 +49,7 @@ fn only_a_running_node_or_etcd_member_is_wiped() {
     assert_lines(&example("kubean-replace-nodes"), &["- worker-1 (worker; wiped)", "- worker-2 (worker; failed)"]);
     assert_lines(
         &example("k3s-replace-dead-server"),
-        &["- lzx-ha-env (control plane, etcd, virtual IP; failed)", "~ application minio (1 volume recreated)"],
+        &["- cloud-node (control plane, etcd, virtual IP; failed)", "~ application minio (1 volume recreated)"],
     );
     assert_lines(&example("systemd-relocate-master"), &["- master-old (control plane; services removed)", "- etcd-old-1 (etcd; wiped)"]);
 }

@@ -41,7 +41,7 @@ fn the_claim_of_a_stateful_set_is_recreated_with_its_pod_and_nodes_are_uncordone
         calls(step, "run"),
         format!(
             "volume_back_up {claim}
-volume_recreate {claim} lzx-test-add-node
+volume_recreate {claim} cloud-replacement
 volume_delete_old
 "
         )
@@ -70,7 +70,7 @@ fn an_operators_deployment_goes_after_the_claim_while_the_operator_runs() {
 "
     ));
     assert!(calls(step, "run").contains(
-        "volume_recreate onecloud default-victoria-metrics lzx-test-add-node default-victoria-metrics
+        "volume_recreate onecloud default-victoria-metrics cloud-replacement default-victoria-metrics
 "
     ));
 }
@@ -114,7 +114,7 @@ fn a_reviewer_sees_applications_volumes_and_who_must_not_fail() {
     assert!(review.contains("| onecloud-minio/minio | StatefulSet minio | replicated | 3 of 4 |"), "{review}");
     assert!(
         review
-            .contains("| ⚠ minio 4 of 4, needs 3, single point of failure: lzx-ha-env-3; monitor-minio 4 of 4; victoria-metrics 1 of 1 |"),
+            .contains("| ⚠ minio 4 of 4, needs 3, single point of failure: cloud-node-3; monitor-minio 4 of 4; victoria-metrics 1 of 1 |"),
         "{review}"
     );
     assert!(files["RUNBOOK.md"].contains("minio 3/4 volumes, needs 3"));

@@ -17,21 +17,21 @@ spec:
       interface: eth0
       routerId: 66
       password: {file: /etc/keepalived/vrrp-password}
-      sourcePriorities: {lzx-ha-env: 100, lzx-ha-env-2: 90, lzx-ha-env-3: 80}
+      sourcePriorities: {cloud-node: 100, cloud-node-2: 90, cloud-node-3: 80}
   machines:
-    lzx-ha-env: {address: 192.168.0.254, state: failed}
-    lzx-ha-env-2: {address: 192.168.0.244}
-    lzx-ha-env-3: {address: 192.168.0.243}
-    lzx-test-add-node: {address: 192.168.0.239}
+    cloud-node: {address: 192.168.0.254, state: failed}
+    cloud-node-2: {address: 192.168.0.244}
+    cloud-node-3: {address: 192.168.0.243}
+    cloud-replacement: {address: 192.168.0.239}
   storage:
     - name: minio
       namespace: onecloud-minio
       owner: {statefulSet: minio}
       volumes:
-        - {claim: export-minio-0, on: lzx-ha-env-2}
-        - {claim: export-minio-1, on: lzx-ha-env}
-        - {claim: export-minio-2, on: lzx-ha-env-3}
-        - {claim: export-minio-3, on: lzx-ha-env-3}
+        - {claim: export-minio-0, on: cloud-node-2}
+        - {claim: export-minio-1, on: cloud-node}
+        - {claim: export-minio-2, on: cloud-node-3}
+        - {claim: export-minio-3, on: cloud-node-3}
       needs: 3
       data: replicated
       healed:
@@ -43,20 +43,20 @@ spec:
       namespace: onecloud-monitoring
       owner: {statefulSet: monitor-minio}
       volumes:
-        - {claim: export-monitor-minio-0, on: lzx-ha-env-2}
-        - {claim: export-monitor-minio-1, on: lzx-ha-env}
-        - {claim: export-monitor-minio-2, on: lzx-ha-env-3}
-        - {claim: export-monitor-minio-3, on: lzx-ha-env-3}
+        - {claim: export-monitor-minio-0, on: cloud-node-2}
+        - {claim: export-monitor-minio-1, on: cloud-node}
+        - {claim: export-monitor-minio-2, on: cloud-node-3}
+        - {claim: export-monitor-minio-3, on: cloud-node-3}
       data: disposable
     - name: victoria-metrics
       namespace: onecloud
       owner: {deployment: {name: default-victoria-metrics, recreatedBy: {deployment: onecloud-operator}}}
-      volumes: [{claim: default-victoria-metrics, on: lzx-ha-env}]
+      volumes: [{claim: default-victoria-metrics, on: cloud-node}]
       data: disposable
   source:
-    controlPlane: [lzx-ha-env, lzx-ha-env-2, lzx-ha-env-3]
-    virtualIp: [lzx-ha-env, lzx-ha-env-2, lzx-ha-env-3]
+    controlPlane: [cloud-node, cloud-node-2, cloud-node-3]
+    virtualIp: [cloud-node, cloud-node-2, cloud-node-3]
     joinAddress: virtualIp
   target:
-    controlPlane: [lzx-ha-env-2, lzx-ha-env-3, lzx-test-add-node]
-    virtualIp: [lzx-ha-env-2, lzx-ha-env-3, lzx-test-add-node]
+    controlPlane: [cloud-node-2, cloud-node-3, cloud-replacement]
+    virtualIp: [cloud-node-2, cloud-node-3, cloud-replacement]

@@ -27,7 +27,7 @@ def begin_anew():
         if old.get("policy") == "Delete":
             del cluster["volumes"][cluster["claim"]["volume"]]
         old["phase"] = "Released"
-        open_nodes = [name for name, closed in cluster["nodes"].items() if not closed and name != "lzx-ha-env"]
+        open_nodes = [name for name, closed in cluster["nodes"].items() if not closed and name != "cloud-node"]
         node = cluster.get("forced") or open_nodes[0]
         assert cluster.get("forced") or len(open_nodes) == 1, open_nodes
         cluster["volumes"]["pv-new"] = {"on": node, "phase": "Bound"}

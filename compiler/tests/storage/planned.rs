@@ -11,10 +11,10 @@ fn volumes_of_a_server_that_died_follow_when_its_replacement_has_joined() {
     assert_eq!(
         moved(DEAD_SERVER),
         [
-            "25-recover-failed/lzx-ha-env",
-            "61-recover-volumes/minio/export-minio-1: lzx-ha-env > lzx-test-add-node",
-            "61-recover-volumes/monitor-minio/export-monitor-minio-1: lzx-ha-env > lzx-test-add-node",
-            "61-recover-volumes/victoria-metrics/default-victoria-metrics: lzx-ha-env > lzx-test-add-node",
+            "25-recover-failed/cloud-node",
+            "61-recover-volumes/minio/export-minio-1: cloud-node > cloud-replacement",
+            "61-recover-volumes/monitor-minio/export-monitor-minio-1: cloud-node > cloud-replacement",
+            "61-recover-volumes/victoria-metrics/default-victoria-metrics: cloud-node > cloud-replacement",
         ]
     );
 }

@@ -22,8 +22,8 @@ fn two_claims_of_one_pod_are_refused_and_so_is_an_owner_of_two_applications() {
     assert_eq!(codes(&two("log-store-0")), ["M120"]);
     assert_eq!(codes(&two("disk-store-0")), ["M115"]);
     assert_eq!(codes(&two("log-store-1")), Vec::<&str>::new());
-    let deployment = "volumes: [{claim: default-victoria-metrics, on: lzx-ha-env}]";
-    let both = "volumes: [{claim: default-victoria-metrics, on: lzx-ha-env}, {claim: cache, on: lzx-ha-env}]";
+    let deployment = "volumes: [{claim: default-victoria-metrics, on: cloud-node}]";
+    let both = "volumes: [{claim: default-victoria-metrics, on: cloud-node}, {claim: cache, on: cloud-node}]";
     assert_eq!(codes(&edited(DEAD_SERVER, &[(deployment, both)])), ["M120"]);
     let apart = [application("store", "data: disposable", &["vm-1"]), application("other", "data: disposable", &["vm-2"])];
     let shared = edited(&with(K3S, &apart), &[("statefulSet: other", "statefulSet: store"), ("disk-other-0", "disk-store-1")]);

@@ -31,9 +31,9 @@ impl Cluster {
             symlink(place.unwrap(), bin.join(tool)).unwrap();
         }
         let mut cluster = json!({
-            "nodes": {"lzx-ha-env-2": false, "lzx-ha-env-3": false, "worker-9": true, "lzx-test-add-node": false},
+            "nodes": {"cloud-node-2": false, "cloud-node-3": false, "worker-9": true, "cloud-replacement": false},
             "claim": {"volume": "pv-old", "going": false}, "pod": "", "calls": [],
-            "volumes": {"pv-old": {"on": "lzx-ha-env", "phase": "Bound"}},
+            "volumes": {"pv-old": {"on": "cloud-node", "phase": "Bound"}},
         });
         for (name, value) in further.as_object().unwrap() {
             cluster[name] = value.clone();
@@ -94,11 +94,11 @@ fn the_volume_comes_to_lie_on_the_one_open_node_and_the_others_open_again() {
     let end = cluster.read();
     assert_eq!(
         (&end["pod"], &end["volumes"]),
-        (&json!("lzx-test-add-node"), &json!({"pv-new": {"on": "lzx-test-add-node", "phase": "Bound"}}))
+        (&json!("cloud-replacement"), &json!({"pv-new": {"on": "cloud-replacement", "phase": "Bound"}}))
     );
     assert_eq!(cluster.closed(), ["worker-9"], "what others closed stays closed");
-    let changes = "cordon lzx-ha-env-2 lzx-ha-env-3, delete pvc export-minio-1, delete pod minio-1, \
-                   uncordon lzx-ha-env-2 lzx-ha-env-3, delete pv pv-old";
+    let changes = "cordon cloud-node-2 cloud-node-3, delete pvc export-minio-1, delete pod minio-1, \
+                   uncordon cloud-node-2 cloud-node-3, delete pv pv-old";
     assert_eq!(cluster.changes().join(", "), changes);
     assert!(!cluster.has_note());
 }
@@ -112,7 +112,7 @@ fn a_deployment_is_deleted_after_its_claim_in_place_of_the_pod() {
     }
     assert_eq!(
         cluster.changes()[1..4],
-        ["delete pvc export-minio-1", "delete deployment default-victoria-metrics", "uncordon lzx-ha-env-2 lzx-ha-env-3"]
+        ["delete pvc export-minio-1", "delete deployment default-victoria-metrics", "uncordon cloud-node-2 cloud-node-3"]
     );
 }
 
@@ -120,7 +120,7 @@ fn a_deployment_is_deleted_after_its_claim_in_place_of_the_pod() {
 #[test]
 fn the_old_volume_goes_at_once_only_where_its_machine_has_failed() {
     for (run, waits) in [(run().to_vec(), false), (alive("run").1, true)] {
-        let cluster = Cluster::new(json!({"volumes": {"pv-old": {"on": "lzx-ha-env", "phase": "Released", "policy": "Retain"}}}));
+        let cluster = Cluster::new(json!({"volumes": {"pv-old": {"on": "cloud-node", "phase": "Released", "policy": "Retain"}}}));
         assert!(cluster.run(&run[0]).status.success());
         let output = cluster.run(&format!("{}\n[ \"$SECONDS\" -lt 60 ] || echo waited", run.last().unwrap()));
         assert_eq!((output.status.success(), said(&output).contains("waited")), (true, waits), "{}", said(&output));
@@ -128,13 +128,13 @@ fn the_old_volume_goes_at_once_only_where_its_machine_has_failed() {
     }
 }
 
-const ALIVE: &str = "75-swap-control-plane/lzx-ha-env.volumes/minio/export-minio-1";
+const ALIVE: &str = "75-swap-control-plane/cloud-node.volumes/minio/export-minio-1";
 
 /// The same cluster with its first machine alive, from which the volume moves away; and the commands of the step's part.
 fn alive(part: &str) -> (Cluster, Vec<String>) {
     let risk = [("etcd-no-tolerance", "50-move-virtual-ip/hand-over")];
     let spec = accepting(&edited(DEAD_SERVER, &[("192.168.0.254, state: failed", "192.168.0.254")]), &risk);
-    let cluster = Cluster::new(json!({"volumes": {"pv-old": {"on": "lzx-ha-env", "phase": "Bound", "policy": "Delete"}}}));
+    let cluster = Cluster::new(json!({"volumes": {"pv-old": {"on": "cloud-node", "phase": "Bound", "policy": "Delete"}}}));
     (cluster, commands(step(&document(&spec), ALIVE), part))
 }
 
@@ -180,21 +180,21 @@ fn nodes_are_open_again_when_the_claim_cannot_be_deleted() {
 
 #[test]
 fn a_node_that_cannot_be_uncordoned_stays_in_the_record_and_does_not_hold_up_the_others() {
-    let cluster = Cluster::new(json!({"stuck": "lzx-ha-env-2"}));
+    let cluster = Cluster::new(json!({"stuck": "cloud-node-2"}));
     let [note, delete, _] = run();
     assert!(cluster.run(&note).status.success() && !cluster.run(&delete).status.success());
-    assert_eq!(cluster.closed(), ["lzx-ha-env-2", "worker-9"]);
+    assert_eq!(cluster.closed(), ["cloud-node-2", "worker-9"]);
     let output = cluster.run(commands(step(&document(DEAD_SERVER), MINIO), "verify").last().unwrap());
-    assert!(!output.status.success() && said(&output).contains("found lzx-ha-env-2"), "{}", said(&output));
+    assert!(!output.status.success() && said(&output).contains("found cloud-node-2"), "{}", said(&output));
 }
 
 #[test]
 fn a_volume_that_comes_to_lie_elsewhere_stops_the_step() {
-    let cluster = Cluster::new(json!({"forced": "lzx-ha-env-3"}));
+    let cluster = Cluster::new(json!({"forced": "cloud-node-3"}));
     let [note, delete, _] = run();
     assert!(cluster.run(&note).status.success());
     let output = cluster.run(&delete);
-    assert!(!output.status.success() && said(&output).contains("found it on lzx-ha-env-3"), "{}", said(&output));
+    assert!(!output.status.success() && said(&output).contains("found it on cloud-node-3"), "{}", said(&output));
     assert_eq!(cluster.closed(), ["worker-9"]);
 }
 
@@ -202,11 +202,11 @@ fn a_volume_that_comes_to_lie_elsewhere_stops_the_step() {
 #[test]
 fn a_second_run_and_the_way_back_open_what_the_first_one_noted() {
     for is_way_back in [false, true] {
-        let nodes = json!({"lzx-ha-env-2": true, "lzx-ha-env-3": true, "worker-9": true, "lzx-test-add-node": false});
+        let nodes = json!({"cloud-node-2": true, "cloud-node-3": true, "worker-9": true, "cloud-replacement": false});
         let cluster = Cluster::new(json!({"nodes": nodes}));
         let [note, delete, _] = run();
         assert!(cluster.run(&note).status.success());
-        std::fs::write(cluster.0.path().join(CLOSED), "lzx-ha-env-2\nlzx-ha-env-3\n").unwrap();
+        std::fs::write(cluster.0.path().join(CLOSED), "cloud-node-2\ncloud-node-3\n").unwrap();
         let document = document(DEAD_SERVER);
         let shell = if is_way_back { commands(step(&document, MINIO), "rollback").swap_remove(0) } else { delete };
         let output = cluster.run(&shell);
@@ -224,10 +224,10 @@ fn a_pod_with_another_claim_on_another_machine_stops_the_step_before_anything_is
         .into_iter()
         .find(|shell| shell.contains("\nvolume_assert_movable onecloud-minio "))
         .unwrap();
-    for (lies_on, is_well) in [("lzx-ha-env", false), ("lzx-ha-env-3", false), ("lzx-test-add-node", true), ("zone-a", true), ("", true)] {
+    for (lies_on, is_well) in [("cloud-node", false), ("cloud-node-3", false), ("cloud-replacement", true), ("zone-a", true), ("", true)] {
         let cluster = Cluster::new(json!({
             "other": "pv-other",
-            "volumes": {"pv-old": {"on": "lzx-ha-env"}, "pv-other": {"on": lies_on}, "pv-strange": {"on": "lzx-ha-env"}},
+            "volumes": {"pv-old": {"on": "cloud-node"}, "pv-other": {"on": lies_on}, "pv-strange": {"on": "cloud-node"}},
         }));
         let output = cluster.run(&asked);
         assert_eq!(output.status.success(), is_well, "{lies_on}: {}", said(&output));

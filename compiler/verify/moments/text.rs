@@ -31,7 +31,7 @@ pub fn ledger_text(ledger: &Ledger) -> String {
     text
 }
 
-/// `minio 4/4 needs 3, not lzx-ha-env-3`: those after `not` must not fail for it.
+/// `minio 4/4 needs 3, not cloud-node-3`: those after `not` must not fail for it.
 fn volumes(row: &Row) -> String {
     let cells = row.after.storage.iter().map(|frame| {
         let there = frame.there.len();

@@ -4,7 +4,7 @@ use crate::kubeadm::compiled::{NEW, OLD, at_release, edited, example, in_order};
 
 const VIRTUAL_IP: &str = "https://10.200.20.241:443";
 
-/// The document changes kubelet.conf before any certificate covers the address, with sed, and restarts nothing.
+/// A hand-written runbook changes kubelet.conf before any certificate covers the address, with sed, and restarts nothing.
 #[test]
 fn a_kubelet_is_sent_to_an_address_that_its_authority_vouches_for_and_reads_it() {
     let plan = example();
@@ -30,7 +30,7 @@ fn a_promoted_node_asks_whether_the_old_certificates_cover_the_address_before_an
     }
 }
 
-/// The document edits the ConfigMap of kube-proxy and leaves the pods as they are.
+/// A hand-written runbook edits the ConfigMap of kube-proxy and leaves the pods as they are.
 #[test]
 fn service_proxies_are_started_anew_on_every_node() {
     let plan = example();
@@ -44,7 +44,7 @@ fn service_proxies_are_started_anew_on_every_node() {
     assert!(!plan.everything().contains(" apply "), "an object without the last applied one would be merged with nothing");
 }
 
-/// The document leaves cluster-info and kubeadm-config as they were.
+/// A hand-written runbook leaves cluster-info and kubeadm-config as they were.
 #[test]
 fn the_cluster_says_where_it_is_to_whoever_joins_later() {
     let plan = example();
@@ -78,7 +78,7 @@ fn releases_that_list_their_control_planes_are_told_of_the_new_ones() {
     assert!(!at_release("v1.22.17", "v1beta3").everything().contains("ClusterStatus"));
 }
 
-/// The document says "edit calico-config and restart" without a command, with the name of a controller of years ago.
+/// A hand-written runbook says "edit calico-config and restart" without a command, with the name of a controller of years ago.
 #[test]
 fn the_pod_network_learns_of_the_new_members_once_and_before_an_old_one_leaves() {
     let plan = example();

@@ -3,7 +3,7 @@
 use crate::kubeadm::compiled::{NEW, OLD, edited, example, in_order};
 use crate::kubeadm::machine::Machine;
 
-/// The document copies the whole directory of certificates, the other machine's own among them.
+/// A hand-written runbook copies the whole directory of certificates, the other machine's own among them.
 #[test]
 fn only_authorities_and_the_key_for_service_accounts_travel() {
     let plan = example();
@@ -30,7 +30,7 @@ fn a_new_machine_joins_before_the_authorities_come_and_again_after_an_interrupti
     }
 }
 
-/// The document signs by hand, for the new addresses only.
+/// A hand-written runbook signs by hand, for the new addresses only.
 #[test]
 fn kubeadm_makes_each_certificate_for_its_machine_and_the_address() {
     let plan = example();
@@ -61,7 +61,7 @@ fn a_certificate_covers_the_address_also_where_the_cluster_had_not_named_it() {
     assert_eq!(cluster["controlPlaneEndpoint"], "10.200.20.241:443");
 }
 
-/// The document counts two API servers where there are three, and six for a while.
+/// A hand-written runbook counts two API servers where there are three, and six for a while.
 #[test]
 fn nobody_counts_api_servers_and_each_step_looks_where_the_api_is_published() {
     let plan = example();
@@ -87,7 +87,7 @@ fn a_kubelet_that_was_repointed_is_heard_of_anew() {
     assert_eq!(example().calls("65-repoint-clients/node-1", "verify"), "workstation: node_wait_reported node-1\n");
 }
 
-/// The document names one port in nginx, another in its checks, and a third for clients.
+/// A hand-written runbook names one port in nginx, another in its checks, and a third for clients.
 #[test]
 fn every_port_comes_from_one_declaration() {
     let other = [("        controlPlaneTakesPods: source\n", "        controlPlaneTakesPods: source\n        apiServerPort: 8443\n")];
@@ -105,7 +105,7 @@ fn every_port_comes_from_one_declaration() {
     }
 }
 
-/// The document copies the kubeconfigs of scheduler and controllers from an old master, at which they go on asking.
+/// A hand-written runbook copies the kubeconfigs of scheduler and controllers from an old master, at which they go on asking.
 #[test]
 fn scheduler_and_controllers_ask_the_api_server_of_their_own_machine() {
     let start = example().function("40-add-control-plane/master-2", "run", "control_plane_start");
@@ -113,7 +113,7 @@ fn scheduler_and_controllers_ask_the_api_server_of_their_own_machine() {
     in_order(&start, &["in admin controller-manager scheduler", "init phase kubeconfig", own]);
 }
 
-/// The document removes load balancers and API servers in one sentence and leaves the keys of the cluster where they are.
+/// A hand-written runbook removes load balancers and API servers in one sentence and leaves the keys of the cluster where they are.
 #[test]
 fn the_keys_of_the_cluster_leave_with_the_api_server() {
     let plan = example();

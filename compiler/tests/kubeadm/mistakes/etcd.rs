@@ -2,7 +2,7 @@
 
 use crate::kubeadm::compiled::{NEW, OLD, example, in_order};
 
-/// The document deletes a disk's content, mounts it by a name that changes, and never adds the line to /etc/fstab at which it looked.
+/// A hand-written runbook deletes a disk's content, mounts it by a name that changes, and never adds the line to /etc/fstab at which it looked.
 #[test]
 fn a_disk_is_looked_at_and_never_wiped_or_mounted() {
     let plan = example();
@@ -25,7 +25,7 @@ fn a_disk_is_looked_at_and_never_wiped_or_mounted() {
     }
 }
 
-/// The document adds members in the words of etcd 2.
+/// A hand-written runbook adds members in the words of etcd 2.
 #[test]
 fn a_member_is_added_in_the_words_of_etcd_three() {
     let (plan, id) = (example(), "30-grow-etcd/master-1");
@@ -34,7 +34,7 @@ fn a_member_is_added_in_the_words_of_etcd_three() {
     in_order(&plan.function(id, "run", "etcd_add_member"), &["option=--peer-urls=", r#"add "${@:3}" "$option"#]);
 }
 
-/// The document lists three adds in a row.
+/// A hand-written runbook lists three adds in a row.
 #[test]
 fn each_member_votes_before_the_next_is_added() {
     let plan = example();
@@ -49,7 +49,7 @@ fn each_member_votes_before_the_next_is_added() {
     assert!(needs.as_array().unwrap().iter().any(|need| need == "30-grow-etcd/master-2"), "{needs}");
 }
 
-/// The document has six members for as long as it takes.
+/// A hand-written runbook has six members for as long as it takes.
 #[test]
 fn one_member_may_fail_at_any_time_and_three_are_left() {
     let plan = example();
@@ -59,7 +59,7 @@ fn one_member_may_fail_at_any_time_and_three_are_left() {
     assert_eq!(plan.steps().last().unwrap()["after"]["etcd"]["voters"], serde_json::json!(NEW));
 }
 
-/// The order of the document was right: an API server ends before the first member that it names.
+/// An API server ends before the first member that it names.
 #[test]
 fn old_api_servers_end_before_the_members_that_they_name() {
     let plan = example();
@@ -68,7 +68,7 @@ fn old_api_servers_end_before_the_members_that_they_name() {
     assert!(last < first);
 }
 
-/// The document removes members without looking who leads, and without a look at the others.
+/// A hand-written runbook removes members without looking who leads, and without a look at the others.
 #[test]
 fn a_member_leaves_when_the_others_are_well_and_leads_no_more() {
     let plan = example();
@@ -81,7 +81,7 @@ fn a_member_leaves_when_the_others_are_well_and_leads_no_more() {
     }
 }
 
-/// The document changes `--initial-cluster` of members that run, as if it were read again.
+/// A hand-written runbook changes `--initial-cluster` of members that run, as if it were read again.
 #[test]
 fn the_final_list_of_members_is_written_and_nothing_restarts_for_it() {
     let plan = example();
@@ -94,7 +94,7 @@ fn the_final_list_of_members_is_written_and_nothing_restarts_for_it() {
     }
 }
 
-/// The document has no backup of anything.
+/// A hand-written runbook has no backup of anything.
 #[test]
 fn data_keys_and_manifests_of_every_control_plane_are_kept_before_the_first_change() {
     let plan = example();

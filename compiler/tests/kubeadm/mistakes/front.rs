@@ -15,7 +15,7 @@ fn with_nginx() -> Machine {
     machine
 }
 
-/// The document says `max_fails=0`: an API server that is gone gets its share of connections for ever.
+/// A hand-written runbook says `max_fails=0`: an API server that is gone gets its share of connections for ever.
 #[test]
 fn a_load_balancer_passes_over_an_api_server_that_is_gone() {
     let plan = example();
@@ -59,7 +59,7 @@ fn nginx_that_serves_others_as_well_goes_on_where_nobody_is_led_to_the_api_any_m
     assert_eq!(machine.read("/calls"), "disable --now keepalived\nnginx -t\nrestart nginx\nnginx -t\nrestart nginx\n");
 }
 
-/// The document starts keepalived on the new machines and stops it on the old ones in one breath.
+/// A hand-written runbook starts keepalived on the new machines and stops it on the old ones in one breath.
 #[test]
 fn new_candidates_wait_and_the_holder_stops_last() {
     let plan = example();

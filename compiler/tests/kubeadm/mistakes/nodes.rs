@@ -3,7 +3,7 @@
 use crate::kubeadm::compiled::{NEW, OLD, at_release, example, in_order};
 use crate::kubeadm::machine::Machine;
 
-/// The document drains without an option for pods with an emptyDir, and would stop at the first such pod. The word is that of the
+/// A hand-written runbook drains without an option for pods with an emptyDir, and would stop at the first such pod. The word is that of the
 /// workstation's kubectl, whichever release the cluster runs: `--delete-local-data` is an unknown flag since v1.31.
 #[test]
 fn a_drain_gives_up_empty_directories_and_ends() {
@@ -13,7 +13,7 @@ fn a_drain_gives_up_empty_directories_and_ends() {
     }
 }
 
-/// The document drains three machines and announces that it opens them again, without doing so.
+/// A hand-written runbook drains three machines and announces that it opens them again, without doing so.
 #[test]
 fn each_node_that_is_closed_is_opened_again() {
     let plan = example();
@@ -26,7 +26,7 @@ fn each_node_that_is_closed_is_opened_again() {
     }
 }
 
-/// The document gives label and taint the value `true`, for which no tool looks.
+/// A hand-written runbook gives label and taint the value `true`, for which no tool looks.
 #[test]
 fn labels_and_taints_are_those_that_kubeadm_gives_in_each_release() {
     let (master, control_plane) = ("node-role.kubernetes.io/master", "node-role.kubernetes.io/control-plane");
@@ -47,7 +47,7 @@ fn labels_and_taints_are_those_that_kubeadm_gives_in_each_release() {
     }
 }
 
-/// The document takes the label of the old masters away and leaves their taint, so that no pod ever runs there.
+/// A hand-written runbook takes the label of the old masters away and leaves their taint, so that no pod ever runs there.
 #[test]
 fn an_old_control_plane_loses_both_labels_and_both_taints_and_takes_pods() {
     let plan = example();
@@ -69,7 +69,7 @@ fn an_old_control_plane_loses_both_labels_and_both_taints_and_takes_pods() {
     }
 }
 
-/// The document drains three nodes in a row, whatever they carry.
+/// A hand-written runbook drains three nodes in a row, whatever they carry.
 #[test]
 fn room_is_counted_before_a_node_is_drained_and_the_next_ones_take_nothing() {
     let plan = example();
@@ -84,7 +84,7 @@ fn room_is_counted_before_a_node_is_drained_and_the_next_ones_take_nothing() {
     }
 }
 
-/// The document calls the nodes by names that `kubectl` does not know.
+/// A hand-written runbook calls the nodes by names that `kubectl` does not know.
 #[test]
 fn nodes_go_by_the_names_of_the_spec_and_the_first_step_proves_them() {
     let plan = example();

@@ -65,14 +65,14 @@ fn ansible(program: &str, arguments: &[&Path]) -> Result<String, String> {
     }
 }
 
-/// As it stands in the document from which this backend was learned: `shell` in the column of the dash.
-const SEED: &str = "- name: Clean kube-apiserver\n  hosts: \"{{ node | default('kube_node') }}\"\n  gather_facts: no\n  tasks:\n    - name: Kill kube-apiserver process\n    shell: ps\n";
+/// The module is in the column of the dash, and so is no part of the task.
+const MISINDENTED: &str = "- hosts: all\n  tasks:\n    - name: Print the date\n    command: date\n";
 
 #[test]
-fn ansible_refuses_the_seed_s_playbook() {
+fn ansible_refuses_a_misindented_playbook() {
     super::super::requirements::require_programs("ansible", super::super::requirements::ANSIBLE);
     let hosts = "all:\n  hosts:\n    a: {ip: 10.0.0.1}\n";
-    assert_eq!(complaints_about_playbook("clean.yml", SEED, hosts).len(), 1);
-    let mended = SEED.replace("    shell: ps", "      shell: ps");
-    assert_eq!(complaints_about_playbook("clean.yml", &mended, hosts), Vec::<String>::new());
+    assert_eq!(complaints_about_playbook("date.yml", MISINDENTED, hosts).len(), 1);
+    let fixed = MISINDENTED.replace("    command:", "      command:");
+    assert_eq!(complaints_about_playbook("date.yml", &fixed, hosts), Vec::<String>::new());
 }

@@ -82,9 +82,9 @@ fn what_the_operator_does_not_know_is_refused() {
     }
 }
 
-/// The first manifest of the document from which this backend was learned: `action` stands outside of its hook.
+/// `action` is indented like the dash, and so is no part of its hook.
 #[test]
-fn the_seed_s_first_manifest_is_refused() {
-    let seed = "apiVersion: kubean.io/v1alpha1\nkind: ClusterOperation\nmetadata:\n  name: a\nspec:\n  cluster: c\n  image: i\n  actionType: playbook\n  action: scale.yml\n  preHook:\n    - actionType: playbook\n    action: ping.yml\n";
-    assert_eq!(complaints(seed).len(), 1);
+fn a_misindented_hook_is_refused() {
+    let manifest = "apiVersion: kubean.io/v1alpha1\nkind: ClusterOperation\nmetadata:\n  name: a\nspec:\n  cluster: c\n  image: i\n  actionType: playbook\n  action: scale.yml\n  preHook:\n    - actionType: playbook\n    action: ping.yml\n";
+    assert_eq!(complaints(manifest).len(), 1);
 }

@@ -1,7 +1,6 @@
-//! The mistakes of the document from which this backend was learned (seed 000, S1 to S17 of its list): each is refused, or cannot be made.
+//! Mistakes that are easy to make in a hand-written procedure for kubean: each is refused, or cannot occur.
 //!
-//! What concerns the form of objects and playbooks (S1 to S3) is asked of every plan in `plans_test`, and of the document's own text beside
-//! the readers.
+//! `plans_test` checks the form of the objects and playbooks of every plan.
 
 use std::collections::BTreeSet;
 
@@ -61,7 +60,7 @@ fn commands(step: &StepDocument) -> impl Iterator<Item = &str> {
 }
 
 #[test]
-fn s4_s16_an_inventory_has_the_groups_of_kubespray_all_of_them_and_no_other() {
+fn an_inventory_has_the_groups_of_kubespray_all_of_them_and_no_other() {
     let plan = compiled(SPEC);
     for step in ["10-prepare/inventory", "68-rebuild-control-plane/centos-master1.aside/inventory", "85-settle-control-plane/order"] {
         let inventory = inventory(&plan, step);
@@ -72,7 +71,7 @@ fn s4_s16_an_inventory_has_the_groups_of_kubespray_all_of_them_and_no_other() {
 }
 
 #[test]
-fn s5_the_playbook_that_ends_an_api_server_has_no_default_and_is_given_one_machine() {
+fn the_playbook_that_ends_an_api_server_has_no_default_and_is_given_one_machine() {
     let plan = compiled(SPEC);
     for master in ["centos-master1", "centos-master2", "centos-master3"] {
         let step = format!("68-rebuild-control-plane/{master}/remove");
@@ -88,7 +87,7 @@ fn s5_the_playbook_that_ends_an_api_server_has_no_default_and_is_given_one_machi
 }
 
 #[test]
-fn s6_a_worker_is_added_alone() {
+fn a_worker_is_added_alone() {
     let plan = compiled(SPEC);
     for playbook in ["scale.yml", "ping.yml", "enable-repo.yml", "disable-firewalld.yml"] {
         let [line] = lines(&plan, "62-rebuild-workers/centos-worker1/add", playbook)[..] else { panic!("one {playbook}") };
@@ -97,7 +96,7 @@ fn s6_a_worker_is_added_alone() {
 }
 
 #[test]
-fn s7_the_image_is_the_one_of_the_deployment_and_the_names_are_real() {
+fn the_image_is_the_one_of_the_deployment_and_the_names_are_real() {
     let plan = compiled(SPEC);
     for (step, operation) in operations(&plan) {
         assert_eq!(operation["spec"]["image"], "ghcr.io/kubean-io/spray-job:v0.12.2", "{}", step.id);
@@ -109,7 +108,7 @@ fn s7_the_image_is_the_one_of_the_deployment_and_the_names_are_real() {
 }
 
 #[test]
-fn s8_every_machine_is_reinstalled_between_its_removal_and_its_return() {
+fn every_machine_is_reinstalled_between_its_removal_and_its_return() {
     let plan = compiled(SPEC);
     let ids: Vec<_> = document(&plan).steps.iter().map(|step| step.id.as_str()).collect();
     for (phase, machine) in [("62-rebuild-workers", "centos-worker1"), ("68-rebuild-control-plane", "centos-master3")] {
@@ -119,7 +118,7 @@ fn s8_every_machine_is_reinstalled_between_its_removal_and_its_return() {
 }
 
 #[test]
-fn s9_a_master_without_internet_is_given_its_repositories_too() {
+fn a_master_without_internet_is_given_its_repositories_too() {
     let plan = compiled(SPEC);
     let [line] = lines(&plan, "68-rebuild-control-plane/centos-master2/add", "enable-repo.yml")[..] else { panic!("one line") };
     assert!(
@@ -130,7 +129,7 @@ fn s9_a_master_without_internet_is_given_its_repositories_too() {
 }
 
 #[test]
-fn s10_another_order_is_applied_before_anybody_relies_on_it() {
+fn another_order_is_applied_before_anybody_relies_on_it() {
     let plan = compiled(SPEC);
     let ids: Vec<_> = document(&plan).steps.iter().map(|step| step.id.as_str()).collect();
     let reorder = ids.iter().position(|id| *id == "68-rebuild-control-plane/centos-master1.aside/inventory").unwrap();
@@ -145,7 +144,7 @@ fn s10_another_order_is_applied_before_anybody_relies_on_it() {
 }
 
 #[test]
-fn s11_the_version_is_pinned_in_the_form_that_the_image_expects() {
+fn the_version_is_pinned_in_the_form_that_the_image_expects() {
     let version = |plan: &Compiled| {
         let variables = object(plan, "10-prepare/inventory", "vars-conf.yaml")["data"]["group_vars.yml"].as_str().unwrap().to_owned();
         serde_yaml::from_str::<Value>(&variables).unwrap()["kube_version"].as_str().unwrap().to_owned()
@@ -157,7 +156,7 @@ fn s11_the_version_is_pinned_in_the_form_that_the_image_expects() {
 }
 
 #[test]
-fn s12_s14_each_operation_has_names_and_playbooks_of_its_own() {
+fn each_operation_has_names_and_playbooks_of_its_own() {
     let plan = compiled(SPEC);
     let mut names = BTreeSet::new();
     for (step, operation) in operations(&plan) {
@@ -175,7 +174,7 @@ fn s12_s14_each_operation_has_names_and_playbooks_of_its_own() {
 }
 
 #[test]
-fn s13_the_address_for_joining_is_edited_by_commands_and_only_where_it_must_be() {
+fn the_address_for_joining_is_edited_by_commands_and_only_where_it_must_be() {
     let plan = compiled(SPEC);
     let edits = |plan: &Compiled| document(plan).steps.iter().filter(|step| step.action.starts_with("bootstrap.")).count();
     assert_eq!(edits(&plan), 1);
@@ -185,7 +184,7 @@ fn s13_the_address_for_joining_is_edited_by_commands_and_only_where_it_must_be()
 }
 
 #[test]
-fn s15_every_operation_is_waited_for_and_nobody_is_taken_from_an_etcd_that_is_not_well() {
+fn every_operation_is_waited_for_and_nobody_is_taken_from_an_etcd_that_is_not_well() {
     let plan = compiled(SPEC);
     for (step, _) in operations(&plan) {
         assert!(step.preconditions.iter().take(2).any(|command| is_call_of(command, "kubean_assert_idle")), "{}", step.id);
@@ -206,7 +205,7 @@ fn s15_every_operation_is_waited_for_and_nobody_is_taken_from_an_etcd_that_is_no
 }
 
 #[test]
-fn s17_whoever_is_rebuilt_stays_listed_so_that_the_number_of_members_stays_odd() {
+fn whoever_is_rebuilt_stays_listed_so_that_the_number_of_members_stays_odd() {
     let plan = compiled(SPEC);
     let step = "68-rebuild-control-plane/centos-master2";
     for file in ["remove", "reinstall", "add"] {

@@ -11,7 +11,7 @@ const CONTROLLERS: &str = "66-start-controllers/master-new";
 const NODES: &str = "\nl-33-39 Ready\nl-33-40 Ready\nl-33-41 Ready\n";
 const UNITS: [&str; 5] = ["kube-apiserver", "kube-controller", "kube-scheduler", "kube-proxy", "flanneld"];
 
-/// The document stops units that have no [Install]; they stay where anybody starts them again.
+/// A hand-written runbook stops units that have no [Install]; they stay where anybody starts them again.
 #[test]
 fn the_units_of_the_old_master_are_put_aside_in_the_order_in_which_they_stop() {
     let run = [
@@ -48,7 +48,7 @@ fn one_api_server_serves_at_every_step_and_none_while_it_moves() {
     assert_eq!(plan.calls("40-add-control-plane/master-new", "verify"), format!("master-new: units_assert_dormant {}\n", UNITS.join(" ")));
 }
 
-/// Nodes show Ready for as long as no controller looks: the document waits for what is already there.
+/// Nodes show Ready for as long as no controller looks: a hand-written runbook waits for what is already there.
 #[test]
 fn controllers_start_after_every_node_has_reported_anew() {
     let plan = example();

@@ -19,7 +19,7 @@ fn name_and_version_differ_from_those_that_run_wherever_they_stand() {
     }
 }
 
-/// The files of the document call today's controllers `kube2sky`; after one move they are called `kube2sky-v10`.
+/// Published manifests call today's controllers `kube2sky`; after one move they are called `kube2sky-v10`.
 #[test]
 fn a_controller_that_was_rolled_before_loses_its_old_version() {
     let again = edited(&[

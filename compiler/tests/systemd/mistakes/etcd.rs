@@ -25,7 +25,7 @@ fn lists(plan: &Compiled) -> Vec<(&String, &String)> {
     plan.files.iter().filter(|(path, _)| ends.iter().any(|end| path.ends_with(end))).collect()
 }
 
-/// The document writes addresses without a scheme in one place and with one in another, and dashes that no program knows.
+/// A hand-written runbook writes addresses without a scheme in one place and with one in another, and dashes that no program knows.
 #[test]
 fn every_address_has_its_scheme_and_every_flag_its_dashes() {
     let plan = example();
@@ -61,7 +61,7 @@ fn nobody_is_told_of_a_machine_that_is_no_member_at_that_step() {
     assert_eq!(plan.steps().nth(plan.place("40-add-control-plane/master-new")).unwrap()["after"]["etcd"]["started"], 6);
 }
 
-/// The document has the whole new list written while old members are still there, which works only if the first one answers.
+/// A hand-written runbook has the whole new list written while old members are still there, which works only if the first one answers.
 #[test]
 fn all_who_are_told_are_told_the_same_list_once() {
     let plan = example();
@@ -114,7 +114,7 @@ fn the_backup_is_one_of_the_v2_api_and_comes_first() {
     assert!(plan.place("20-back-up/etcd") < plan.place("30-grow-etcd/etcd-new-1"));
 }
 
-/// The document looks once who leads and moves that member last; minutes later another one may lead.
+/// A hand-written runbook looks once who leads and moves that member last; minutes later another one may lead.
 #[test]
 fn who_leads_is_asked_before_each_removal() {
     let plan = example();

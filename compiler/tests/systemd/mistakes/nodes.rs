@@ -30,7 +30,7 @@ fn flannel_is_restarted_without_docker() {
     assert!(!script.contains("docker.service") && !script.contains("restart docker"));
 }
 
-/// The document's script is started by hand, node by node, under one of two names.
+/// A hand-written script is started by hand, node by node, under one of two names.
 #[test]
 fn one_step_tells_a_batch_and_names_those_that_were_not_told() {
     let plan = example();

@@ -19,7 +19,7 @@ spec:
         ocboot:
           release: master-v3.11.10-0
           directory: /opt/ocboot-master-v3.11.10-0
-          runsOn: lzx-ha-env-2
+          runsOn: cloud-node-2
           stack: virt
           # What runs, and not what ocboot is of: ocboot would upgrade or downgrade to what is written here.
           onecloudVersion: v3.11.9
@@ -27,7 +27,7 @@ spec:
             host: 192.168.0.252
             password: {file: /root/.cloudpods-database-password}
           enableMinio: true
-          hostNetworks: {lzx-ha-env-2: eth0, lzx-ha-env-3: eth0, lzx-test-add-node: eth0}
+          hostNetworks: {cloud-node-2: eth0, cloud-node-3: eth0, cloud-replacement: eth0}
     virtualIp:
       address: 192.168.0.66/24
       interface: eth0
@@ -35,10 +35,10 @@ spec:
       routerId: 66
 
   machines:
-    lzx-ha-env: {address: 192.168.0.254, state: failed}
-    lzx-ha-env-2: {address: 192.168.0.244}
-    lzx-ha-env-3: {address: 192.168.0.243}
-    lzx-test-add-node: {address: 192.168.0.239}
+    cloud-node: {address: 192.168.0.254, state: failed}
+    cloud-node-2: {address: 192.168.0.244}
+    cloud-node-3: {address: 192.168.0.243}
+    cloud-replacement: {address: 192.168.0.239}
 
   # Volumes that lie on one machine each (local-path). What lay on the dead one is healed from the others, or was never worth keeping.
   storage:
@@ -46,10 +46,10 @@ spec:
       namespace: onecloud-minio
       owner: {statefulSet: minio}
       volumes:
-        - {claim: export-minio-0, on: lzx-ha-env-2}
-        - {claim: export-minio-1, on: lzx-ha-env}
-        - {claim: export-minio-2, on: lzx-ha-env-3}
-        - {claim: export-minio-3, on: lzx-ha-env-3}
+        - {claim: export-minio-0, on: cloud-node-2}
+        - {claim: export-minio-1, on: cloud-node}
+        - {claim: export-minio-2, on: cloud-node-3}
+        - {claim: export-minio-3, on: cloud-node-3}
       needs: 3
       data: replicated
       healed:
@@ -61,22 +61,22 @@ spec:
       namespace: onecloud-monitoring
       owner: {statefulSet: monitor-minio}
       volumes:
-        - {claim: export-monitor-minio-0, on: lzx-ha-env-2}
-        - {claim: export-monitor-minio-1, on: lzx-ha-env}
-        - {claim: export-monitor-minio-2, on: lzx-ha-env-3}
-        - {claim: export-monitor-minio-3, on: lzx-ha-env-3}
+        - {claim: export-monitor-minio-0, on: cloud-node-2}
+        - {claim: export-monitor-minio-1, on: cloud-node}
+        - {claim: export-monitor-minio-2, on: cloud-node-3}
+        - {claim: export-monitor-minio-3, on: cloud-node-3}
       data: disposable
     - name: victoria-metrics
       namespace: onecloud
       owner: {deployment: {name: default-victoria-metrics, recreatedBy: {deployment: onecloud-operator}}}
-      volumes: [{claim: default-victoria-metrics, on: lzx-ha-env}]
+      volumes: [{claim: default-victoria-metrics, on: cloud-node}]
       data: disposable
 
   source:
-    controlPlane: [lzx-ha-env, lzx-ha-env-2, lzx-ha-env-3]
-    virtualIp: [lzx-ha-env, lzx-ha-env-2, lzx-ha-env-3]
+    controlPlane: [cloud-node, cloud-node-2, cloud-node-3]
+    virtualIp: [cloud-node, cloud-node-2, cloud-node-3]
     joinAddress: virtualIp
 
   target:
-    controlPlane: [lzx-ha-env-2, lzx-ha-env-3, lzx-test-add-node]
-    virtualIp: [lzx-ha-env-2, lzx-ha-env-3, lzx-test-add-node]
+    controlPlane: [cloud-node-2, cloud-node-3, cloud-replacement]
+    virtualIp: [cloud-node-2, cloud-node-3, cloud-replacement]

@@ -131,12 +131,12 @@ mod tests {
     use crate::distribution::k3s::model::K3s;
     use crate::source::SourceFile;
 
-    const SEED: &str = include_str!("../../../../../examples/k3s-replace-dead-server/migration.yaml");
+    const SPEC: &str = include_str!("../../../../../examples/k3s-replace-dead-server/migration.yaml");
 
     /// What is found in the configuration of the published case, as it is or with one thing changed; and of the same configuration at a
     /// moment of which the judge sees something else.
     fn found(change: impl Fn(&mut Value), serving: impl Fn(&mut Vec<MachineName>)) -> Vec<String> {
-        let document = crate::spec::read(&SourceFile::new("migration.yaml", SEED)).unwrap();
+        let document = crate::spec::read(&SourceFile::new("migration.yaml", SPEC)).unwrap();
         let section = document.migration.spec.cluster.distribution.k3s.as_ref().unwrap();
         let (migration, k3s, _) = crate::model::resolve::resolve::<K3s>(&document, section).unwrap();
         let ocboot = k3s.ocboot.as_ref().unwrap();
@@ -184,7 +184,7 @@ mod tests {
     fn a_list_that_is_not_what_the_judge_sees_is_found() {
         let stopped = found(|_| {}, |serving| drop(serving.pop()));
         assert!(stopped.concat().contains("expected only running servers"), "{stopped:?}");
-        let another = found(|_| {}, |serving| serving.push(MachineName::parse("lzx-ha-env").unwrap()));
+        let another = found(|_| {}, |serving| serving.push(MachineName::parse("cloud-node").unwrap()));
         assert!(another.concat().contains("expected every server to be listed"), "{another:?}");
         let nobody = found(|_| {}, Vec::clear);
         assert!(nobody.concat().contains("expected a running server as the primary"), "{nobody:?}");
