@@ -95,7 +95,7 @@ fn a_ready_node_on_which_no_pod_starts_stops_the_join() {
     workstation.program(
         "kubectl",
         r#"echo "$*" >> "$root/calls"
-        case $* in *'get pod '*) cat "$root/pod" ;; *'get events'*) echo 'FailedCreatePodSandBox failed to find plugin "bridge"' ;; esac"#,
+        case $* in *'get pod '*) cat "$root/pod" ;; annotate*) cat > /dev/null; printf '\nPodList=' ;; *'get events'*) echo 'FailedCreatePodSandBox failed to find plugin "bridge"' ;; esac"#,
     );
     workstation.write("/pod", "<none> Pending ContainerCreating\n");
     let stopped = workstation.run(&probe);
@@ -116,13 +116,17 @@ fn a_drain_ends_when_the_workloads_have_their_ready_pods_again_or_want_fewer() {
     let step = "70-remove-nodes/worker-1";
     let (save, wait) = (command(step, "node_save_workloads"), without_waiting(command(step, "node_wait_for_workloads")));
     let workstation = Machine::new();
-    workstation.program("kubectl", r#"case $* in *'get pods'*) cat "$root/pods" ;; *) cat "$root/wanted" ;; esac"#);
-    let others = "shop ReplicaSet web worker-2 <none> True\nshop ReplicaSet broken worker-2 <none> False\n";
-    for (replacement, wanted, ends) in [("False", 2, false), ("True", 2, true), ("False", 1, true)] {
-        workstation.write("/pods", &format!("{others}shop ReplicaSet web worker-1 <none> True\n"));
+    let kubectl = r#"case $* in
+        *'get pods'*) echo 'shop ReplicaSet web 5d' ;; *'get -f'*) cat > /dev/null; cat "$root/status" ;;
+        annotate*) cat > /dev/null; cat "$root/pods"; printf '\nPodList=' ;;
+      esac"#;
+    workstation.program("kubectl", kubectl);
+    // In the third case the status is stale.
+    for (wanted, by_status, by_pods, ends) in [(2, 1, 1, false), (2, 2, 2, true), (2, 2, 1, false), (1, 1, 1, true)] {
+        workstation.write("/status", "shop ReplicaSet web 3 2\n");
         workstation.done(save);
-        workstation.write("/pods", &format!("{others}shop ReplicaSet web worker-3 <none> {replacement}\n"));
-        workstation.write("/wanted", &format!("shop ReplicaSet web {wanted}\nshop ReplicaSet broken 1\n"));
+        workstation.write("/status", &format!("shop ReplicaSet web {wanted} {by_status}\n"));
+        workstation.write("/pods", &"shop ReplicaSet web\n".repeat(by_pods));
         let ran = workstation.run(&wait);
         assert_eq!(ran.status.success(), ends, "{ran:?}");
         assert_eq!(String::from_utf8_lossy(&ran.stderr).contains("ReplicaSet shop/web: 1 of 2 pods are Ready"), !ends);

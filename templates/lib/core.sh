@@ -30,12 +30,18 @@ soft() {
 # wait_until SECONDS INTERVAL CONDITION...: repeats the condition until it holds. Returns 1 at the deadline. Strict mode is suspended in a condition,
 # so it tests the status of each query itself. A `fail` in it ends only that attempt.
 wait_until() {
-  local deadline=$((SECONDS + $1)) interval=$2
+  local began=$SECONDS limit=$1 interval=$2
   shift 2
   until ("$@"); do
-    [ "$SECONDS" -lt "$deadline" ] || return 1
-    sleep "$interval"
+    [ "$((SECONDS - began))" -lt "$limit" ] || return 1
+    wait_pause "$began" "$interval"
   done
+}
+
+# wait_pause BEGAN INTERVAL: most waits end within seconds, so the pauses grow to the interval. A fraction of a second stays as it is.
+wait_pause() {
+  local quarter=$(((SECONDS - $1) / 4))
+  if [[ $2 == *.* ]] || [ "$quarter" -ge "$2" ]; then sleep "$2"; elif [ "$quarter" -lt 2 ]; then sleep 0.5; else sleep "$quarter"; fi
 }
 
 # negate PREDICATE...: succeeds if the result is no. See query.sh for the third result.

@@ -19,11 +19,14 @@ cluster_compare_uid() {
   [ "$1" = "$noted" ] || fail "the cluster of this run (UID $noted)" "another one (UID $1)" 'check the kubeconfig, its context and the network that you are in'
 }
 
+# cluster_recent_uid URL: one query serves the changes of 15 seconds.
+cluster_recent_uid() { remembered 15 "uid.$1" cluster_uid "$1"; }
+
 # cluster_assert_identity URL: before every change through the API.
 cluster_assert_identity() {
   local found
   [ -e "$(record_directory)/cluster-uid" ] || return 0
-  found=$(cluster_uid "$1") || exit
+  found=$(cluster_recent_uid "$1") || exit
   cluster_compare_uid "$found"
 }
 
@@ -31,7 +34,7 @@ cluster_assert_identity() {
 cluster_assert_identity_if_ready() {
   local found
   [ -e "$(record_directory)/cluster-uid" ] || return 0
-  if found=$(cluster_uid "$1" 2> /dev/null); then
+  if found=$(cluster_recent_uid "$1" 2> /dev/null); then
     cluster_compare_uid "$found"
   elif (api_assert_ready "$1") 2> /dev/null; then
     cluster_assert_identity "$1"
@@ -111,12 +114,12 @@ workstation_assert_identities() {
   for_each_machine "steps/$PLAN_STEP/machines" on_machine machine_describe | machines_compare_with_nodes "steps/$PLAN_STEP/nodes" | report_findings
 }
 
-# node_assert_identity NAME: before a drain. The Node object still belongs to the machine that the step goes on to change.
+# node_assert_identity NAME [ID]: before a drain. The Node object, which has this machine ID, still belongs to the machine that the step goes on to change.
 node_assert_identity() {
-  local noted found
+  local noted found=${2:-}
   [ -e "$(record_directory)/machine-ids" ] || return 0
-  noted=$(machine_noted_id "$1")
-  found=$(kube get node "$1" -o jsonpath='{.status.nodeInfo.machineID}' | tr -cd A-Za-z0-9)
+  if [ "$#" = 1 ]; then found=$(kube get node "$1" -o jsonpath='{.status.nodeInfo.machineID}'); fi
+  noted=$(machine_noted_id "$1") found=${found//[!A-Za-z0-9]/}
   if [ -z "$noted" ] || [ -z "$found" ] || [ "$noted" = "$found" ]; then return; fi
   report_findings <<< "problem identity/$1 expected the node $1 with the machine ID $noted, found $found; the node is another machine than at the first step"
 }

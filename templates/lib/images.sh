@@ -14,12 +14,12 @@ images_in_full() {
 }
 
 # images_in_use: prints image, pull policy, node and kind of owner for the containers of all pods that have not ended.
+# shellcheck disable=SC2016 # a template of kubectl
 images_in_use() {
-  local columns='N:.spec.nodeName,O:.metadata.ownerReferences[0].kind,S:.status.phase' list
-  for list in containers initContainers; do columns+=",I:.spec.${list}[*].image,P:.spec.${list}[*].imagePullPolicy"; done
-  kube_list pods -A --no-headers -o "custom-columns=$columns" | awk '$3 !~ /Succeeded|Failed/ {
-    split($5 "," $7, policy, ","); for (i = split($4 "," $6, image, ","); i > 0; i--) if (image[i] != "<none>") print image[i], policy[i], $1, $2
-  }' | images_in_full | sort -u
+  local container='{{.image}} {{.imagePullPolicy}} {{or $pod.spec.nodeName "<none>"}} {{with $pod.metadata.ownerReferences}}{{(index . 0).kind}}
+    {{- else}}<none>{{end}}{{"\n"}}{{end}}'
+  pods_list 'pods?fieldSelector=status.phase!%3DSucceeded,status.phase!%3DFailed' \
+    "{{\$pod := .}}{{range .spec.containers}}$container{{range .spec.initContainers}}$container" | images_in_full | sort -u
 }
 
 # images_ctr ARGUMENT...: on a node with containerd.

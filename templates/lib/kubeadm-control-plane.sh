@@ -145,11 +145,27 @@ control_plane_pull_images() {
 # control_plane_runs: compares whole command lines, because the short name of Calico's kube-controllers is the same.
 control_plane_runs() { process_exists -f '^([^ ]*/)?kube-(apiserver|controller-manager|scheduler)( |$)'; }
 
-# control_plane_stop: an API server that stops normally closes its connections and leaves the `kubernetes` Service. What is left after the time limit
-# ends with the reset.
+# control_plane_listens: a load balancer may have the same port at another address.
+control_plane_listens() {
+  local found
+  found=$(ss -ltnp "sport = :$PLAN_API_PORT") || fail "the listeners on port $PLAN_API_PORT" 'an error of ss'
+  [[ $found == *'"kube-apiserver"'* ]]
+}
+
+# control_plane_end_watches: an API server that has closed its port keeps open watches until it is killed, 30 s later. A second signal ends it at once
+# (k8s.io/apiserver, pkg/server/signal.go). Its last requests get twice the second in which Kubernetes aims to answer them.
+control_plane_end_watches() {
+  local pid pids
+  sleep 2
+  pids=$(process_ids -f '^([^ ]*/)?kube-apiserver( |$)')
+  for pid in $pids; do kill -TERM "$pid" || true; done
+}
+
+# control_plane_stop: an API server that stops leaves the `kubernetes` Service, and then closes its port. What is left after the time limit ends with the reset.
 control_plane_stop() {
   rm -f /etc/kubernetes/manifests/{kube-apiserver,kube-controller-manager,kube-scheduler}.yaml
-  wait_until 120 2 negate control_plane_runs || true
+  if wait_until 90 0.3 negate control_plane_listens && control_plane_runs; then control_plane_end_watches; fi
+  wait_until 60 0.3 negate control_plane_runs || true
 }
 
 # kubeadm_write_cluster_status: on the workstation. Releases before v1.22 list the control planes in kubeadm-config.

@@ -62,11 +62,16 @@ kubeadm_send_discovery() {
   install_text "$1" /etc/kubernetes/replank/discovery.conf "$kubeconfig"
 }
 
+# pod_network_forget_subnet: the CNI plugin of flannel reads this file, which lasts until a reboot. A pod that starts before flanneld has replaced it gives
+# the bridge the subnet of the earlier node, and then no later pod starts.
+pod_network_forget_subnet() { process_exists -x flanneld || rm -f /run/flannel/subnet.env; }
+
 # kubeadm_run_join [TIMEOUT]: kubeadm only warns about a kubelet that is not enabled. It logs each try to promote an etcd learner as a warning.
 kubeadm_run_join() {
   local file=/etc/kubernetes/replank/join.yaml
   if grep -qs . "$(backup_directory)/kubelet-flags"; then replace_file "$file" kubelet_with_further_flags "$file"; fi
   cri_configure_kubeadm "$file"
+  pod_network_forget_subnet
   systemctl stop kubelet
   systemctl enable kubelet
   ${1:+timeout "$1"} kubeadm join --config /etc/kubernetes/replank/join.yaml < /dev/null 2>&1 |

@@ -1,9 +1,13 @@
 # shellcheck shell=bash
 # Access to the Kubernetes API.
 
-# kube_at URL ARGUMENT...: kubectl with a time limit. Releases before v1.5 have no --request-timeout.
+# kube_at URL ARGUMENT...: kubectl with a time limit. Releases before v1.5 have no --request-timeout. A short call spends a quarter of its time in the
+# garbage collector of Go, unless GOGC is higher; that would cost too much memory for a list of all namespaces, and for the drains of a wave.
 kube_at() {
-  if [ -n "$PLAN_KUBECTL_IS_OLD" ]; then timeout 60 kubectl --server="$1" "${@:2}"; else kubectl --server="$1" --request-timeout=20s "${@:2}"; fi
+  local collect=400
+  if [ -n "$PLAN_KUBECTL_IS_OLD" ]; then timeout 60 kubectl --server="$1" "${@:2}"; return; fi
+  case " $* " in *' --field-selector=spec.nodeName='*) ;; *' -A '* | *' drain '*) collect=100 ;; esac
+  GOGC=$collect kubectl --server="$1" --request-timeout=20s "${@:2}"
 }
 
 # kube ARGUMENT...: kubectl with the API server of this step, which runs throughout the step. Before a change, it compares the UID of the cluster.
@@ -90,14 +94,4 @@ api_certificate() { openssl s_client -connect "$(machine_host "$THIS_HOST"):$1" 
 # api_assert_certificate_covers HOST PORT
 api_assert_certificate_covers() {
   certificate_covers "$1" <<< "$(api_certificate "$2")" || fail "a certificate for $1 at port $2" 'none, or one for other names'
-}
-
-# kube_list KINDS ARGUMENT...: an API server has an etcd client for each kind. After a member has lost power, one read of each may fail with
-# `keepalive ping failed`, so with a failed machine the request is repeated once for each kind.
-kube_list() {
-  local output _
-  for _ in ${PLAN_FAILED_MACHINES:+${1//,/ }}; do
-    if output=$(kube get "$@" 2> /dev/null); then printf '%s\n' "$output"; return; fi
-  done
-  kube get "$@"
 }

@@ -108,21 +108,24 @@ kubelet_check_settings() {
   }' | report_findings
 }
 
-# kubelet_further_flags NAME ROLE SERVER [FLAG VALUE]...: on the workstation.
+# kubelet_further_flags NAME ROLE SERVER [FLAG VALUE]...: on the workstation, after model_select.
 kubelet_further_flags() {
   local key=controlPlane
   if [ "$2" = worker ]; then key=workers; fi
-  model_select "${@:1:3}"
-  soft kubelet_check_settings
   into_machine "$1" kubelet_compare_flags "$MODEL" "$key" "${@:4}" <<< "$MODEL_FACTS"
 }
 
 # kubelet_assert_like NAME ROLE SERVER [FLAG VALUE]...: on the workstation.
-kubelet_assert_like() { kubelet_further_flags "$@" > /dev/null; }
+kubelet_assert_like() {
+  model_select "${@:1:3}"
+  soft kubelet_check_settings
+  kubelet_further_flags "$@" > /dev/null
+}
 
 # kubelet_copy_flags NAME ROLE SERVER [FLAG VALUE]...: on the workstation. They stay among the backups, which the rollback of a join keeps.
 kubelet_copy_flags() {
   local flags
+  model_select "${@:1:3}"
   flags=$(kubelet_further_flags "$@")
   install_text "$1" "$(backup_directory)/kubelet-flags" "$flags"
 }

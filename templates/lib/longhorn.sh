@@ -4,7 +4,7 @@
 # longhorn_node NAME: prints namespace, allowScheduling and evictionRequested of its object; nothing without Longhorn.
 longhorn_node() {
   local groups
-  groups=$(kube api-versions | grep .) || fail 'the API groups of the cluster' 'an error, or none'
+  groups=$(api_groups) || exit
   grep -q '^longhorn\.io/' <<< "$groups" || return 0
   kube get nodes.longhorn.io -A --field-selector="metadata.name=$1" \
     -o go-template='{{range .items}}{{.metadata.namespace}} {{or .spec.allowScheduling false}} {{or .spec.evictionRequested false}}{{end}}'

@@ -15,7 +15,7 @@ node_wait_deleted() {
     esac
     [ "$((SECONDS - started))" -lt 120 ] || fail "the node $1 to be gone within 2 minutes" 'it still there'
     if [ "$((SECONDS - started))" -ge 60 ]; then kube patch node "$1" --type=merge -p '{"metadata":{"finalizers":null}}'; fi
-    sleep 5
+    wait_pause "$started" 2
   done
 }
 

@@ -8,19 +8,19 @@ node_probe_name() { echo "replank-probe-$(cksum <<< "$1" | cut -d ' ' -f 1)"; }
 node_delete_probe() { kube -n kube-system delete pod "$(node_probe_name "$1")" --ignore-not-found; }
 
 # node_start_probe NAME: a node can be Ready although its CNI plugins fail. Nothing is pulled: without the pause image the runtime still starts the
-# sandbox of the pod, and the kubelet reports its address.
+# sandbox of the pod, and the kubelet reports its address, which this sets as PROBE_ADDRESS. An earlier attempt may have left its pod.
 node_start_probe() {
-  local pod image state='' spec='"tolerations":[{"operator":"Exists"}],"automountServiceAccountToken":false,"terminationGracePeriodSeconds":0'
-  local columns='IP:.status.podIP,PHASE:.status.phase,REASON:.status.containerStatuses[0].state.waiting.reason' deadline=$((SECONDS + 180))
+  local pod image start state='' spec='"tolerations":[{"operator":"Exists"}],"automountServiceAccountToken":false,"terminationGracePeriodSeconds":0'
+  local columns='IP:.status.podIP,PHASE:.status.phase,REASON:.status.containerStatuses[0].state.waiting.reason' began=$SECONDS
   pod=$(node_probe_name "$1")
   image=$(kube get node "$1" -o jsonpath='{.status.images[*].names[*]}' | tr ' ' '\n' | awk '/pause:[^@]*$/ && !seen++')
-  node_delete_probe "$1"
-  kube -n kube-system run "$pod" --image="${image:-registry.k8s.io/pause:3.10}" --image-pull-policy=Never --restart=Never \
-    --overrides='{"apiVersion":"v1","spec":{"nodeName":"'"$1"'","activeDeadlineSeconds":600,'"$spec}}"
-  while [ "$SECONDS" -lt "$deadline" ]; do
+  start=(kube -n kube-system run "$pod" --image="${image:-registry.k8s.io/pause:3.10}" --image-pull-policy=Never --restart=Never
+    --overrides='{"apiVersion":"v1","spec":{"nodeName":"'"$1"'","activeDeadlineSeconds":600,'"$spec}}")
+  if ! ("${start[@]}" 2> /dev/null); then node_delete_probe "$1"; "${start[@]}"; fi
+  while [ "$((SECONDS - began))" -lt 180 ]; do
     state=$(kube -n kube-system get pod "$pod" --no-headers -o "custom-columns=$columns" || true)
-    case $state in '<none>'*) ;; *Running* | *Image*) return ;; esac
-    sleep 1
+    case $state in '<none>'*) ;; *Running* | *Image*) PROBE_ADDRESS=${state%% *}; return ;; esac
+    wait_pause "$began" 2
   done
   kube -n kube-system get events --field-selector "involvedObject.name=$pod" --no-headers -o custom-columns=REASON:.reason,MESSAGE:.message |
     tail -n 3 >&2 || true
@@ -28,10 +28,14 @@ node_start_probe() {
   fail "a pod with the pod network to start on $1 within 3 minutes" "the state ${state:-unknown}" 'see its events above'
 }
 
-# node_remote_pods NAME OPTION...: prints the addresses of up to three Ready pods with the pod network on other nodes.
+# node_remote_pods NAME dns|all: prints the addresses of up to three Ready pods with the pod network on other nodes.
 node_remote_pods() {
-  local columns='{.spec.nodeName}|{.status.conditions[?(@.type=="Ready")].status}|{.spec.hostNetwork}|{.status.podIP}|{.status.hostIP}{"\n"}'
-  kube get pods "${@:2}" --field-selector=status.phase=Running -o jsonpath="{range .items[*]}$columns{end}" |
+  local pod='{{or .spec.nodeName ""}}|{{range .status.conditions}}{{if eq .type "Ready"}}{{.status}}{{end}}{{end}}|{{or .spec.hostNetwork ""}}|
+    {{- or .status.podIP ""}}|{{or .status.hostIP ""}}{{"\n"}}'
+  case $2 in
+    dns) kube -n kube-system get pods -l k8s-app=kube-dns --field-selector=status.phase=Running -o go-template="{{range .items}}$pod{{end}}" ;;
+    *) pods_list 'pods?fieldSelector=status.phase%3DRunning' "$pod" ;;
+  esac |
     awk -F '|' -v own="$1" '$1 != own && $2 == "True" && $3 != "true" && $4 != "" && $5 != "" && ++count <= 3 { print $4 }'
 }
 
@@ -58,22 +62,29 @@ pod_print_isolation() {
     'open the ports of the pod network between the nodes (VXLAN, WireGuard, or BGP and IP-in-IP)'
 }
 
-# node_isolation NAME: prints a finding. The pods of the cluster's DNS come first, because network policies rarely forbid them.
+# node_isolation NAME ADDRESS: prints a finding. The pods of the cluster's DNS come first, because network policies rarely forbid them.
 node_isolation() {
-  local address found targets
-  found=$(node_remote_pods "$1" -n kube-system -l k8s-app=kube-dns) || exit
-  if [ -z "$found" ]; then found=$(node_remote_pods "$1" -A) || exit; fi
+  local found targets
+  found=$(node_remote_pods "$1" dns) || exit
+  if [ -z "$found" ]; then found=$(node_remote_pods "$1" all) || exit; fi
   if [ -z "$found" ]; then echo "note pod-network/$1 no pod with the pod network runs on another node, so the way there is not tested"; return; fi
   mapfile -t targets <<< "$found"
-  address=$(kube -n kube-system get pod "$(node_probe_name "$1")" -o jsonpath='{.status.podIP}' | grep .) || fail 'the address of the test pod' 'none'
-  on_machine "$1" pod_print_isolation "$address" "${targets[@]}"
+  on_machine "$1" pod_print_isolation "$2" "${targets[@]}"
 }
 
-# node_assert_pod_starts NAME: and reaches another node.
+# node_host_pods_are_ready NAME: the agent of the pod network is one of them.
+node_host_pods_are_ready() {
+  local pods columns='{.spec.hostNetwork}|{.metadata.ownerReferences[0].kind}|{.status.conditions[?(@.type=="Ready")].status}{"\n"}'
+  pods=$(kube get pods -A --field-selector="spec.nodeName=$1" -o jsonpath="{range .items[*]}$columns{end}") || fail "the pods on $1" 'the error above'
+  awk -F '|' '$1 == "true" && $2 == "DaemonSet" && $3 != "True" { exit 1 }' <<< "$pods"
+}
+
+# node_assert_pod_starts NAME: and reaches another node. If it starts before the agent of the pod network, the kubelet tries again only after ten seconds.
 node_assert_pod_starts() {
   local status=0
+  wait_until 30 1 node_host_pods_are_ready "$1" || true
   node_start_probe "$1"
-  findings_wait 90 node_isolation "$1" &
+  findings_wait 90 node_isolation "$1" "$PROBE_ADDRESS" &
   wait "$!" || status=97
   node_delete_probe "$1"
   return "$status"
@@ -101,7 +112,7 @@ node_unready_daemons() {
 # shellcheck disable=SC2016 # a template of kubectl
 node_unready_disks() {
   local groups disks
-  groups=$(kube api-versions | grep .) || fail 'the API groups of the cluster' 'an error, or none'
+  groups=$(api_groups) || exit
   grep -q '^longhorn\.io/' <<< "$groups" || return 0
   disks=$(kube get nodes.longhorn.io -A --field-selector="metadata.name=$1" -o go-template='{{range .items}}{{range $name, $disk := .status.diskStatus}}
     {{- range $disk.conditions}}{{$name}} {{.type}} {{.status}} {{.reason}}{{"\n"}}{{end}}{{end}}{{end}}') || fail 'the disks of Longhorn' 'the error above'

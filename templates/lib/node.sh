@@ -4,7 +4,7 @@
 # node_list OPTION...: `kubectl get nodes`. Every cluster has a node, so an empty list is an error.
 node_list() {
   local found
-  found=$(kube get nodes "$@") || fail 'the list of nodes' 'the error above'
+  found=$(coalesce kube get nodes "$@") || fail 'the list of nodes' 'the error above'
   [ -n "$found" ] || fail 'the list of nodes' 'an empty response'
   echo "$found"
 }
@@ -21,38 +21,64 @@ node_assert_absent() {
 
 # node_assert_unknown NAME: no node has its name or its address.
 node_assert_unknown() {
-  local found
-  node_assert_absent "$1"
-  found=$(node_list --no-headers -o 'custom-columns=NAME:.metadata.name,IP:.status.addresses[*].address' |
-    awk -v own=",$(machine_address "$1")," 'index("," $2 ",", own) { print $1 }')
+  local nodes found
+  nodes=$(node_list --no-headers -o 'custom-columns=NAME:.metadata.name,IP:.status.addresses[*].address')
+  found=$(awk -v name="$1" '$1 == name' <<< "$nodes")
+  [ -z "$found" ] || fail "no Node object called $1" 'one'
+  found=$(awk -v own=",$(machine_address "$1")," 'index("," $2 ",", own) { print $1 }' <<< "$nodes")
   [ -z "$found" ] || fail "no node with the address of $1" "$found" "$1 is a member of this cluster: do not reset it"
 }
 
-# node_assert_stays_absent NAME: a kubelet that still runs registers its node again within ten seconds.
+# node_assert_stays_absent NAME: if the machine cannot show that its kubelet has stopped. A kubelet that starts registers within ten seconds.
 node_assert_stays_absent() { sleep 10; node_assert_absent "$1"; }
 
-# node_capacities NAME LEAVING: prints how many more pods of this node each other node can take. A node takes none if it leaves too, is cordoned, or
-# has a taint that this node lacks.
+# kubelet_print_signs: on a machine. Prints what shows that a kubelet runs, or is about to start.
+kubelet_print_signs() {
+  local unit units state
+  units=$(k3s_units | cut -d ' ' -f 1)
+  for unit in kubelet $units; do
+    state=$(unit_state "$unit")
+    case $state in inactive | failed | unknown) ;; *) echo "$unit is $state" ;; esac
+  done
+  if port_is_served 10250; then echo 'a process listens on port 10250'; fi
+}
+
+# node_assert_gone NAME: of a machine that responds. Without a kubelet, nothing registers the node again.
+node_assert_gone() {
+  local signs
+  signs=$(on_machine "$1" kubelet_print_signs)
+  if [ -n "$signs" ]; then node_assert_stays_absent "$1"; else node_assert_absent "$1"; fi
+}
+
+# node_running_pods: prints the node and the kind of the owner of each.
+node_running_pods() {
+  pods_list 'pods?fieldSelector=status.phase%3DRunning' '{{.spec.nodeName}}{{range .metadata.ownerReferences}} {{.kind}}{{end}}{{"\n"}}'
+}
+
+# node_count_moving NAMES: filters node_running_pods into the number of pods that a drain of these nodes evicts.
+node_count_moving() { awk -v names=",$1," 'index(names, "," $1 ",") && $2 != "DaemonSet" && $2 != "Node" { n++ } END { print n + 0 }'; }
+
+# node_capacities NAME LEAVING: filters node_running_pods into how many more pods of this node each other node can take. A node takes none if it
+# leaves too, is cordoned, or has a taint that this node lacks.
 node_capacities() {
-  local nodes pods
+  local nodes
   nodes='{range .items[*]}{.metadata.name} {.status.allocatable.pods} {.spec.unschedulable}{range .spec.taints[*]} {.key}:{.effect}{end}{"\n"}{end}'
-  nodes=$(node_list -o jsonpath="$nodes")
-  pods=$(kube get pods -A --field-selector=status.phase=Running --no-headers -o custom-columns=NODE:.spec.nodeName)
+  nodes=$(node_list -o jsonpath="$nodes" < /dev/null)
   awk -v own="$(awk -v name="$1" '$1 == name' <<< "$nodes") " -v leaving=",$2," '
     list == "nodes" && !index(leaving, "," $1 ",") && $3 != "true" {
       for (i = 3; i <= NF; i++) if ($i ~ /:(NoSchedule|NoExecute)$/ && !index(own, " " $i " ")) next
       room[$1] = $2
     }
     list == "pods" && ($1 in room) { room[$1]-- }
-    END { for (name in room) if (room[name] > 0) print room[name] }' list=nodes <(echo "$nodes") list=pods <(echo "$pods")
+    END { for (name in room) if (room[name] > 0) print room[name] }' list=nodes <(echo "$nodes") list=pods -
 }
 
 # node_assert_capacity NAME LEAVING: the other nodes can take the pods of this one.
 node_assert_capacity() {
-  local moving room
-  moving=$(kube get pods -A --field-selector="spec.nodeName=$1,status.phase=Running" --no-headers -o 'custom-columns=KIND:.metadata.ownerReferences[0].kind' |
-    awk 'NF && $1 != "DaemonSet" && $1 != "Node" { n++ } END { print n + 0 }')
-  room=$(node_capacities "$1" "$2" | awk '{ sum += $1 } END { print sum + 0 }')
+  local pods moving room
+  pods=$(node_running_pods)
+  moving=$(node_count_moving "$1" <<< "$pods")
+  room=$(node_capacities "$1" "$2" <<< "$pods" | awk '{ sum += $1 } END { print sum + 0 }')
   [ "$moving" -le "$room" ] || fail "capacity for the $moving pods of $1 on other nodes" "capacity for $room"
   echo "$moving pods move; the other nodes have capacity for $room"
 }
@@ -97,60 +123,13 @@ node_uncordon() {
   rm -f "$file"
 }
 
-# node_workloads NAMES: prints namespace, kind, name, Ready pods, and pods on these nodes, for each workload that replaces evicted pods.
-node_workloads() {
-  local columns='NAMESPACE:.metadata.namespace,KIND:.metadata.ownerReferences[0].kind,OWNER:.metadata.ownerReferences[0].name,NODE:.spec.nodeName'
-  kube get pods -A --no-headers -o "custom-columns=$columns"',DELETED:.metadata.deletionTimestamp,READY:.status.conditions[?(@.type=="Ready")].status' |
-    awk -v names=",$1," '$2 ~ /^(ReplicaSet|StatefulSet|ReplicationController)$/ {
-        key = $1 " " $2 " " $3; ready[key] += $5 == "<none>" && $6 == "True"; on_node[key] += (index(names, "," $4 ",") > 0)
-      }
-      END { for (key in ready) print key, ready[key], on_node[key] }'
-}
-
-# node_save_workloads NAME: saves how many Ready pods the workloads on the node have before the drain.
-node_save_workloads() {
-  local workloads
-  workloads=$(node_workloads "$1" | node_movable_workloads)
-  save_once "$(record_file workloads)" echo "$workloads"
-}
-
-# node_movable_workloads: filters the lines of node_workloads. No replacement starts for a workload that the spec accepts as `pinned`, or that Rook
-# binds to its node (Rook v1.20.6, pkg/operator/ceph/cluster/osd/spec.go).
-node_movable_workloads() {
-  awk -v accepted=" $PLAN_ACCEPTED_FINDINGS " '
-    { name = $3; if ($2 == "ReplicaSet") sub(/-[^-]*$/, "", name) }
-    index(accepted, " pinned/" $1 "/" name " ") || index(accepted, " pinned/" $1 " ") || name ~ /^rook-ceph-(osd|mon|crashcollector|exporter)-/ { next }
-    $5 > 0 { print $1, $2, $3, $4 }' | sort
-}
-
 # node_drain NAME [SECONDS]: ends when the evicted pods are gone, whether or not their replacements run.
 node_drain() {
   local found
-  found=$(kube get node "$1" --ignore-not-found -o name)
+  found=$(kube get node "$1" --ignore-not-found -o jsonpath='{.metadata.name}={.status.nodeInfo.machineID}')
   [ -n "$found" ] || return 0
-  node_assert_identity "$1"
+  node_assert_identity "$1" "${found#*=}"
   kube --request-timeout=0 drain "$1" --ignore-daemonsets --delete-emptydir-data --timeout="${2:-900}s" || fail "a drained node $1" 'the error above'
-}
-
-# node_wait_for_workloads NAME [SECONDS]: waits until each saved workload has as many Ready pods as before, or as it wants now if that is less.
-node_wait_for_workloads() {
-  local file ready wanted missing shown='' deadline=$((SECONDS + ${2:-600}))
-  local columns='{range .items[*]}{.metadata.namespace} {.kind} {.metadata.name} {.spec.replicas}{"\n"}{end}'
-  file=$(record_file workloads)
-  while grep -qs . "$file"; do
-    if ready=$(node_workloads "$1") && wanted=$(kube get replicasets,statefulsets,replicationcontrollers -A -o jsonpath="$columns"); then
-      missing=$(awk '{ key = $1 " " $2 " " $3 } list == "ready" { ready[key] = $4 } list == "wanted" { wanted[key] = $4 }
-        list == "before" { least = wanted[key] + 0 < $4 + 0 ? wanted[key] + 0 : $4 + 0 }
-        list == "before" && ready[key] + 0 < least { print $2, $1 "/" $3 ":", ready[key] + 0, "of", least, "pods are Ready" }' \
-        list=ready <(echo "$ready") list=wanted <(echo "$wanted") list=before "$file")
-      [ -n "$missing" ] || break
-      [ "$missing" = "$shown" ] || echo "$missing"
-      shown=$missing
-    fi
-    [ "$SECONDS" -lt "$deadline" ] || fail 'the evicted workloads to be as ready as before' "${shown:-no response}" "the earlier numbers are in $file"
-    sleep 2
-  done
-  rm -f "$file"
 }
 
 # node_delete NAME

@@ -1,5 +1,5 @@
 # shellcheck shell=bash disable=SC2034 # the transport and kube read PLAN_MACHINES and PLAN_API_SERVER
-# A cluster with one control plane gets other addresses in place (decision 0039). The rollback is the same change in the other direction.
+# A cluster with one control plane gets other addresses in place (decision 39). The rollback is the same change in the other direction.
 # SIDE is `new` or `old`: the addresses that the machines get. MOVES is a list of FROM=TO. PLAN_READDRESS selects the functions of readdress-node.sh.
 
 # readdress_load SIDE: on the workstation, as all that follow. Reaches the machines at those addresses.

@@ -1,5 +1,5 @@
 # shellcheck shell=bash disable=SC2034 # the transport reads PLAN_MACHINES and PLAN_STEP
-# `run.sh recover`, on the workstation: starts a new etcd cluster on the members that are left, from the newest data (decision 0038).
+# `run.sh recover`, on the workstation: starts a new etcd cluster on the members that are left, from the newest data (decision 38).
 # MACHINES is a file with rows as in steps/members. SURVEY is the output of recovery_survey.
 
 # recovery_load MACHINES: the addresses at this moment of the plan.

@@ -40,12 +40,12 @@ shared_update() {
 # shared_pack DIRECTORY: prints an archive of the files of the record that have no secrets, and of the names of all others. It copies them first,
 # because the workers of a wave go on writing.
 shared_pack() {
-  local record file
-  record=$(record_directory)
+  local record file plan
+  record=$(record_directory) plan=$(record_plan)
   mkdir "$1"
   cp "$record"/{run,cluster-uid,machine-ids} "$1"
-  touch "$record/steps-$(record_plan | cut -d ' ' -f 2)"
-  cp "$record/steps-$(record_plan | cut -d ' ' -f 2)" "$1/progress"
+  : >> "$record/steps-${plan#* }"
+  cp "$record/steps-${plan#* }" "$1/progress"
   for file in "$record"/{health-before-the-first-removal,wave-*,*.cordoned,*.holder,*.node,*.workloads,*.longhorn,*.volume-*}; do
     if [ -f "$file" ]; then cp "$file" "$1" 2> /dev/null || [ ! -e "$file" ]; fi
   done

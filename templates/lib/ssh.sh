@@ -117,10 +117,14 @@ on_machines() {
 with_prefix() { { "${@:2}" 2>&1 >&3 | sed "s/^/$1/" >&2; } 3>&1; }
 
 # for_each_machine FILE FUNCTION [ARGUMENT]...: calls `FUNCTION NAME ARGUMENT...` for every machine that the file lists, eight at a time: a jump
-# host drops connections from the tenth on that is still logging in (sshd_config(5), MaxStartups). A caller may set MACHINES_AT_ONCE.
+# host drops connections from the tenth on that is still logging in (sshd_config(5), MaxStartups). A caller may set MACHINES_AT_ONCE. Connections to
+# many machines are not kept, because each is a process.
 for_each_machine() {
-  local name row entry running=() failed='' REPLANK_SSH_SOCKETS=''
-  while read -r name row; do
+  local name row rows entry running=() failed='' REPLANK_SSH_SOCKETS=${REPLANK_SSH_SOCKETS:-}
+  mapfile -t rows < "$1"
+  if [ "${#rows[@]}" -gt 32 ]; then REPLANK_SSH_SOCKETS=''; fi
+  for row in ${rows[@]+"${rows[@]}"}; do
+    read -r name row <<< "$row"
     case $name in '#'*) continue ;; esac
     PLAN_MACHINES["$name"]=$row
     with_prefix "on $name: " "$2" "$name" "${@:3}" < /dev/null &
@@ -128,7 +132,7 @@ for_each_machine() {
     if [ "${#running[@]}" -lt "${MACHINES_AT_ONCE:-8}" ]; then continue; fi
     wait "${running[0]% *}" || failed+=" ${running[0]#* }"
     running=("${running[@]:1}")
-  done < "$1"
+  done
   for entry in ${running[@]+"${running[@]}"}; do wait "${entry% *}" || failed+=" ${entry#* }"; done
   [ -z "$failed" ] || fail "$2 to succeed for all machines" "failures for$failed" 'see the messages above'
 }

@@ -15,10 +15,10 @@ wave_save_first() {
 
 # wave_assert_capacity NAME WORKERS LEAVING SPARE: the other nodes can take the pods of all workers, even without the SPARE nodes with the most room.
 wave_assert_capacity() {
-  local moving room
-  moving=$(kube get pods -A --field-selector=status.phase=Running --no-headers -o 'custom-columns=NODE:.spec.nodeName,KIND:.metadata.ownerReferences[0].kind' |
-    awk -v names=",$2," 'index(names, "," $1 ",") && $2 != "DaemonSet" && $2 != "Node" { n++ } END { print n + 0 }')
-  room=$(node_capacities "$1" "$3" | sort -rn | awk -v spare="$4" 'NR > spare { sum += $1 } END { print sum + 0 }')
+  local pods moving room
+  pods=$(node_running_pods)
+  moving=$(node_count_moving "$2" <<< "$pods")
+  room=$(node_capacities "$1" "$3" <<< "$pods" | sort -rn | awk -v spare="$4" 'NR > spare { sum += $1 } END { print sum + 0 }')
   [ "$moving" -le "$room" ] ||
     fail "capacity for the $moving pods of $2 on other nodes, with $4 to spare" "capacity for $room" 'add a node, or lower policy.maxUnavailable'
   echo "$moving pods move; the other nodes have capacity for $room, with $4 to spare"
@@ -27,7 +27,7 @@ wave_assert_capacity() {
 # wave_assert_replicas WORKERS: Longhorn holds a drain only for the last healthy replica of a volume (node-drain-policy).
 wave_assert_replicas() {
   local groups
-  groups=$(kube api-versions | grep .)
+  groups=$(api_groups)
   grep -q '^longhorn\.io/' <<< "$groups" || return 0
   kube_list replicas.longhorn.io -A -o jsonpath='{range .items[*]}{.spec.volumeName}|{.spec.nodeID}|{.spec.failedAt}{"\n"}{end}' |
     awk -F '|' -v names=",$1," -v advice='give these machines different zones' '
@@ -54,7 +54,7 @@ wave_cordon() {
   : > "$(wave_file "$1" "begun.$2")"
   now=$(wave_schedulable "$3")
   mapfile -t names < <(awk 'list == "before" { before[$0] = 1 } list == "now" && $0 in before { print $1 }' list=before "$file" list=now - <<< "$now")
-  if [ "${#names[@]}" -gt 0 ]; then kube cordon "${names[@]}"; fi
+  if [ "${#names[@]}" -gt 0 ]; then coalesce kube cordon "${names[@]}"; fi
 }
 
 # wave_restore_cordons WAVE NAME: the nodes stay cordoned until the last worker of the wave is rolled back.
@@ -68,7 +68,7 @@ wave_restore_cordons() {
   if [ -n "$others" ]; then echo "$2 stays cordoned until the other workers of wave $1 are rolled back"; return; fi
   save_output "$(record_file cordoned)" cut -d ' ' -f 1 "$file"
   node_uncordon
-  rm -f "$file" "$(wave_file "$1" workloads)"
+  rm -f "$file" "$(wave_file "$1" workloads)"{,.*}
 }
 
 # wave_is_no_worse WAVE WORKERS FILE: if another worker has passed this check in the last five minutes, its drain is the cause of what is worse now.
@@ -82,13 +82,16 @@ wave_is_no_worse() {
 # wave_wait_no_worse WAVE [WORKERS]
 wave_wait_no_worse() { workloads_wait_until wave_is_no_worse "$1" "${2:-}"; }
 
-# wave_save_workloads WAVE NAMES: as node_save_workloads, but a pod that another worker of the wave has evicted still counts.
+# wave_save_workloads WAVE NAMES: as node_save_workloads, but a pod that another worker of the wave has evicted still counts: that worker has saved the
+# number before its drain.
 wave_save_workloads() {
   local file workloads
   file=$(wave_file "$1" workloads)
-  wave_save_first "$file" node_workloads "$2"
-  workloads=$(node_workloads "$2" | awk '{ key = $1 " " $2 " " $3 } list == "before" { before[key] = $4 }
-    list == "now" && $5 > 0 { print key, (before[key] > $4 ? before[key] : $4), $5 }' list=before "$file" list=now - | node_movable_workloads)
+  workloads=$(node_workloads "$2")
+  wave_save_first "$file" true
+  save_once "$file.${2%%,*}" echo "$workloads"
+  workloads=$({ cat "$file".* 2> /dev/null || true; } | awk '{ key = $1 " " $2 " " $3 } list == "before" && $5 > before[key] + 0 { before[key] = $5 }
+    list == "now" && NF { print key, $4, (before[key] > $5 ? before[key] : $5) }' list=before - list=now <(echo "$workloads") | node_movable_workloads)
   save_once "$(record_file workloads)" echo "$workloads"
 }
 

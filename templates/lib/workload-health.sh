@@ -7,7 +7,7 @@
 # shellcheck disable=SC2016 # a template of kubectl
 workloads_health() {
   local kinds=deployments,statefulsets,daemonsets groups
-  groups=$(kube api-versions | grep .) || fail 'the API groups of the cluster' 'an error, or none'
+  groups=$(api_groups) || exit
   if grep -q '^longhorn\.io/' <<< "$groups"; then kinds+=,volumes.longhorn.io; fi
   if grep -q '^ceph\.rook\.io/' <<< "$groups"; then kinds+=,cephclusters.ceph.rook.io; fi
   kube_list "$kinds" -A -o go-template='{{range .items}}{{.kind}}/{{.metadata.namespace}}/{{.metadata.name}}

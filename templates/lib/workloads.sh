@@ -2,16 +2,17 @@
 # What would keep a drain from ending, or be lost with a node. These run on the workstation, and only read.
 # Each check is an awk program over records whose fields are separated by `|`: those of the step's file node-changes, and those of the objects.
 
-# workloads_objects KINDS: prints kind, namespace, name, labels and selector of each object, and then the fields of its kind.
-workloads_objects() {
-  kube_list "$1" -A -o go-template='
+# workloads_template: defines `object`, which prints kind, namespace, name, labels and selector, and then the fields of that kind. The pods in a page
+# have no kind.
+workloads_template() {
+  printf %s '
     {{- define "map"}}{{range $key, $value := .}}{{$key}}={{$value}},{{end}}{{end}}
     {{- define "rules"}}{{range .}}{{.key}} {{.operator}}{{range .values}} {{.}}{{end}},{{end}}{{end}}
     {{- define "terms"}}{{range .}}{{template "rules" .matchExpressions}}{{template "rules" .matchFields}};{{end}}{{end}}
-    {{- range .items}}{{.kind}}|{{or .metadata.namespace ""}}|{{.metadata.name}}|{{template "map" .metadata.labels}}|
-    {{- if eq .kind "Node"}}|{{or .spec.unschedulable ""}}|{{.status.allocatable.cpu}}|{{.status.allocatable.memory}}|
+    {{- define "object"}}{{$kind := or .kind "Pod"}}{{$kind}}|{{or .metadata.namespace ""}}|{{.metadata.name}}|{{template "map" .metadata.labels}}|
+    {{- if eq $kind "Node"}}|{{or .spec.unschedulable ""}}|{{.status.allocatable.cpu}}|{{.status.allocatable.memory}}|
       {{- range .spec.taints}}{{.key}}:{{.effect}},{{end}}|{{range $key, $value := .metadata.annotations}}{{$key}},{{end}}
-    {{- else if eq .kind "Pod"}}{{template "map" .spec.nodeSelector}}|{{or .spec.nodeName ""}}|{{.status.phase}}|
+    {{- else if eq $kind "Pod"}}{{template "map" .spec.nodeSelector}}|{{or .spec.nodeName ""}}|{{.status.phase}}|
       {{- if index (or .metadata.annotations .metadata) "kubernetes.io/config.mirror"}}Node {{end}}
       {{- range .metadata.ownerReferences}}{{.kind}} {{.name}} {{end}}|
       {{- template "terms" .spec.affinity.nodeAffinity.requiredDuringSchedulingIgnoredDuringExecution.nodeSelectorTerms}}|
@@ -19,18 +20,24 @@ workloads_objects() {
       {{- range .spec.containers}}{{or .resources.requests.cpu 0}} {{or .resources.requests.memory 0}},{{end}}|
       {{- range .spec.volumes}}{{$volume := .}}{{range $type, $source := .}}{{if eq $type "hostPath" "emptyDir" "persistentVolumeClaim"}}
       {{- $type}} {{or $source.path $source.claimName $volume.name}},{{end}}{{end}}{{end}}
-    {{- else if eq .kind "Service"}}{{template "map" .spec.selector}}|{{.spec.type}}|{{range .status.loadBalancer.ingress}}{{or .ip ""}},{{end}}|
+    {{- else if eq $kind "Service"}}{{template "map" .spec.selector}}|{{.spec.type}}|{{range .status.loadBalancer.ingress}}{{or .ip ""}},{{end}}|
       {{- range .spec.ports}}{{.port}},{{end}}
-    {{- else if eq .kind "Job"}}|{{.spec.backoffLimit}}|{{or .status.failed 0}}|
+    {{- else if eq $kind "Job"}}|{{.spec.backoffLimit}}|{{or .status.failed 0}}|
       {{- range .spec.podFailurePolicy.rules}}{{if eq .action "Ignore"}}{{range .onPodConditions}}{{.type}},{{end}}{{end}}{{end}}
-    {{- else if eq .kind "PodDisruptionBudget"}}{{template "map" .spec.selector.matchLabels}}{{template "rules" .spec.selector.matchExpressions}}|
+    {{- else if eq $kind "PodDisruptionBudget"}}{{template "map" .spec.selector.matchLabels}}{{template "rules" .spec.selector.matchExpressions}}|
       {{- or .status.disruptionsAllowed 0}}|{{or .status.expectedPods 0}}|{{or .status.desiredHealthy 0}}
-    {{- else if eq .kind "PersistentVolume"}}{{template "terms" .spec.nodeAffinity.required.nodeSelectorTerms}}|
+    {{- else if eq $kind "PersistentVolume"}}{{template "terms" .spec.nodeAffinity.required.nodeSelectorTerms}}|
       {{- or .spec.claimRef.namespace ""}}/{{or .spec.claimRef.name ""}}|{{or .spec.hostPath.path .spec.local.path ""}}
     {{- else}}|{{range .webhooks}}{{.failurePolicy}} {{.clientConfig.service.namespace}}/{{.clientConfig.service.name}}
       {{- range .rules}}{{range .resources}} {{.}}{{end}}{{end}},{{end}}
-    {{- end}}{{"\n"}}{{end}}' | awk '/^Node[|]/ { found = 1 } { print } END { exit !found }' || fail "the $1" 'an error, or no node'
+    {{- end}}{{"\n"}}{{end}}'
 }
+
+# workloads_list KINDS: prints their records.
+workloads_list() { kube_list "$1" -A -o go-template="$(workloads_template)"'{{range .items}}{{template "object" .}}{{end}}'; }
+
+# workloads_objects KINDS: the same for kinds that include nodes.
+workloads_objects() { workloads_list "$1" | awk '/^Node[|]/ { found = 1 } { print } END { exit !found }' || fail "the $1" 'an error, or no node'; }
 
 # workloads_new_nodes: prints the machines that join as Node records. The first ten are measured, and the others count like the tenth.
 # A successor is not at its address yet.
@@ -297,9 +304,14 @@ workloads_check_storage() {
 
 # workloads_findings
 workloads_findings() {
-  local RECORDS metadata kinds=nodes,pods,jobs,services,persistentvolumes,poddisruptionbudgets
-  kinds+=,validatingwebhookconfigurations,mutatingwebhookconfigurations
-  RECORDS=$(grep -v '^#' "steps/$PLAN_STEP/node-changes"; workloads_objects "$kinds"; workloads_new_nodes)
+  local RECORDS metadata kinds=jobs,services,persistentvolumes,poddisruptionbudgets,validatingwebhookconfigurations,mutatingwebhookconfigurations
+  RECORDS=$(
+    grep -v '^#' "steps/$PLAN_STEP/node-changes"
+    workloads_objects nodes
+    pods_list 'pods?' '{{template "object" .}}' "$(workloads_template)"
+    workloads_list "$kinds" || fail "the $kinds" 'the error above'
+    workloads_new_nodes
+  )
   metadata=$(workloads_check_node_metadata)
   workloads_check_drains
   workloads_check_jobs

@@ -45,9 +45,9 @@ fn a_disk_that_longhorn_refuses_after_a_reinstallation_stops_the_join() {
 
 #[test]
 fn a_drain_does_not_wait_for_workloads_that_are_bound_to_the_node() {
-    let lines = "rook ReplicaSet rook-ceph-osd-1-5d 1 1\nshop ReplicaSet db-5d 1 1\nshop ReplicaSet web-5d 2 3";
+    let lines = "rook ReplicaSet rook-ceph-osd-1-5d 5d 1\nshop ReplicaSet db-5d 5d 1\nshop ReplicaSet web-5d 5d 2";
     let ran = Shell::new("PLAN_ACCEPTED_FINDINGS=pinned/shop/db").run_with("node_movable_workloads <<< \"$1\"", &[lines]);
-    assert_eq!(ran.out, "shop ReplicaSet web-5d 2\n");
+    assert_eq!(ran.out, "shop ReplicaSet web-5d 5d 2\n");
 }
 
 #[test]

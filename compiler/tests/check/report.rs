@@ -25,7 +25,7 @@ fn every_failure_of_every_step_is_reported_at_once_and_nothing_else_runs() {
 #[test]
 fn a_clean_plan_gets_one_line_and_its_steps_do_not_run_the_checks() {
     let site = Site::new("clean", |steps| steps[0].checks = vec![told("node-4", "[ ! -e \"$SITE/broken\" ]")]);
-    assert_eq!(site.run(&["check"]).out, "All checks of the first phase have passed; nothing was changed\n");
+    assert_eq!(site.run(&["check"]).out, "All checks have passed; nothing was changed\n");
     std::fs::write(site.path("broken"), "").unwrap();
     site.run(&["check"]).says(1, &["1 of the steps"]);
     site.run(&["next"]).says(0, &[]);

@@ -25,7 +25,7 @@ unit control-2 k3s '/usr/local/bin/k3s server'; unit control-2 k3s-backup /bin/t
 echo 'Requires=k3s.service' >> /m/control-2/etc/systemd/system/k3s-backup.service
 mkdir -p /m/control-2/var/lib/rancher/k3s/server/db; echo x > /m/control-2/var/lib/rancher/k3s/server/db/state.db; ln -s /lab/mock /m/control-2/usr/local/bin/k3s
 cp "$(find steps -name haproxy.cfg | head -n 1)" "$one$PLAN_BALANCER_FILE"; echo "$PLAN_VIP" >> $one/etc/addresses; echo off > "$record/off.is-off"
-: > "$record/health-before-the-first-removal"; : > "$record/kubean/pending-pods"; echo 'shop StatefulSet db 1' > /tmp/workloads
+: > "$record/health-before-the-first-removal"; : > "$record/kubean/pending-pods"; echo 'shop StatefulSet db <none> 1' > /tmp/workloads
 meta() { printf '"kind":"%s","metadata":{"name":"%s","namespace":"%s"%s}' "$1" "$3" "$2" "${4:-}"; }
 add "{$(meta Endpoints default kubernetes)"',"subsets":[{"addresses":[{"ip":"10.40.0.11"}]}]}'
 add "{$(meta StatefulSet shop db)"',"spec":{"replicas":1},"status":{"readyReplicas":1}}'

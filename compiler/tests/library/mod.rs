@@ -1,6 +1,6 @@
 //! The bash library in `templates/lib`: its source, its functions with the real programs, and the ways in which a plan calls them.
 //!
-//! `bash` is the one in `PATH`, so that the same tests can run under bash 4.2 (docs/testing.md).
+//! `bash` is the one in `PATH`, so that the same tests can run under bash 4.2 (docs/development/testing.md).
 
 mod adaptation;
 mod balancer_servers;

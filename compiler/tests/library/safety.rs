@@ -18,7 +18,12 @@ fn words(text: &str) -> impl Iterator<Item = &str> {
 fn queries() -> BTreeSet<&'static str> {
     let mut found: BTreeSet<&str> = OUTSIDE.split(' ').chain(["etcd_ctl", "etcd2_ctl"]).collect();
     let calls = |function: &Function, found: &BTreeSet<&str>| {
-        function.simple_commands().iter().filter_map(|command| command.first()).any(|name| found.contains(name.as_str()))
+        let position = |command: &[String]| match command.first().map(String::as_str) {
+            Some("coalesce") => 1,
+            Some("remembered") => 3,
+            _ => 0,
+        };
+        function.simple_commands().iter().filter_map(|command| command.get(position(command))).any(|name| found.contains(name.as_str()))
     };
     while let Some((name, _)) = functions().iter().find(|(name, function)| !found.contains(*name) && calls(function, &found)) {
         found.insert(name);

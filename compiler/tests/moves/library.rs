@@ -96,7 +96,7 @@ fn an_agent_with_a_running_kubelet_gets_the_time_until_its_next_status_report() 
     // The clock advances only in `sleep`. The unit becomes active after `seconds`.
     let wait = |seconds: u32, kubelet: &str| {
         let mocks = format!(
-            "sleep() {{ SECONDS=$((SECONDS + $1)); }}\nservice_runs() {{ [ $SECONDS -ge {seconds} ]; }}\ntcp_connects() {{ {kubelet}; }}\n\
+            "sleep() {{ SECONDS=$((SECONDS + ${{1/0.5/1}})); }}\nservice_runs() {{ [ $SECONDS -ge {seconds} ]; }}\ntcp_connects() {{ {kubelet}; }}\n\
              journalctl() {{ :; }}\nsystemctl() {{ echo activating; }}"
         );
         Shell::new(&mocks).run("k3s_wait_for_agent k3s-agent 180")

@@ -68,6 +68,9 @@ impl<'a> Walk<'a> {
         match name.as_str() {
             _ if self.is_answered(words) => {}
             "into_machine" => self.on_machine(&plain(&arguments[0]), true, |walk| walk.run(&arguments[1..], Vec::new())),
+            // Their own files are temporary ones of run.sh. `waves::library` tests them.
+            "coalesce" => self.run(arguments, Vec::new()),
+            "remembered" => self.run(&arguments[2..], Vec::new()),
             "link_call" if arguments[0] == "workstation" => self.printed_by(|walk| walk.printed = library::call_line(&arguments[1..])),
             // k3s has the units and the directory of its install script here. `check::own_units` tests the others.
             "k3s_unit" => self.printed_by(|walk| walk.printed = format!("{}\n", arguments.first().map_or("k3s", String::as_str))),
@@ -99,6 +102,7 @@ impl<'a> Walk<'a> {
             | "services_survey"
             | "services_lost"
             | "node_isolation"
+            | "pods_list"
             | "kubelet_further_flags"
             | "daemon_named_files"
             | "balancer_read" => {
@@ -107,6 +111,8 @@ impl<'a> Walk<'a> {
             }
             // No role needs this process of kube-vip, which the kubelet starts again, or an address that it has left. `check::services` tests both.
             "kube_vip_terminate" | "services_delete_addresses" => self.status = None,
+            // It ends the API server whose manifest the same command has removed.
+            "control_plane_end_watches" => self.status = None,
             // An agent that has joined uses its certificate, and the same command writes a new token. `check::models` tests it.
             "k3s_delete_bootstrap_token" => self.status = None,
             // Only that of a deleted node, which gets a new one at its start. `check::models` tests it.

@@ -156,7 +156,7 @@ fn the_checks_of_the_first_phase_change_nothing() {
     let site = Site::new("checked", |steps| steps[0].preconditions.push(told("workstation", "test -e \"$SITE/there\"")));
     site.run(&["check"]).says(1, &["1 of the steps that were checked would stop", "nothing was changed"]);
     fs::write(site.path("there"), "").unwrap();
-    site.run(&["check"]).says(0, &["All checks of the first phase have passed"]);
+    site.run(&["check"]).says(0, &["All checks have passed"]);
     assert!(!site.path("home/replank-backups").exists() && !site.path("work").exists());
 }
 

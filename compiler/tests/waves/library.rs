@@ -12,7 +12,8 @@ kube() {
     api-versions) echo longhorn.io/v1beta2 ;;
     'get nodes'*CORDONED*) cat nodes ;;
     'get nodes'*) cut -d ' ' -f 1 nodes ;;
-    'get pods'*) cat pods ;;
+    'get pods'*) echo "shop ReplicaSet $(cat "on-${4#*nodeName=}") 5d" ;;
+    'get -f'*) cat > /dev/null; cat states ;;
     *) echo "$*" ;;
   esac
 }"#;
@@ -43,11 +44,10 @@ fn the_last_rollback_of_a_wave_uncordons_what_the_wave_has_cordoned() {
 
 #[test]
 fn a_worker_waits_for_the_pods_from_before_the_first_drain_of_its_wave() {
-    let pod = |node: &str, ready: &str| format!("shop ReplicaSet web {node} <none> {ready}\n");
-    let shell = shell("pods", &[pod("a", "True"), pod("b", "True"), pod("c", "True")].concat());
-    shell.run("PLAN_STEP=a; wave_save_workloads 2 a").says(0, &[]);
-    fs::write(shell.path("pods"), [pod("c", "False"), pod("b", "True"), pod("c", "True")].concat()).unwrap();
-    assert_eq!(shell.run("wave_save_workloads 2 b; cat \"$(record_file workloads)\"").out, "shop ReplicaSet web 3\n");
+    let shell = shell("states", "shop ReplicaSet web 3 3\n");
+    shell.run("echo web | tee on-a > on-b; PLAN_STEP=a; wave_save_workloads 2 a").says(0, &[]);
+    fs::write(shell.path("states"), "shop ReplicaSet web 3 2\n").unwrap();
+    assert_eq!(shell.run("wave_save_workloads 2 b; cat \"$(record_file workloads)\"").out, "shop ReplicaSet web 5d 3\n");
 }
 
 #[test]
@@ -60,7 +60,7 @@ fn the_health_is_not_checked_again_right_after_another_worker_has_begun_to_drain
 
 #[test]
 fn the_node_with_the_most_room_is_spared() {
-    let shell = Shell::new(&format!("{KUBE}\nnode_capacities() {{ printf '%s\\n' 2 10 1; }}"));
+    let shell = Shell::new(&format!("{KUBE}\nnode_running_pods() {{ cat pods; }}\nnode_capacities() {{ printf '%s\\n' 2 10 1; }}"));
     fs::write(shell.path("pods"), "a ReplicaSet\na DaemonSet\nb ReplicaSet\nb Job\nb ReplicaSet\nc ReplicaSet\n").unwrap();
     shell.run("wave_assert_capacity a a,b a,b 1").says(97, &["the 4 pods of a,b", "found capacity for 3"]);
     shell.run("wave_assert_capacity a a,b a,b 0").says(0, &["capacity for 13"]);
@@ -86,7 +86,48 @@ fn the_drains_of_one_operation_run_in_parallel_and_all_end_before_a_failure_is_r
 
 #[test]
 fn one_operation_waits_for_the_workloads_of_all_its_workers() {
-    let pods = ["a", "b", "ab"].map(|node| format!("shop ReplicaSet on-{node} {node} <none> True\n")).concat();
-    let saved = shell("pods", &pods).run("wave_save_workloads 2 a,b; cat \"$(record_file workloads)\"").out;
-    assert_eq!(saved, "shop ReplicaSet on-a 1\nshop ReplicaSet on-b 1\n");
+    let shell = shell("states", "shop ReplicaSet one 1 1\nshop ReplicaSet two 1 <none>\n");
+    let saved = shell.run("echo one > on-a; echo two > on-b; wave_save_workloads 2 a,b; cat \"$(record_file workloads)\"").out;
+    assert_eq!(saved, "shop ReplicaSet one 5d 1\nshop ReplicaSet two 5d 0\n");
+}
+
+const IN_A_WAVE: &str = "PLAN_API_SERVER=a REPLANK_SCRATCH=$PWD; mkdir -p wave results
+requests() { [ \"$(find wave -name '*.request' | wc -l)\" -ge \"$1\" ]; }";
+
+#[test]
+fn workers_share_a_query_only_if_it_begins_after_they_have_asked() {
+    let script = "query() { echo x >> calls; grep -c . calls; wait_until 60 0.1 test -e released; }
+        coalesce query > first & wait_until 60 0.1 test -e calls
+        for name in a b c; do coalesce query > $name & done
+        wait_until 60 0.1 requests 4; touch released; wait; cat first a b c; ls wave";
+    assert_eq!(Shell::new(IN_A_WAVE).run(script).out, "1\n2\n2\n2\n");
+}
+
+#[test]
+fn a_failed_query_is_shared_with_no_worker_and_a_dead_worker_holds_none_up() {
+    let shell = Shell::new(IN_A_WAVE);
+    let script = "query() { if mkdir tried 2> /dev/null; then echo part; return 3; fi; echo whole; }
+        true & wait; ln -s $! wave/lock
+        for name in a b; do { coalesce query || echo failed; } > $name & done; wait; sort a b";
+    assert_eq!(shell.run(script).out, "failed\nwhole\n");
+}
+
+#[test]
+fn a_result_is_remembered_for_its_time_and_a_failure_not_at_all() {
+    let shell = Shell::new(&format!("{IN_A_WAVE}\nquery() {{ echo x >> calls; grep -c . calls; }}"));
+    shell.run("remembered 60 key fail a b").says(97, &["expected a"]);
+    assert_eq!(
+        shell.run("remembered 60 key query; remembered 60 key query; remembered 0 other query; remembered 0 other query").out,
+        "1\n1\n2\n3\n"
+    );
+}
+
+#[test]
+fn pods_are_listed_in_pages_and_a_page_that_is_missing_is_an_error() {
+    let pages = r#"kube() { case $* in *continue=two) cat two ;; *) printf 'a\n\nPodList=two' ;; esac; }
+        kubectl() { sed 's/^{.*"page"://; s/}$//'; }"#;
+    let shell = Shell::new(pages);
+    assert_eq!(shell.run("printf 'b\\n\\nPodList=' > two; pods_list 'pods?' template").out, "a\nb\n");
+    shell.run(": > two; pods_list 'pods?' template").says(97, &["expected a list of pods"]);
+    shell.run("rm two; pods_list 'pods?' template").says(97, &["expected the list of pods"]);
 }

@@ -36,7 +36,7 @@ run:
 verify:
   - note: {en: "The Node object is gone, and the node has not registered again", zh: "节点已删除，且没有重新注册"}
     on: workstation
-    call: node_assert_stays_absent {{ here.name }}
+    call: node_assert_gone {{ here.name }}
     timeoutSeconds: 60
     retryEverySeconds: 5
   - when: is_server

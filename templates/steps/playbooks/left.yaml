@@ -12,7 +12,7 @@ preconditions:
 verify:
   - note: {en: "The Node object is gone and does not come back", zh: "节点已删除且不再出现"}
     on: workstation
-    call: node_assert_stays_absent {{ here.name }}
+    call: node_assert_gone {{ here.name }}
     timeoutSeconds: 60
     retryEverySeconds: 5
   - note: {en: "No component of the cluster runs on it any more", zh: "该机器上不再运行集群组件"}

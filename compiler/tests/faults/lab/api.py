@@ -4,6 +4,7 @@ import datetime
 import http.server
 import json
 import os
+import re
 import threading
 import urllib.parse
 
@@ -51,11 +52,13 @@ def selected(item, query):
     for rule in filter(None, query.get("fieldSelector", "").split(",")):
         path, wanted = rule.split("=")
         value = item
-        for key in path.split("."):
+        for key in path.rstrip("!").split("."):
             value = (value or {}).get(key)
-        if value != wanted:
+        if (value == wanted) == path.endswith("!"):
             return False
-    return all(rule.split("=")[0] in item["metadata"].get("labels", {}) for rule in filter(None, query.get("labelSelector", "").split(",")))
+    labels = item["metadata"].get("labels", {})
+    keys = re.findall(r"(?:^|,)(!?)([\w./-]+)", re.sub(r"\(.*?\)", "", query.get("labelSelector", "")))
+    return all((key in labels) != bool(negated) for negated, key in keys)
 
 
 def answer(method, path, query, body, wants_table):

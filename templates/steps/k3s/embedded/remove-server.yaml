@@ -74,7 +74,7 @@ run:
 verify:
   - note: {en: "The Node object is gone, and the node has not registered again", zh: "节点已删除，且没有重新注册"}
     on: workstation
-    call: node_assert_stays_absent {{ here.name }}
+    call: node_assert_gone {{ here.name }}
     timeoutSeconds: 60
     retryEverySeconds: 5
   - note: {en: "The other members are healthy, and etcd accepts a write", zh: "其余成员运行正常，且 etcd 可以写入"}

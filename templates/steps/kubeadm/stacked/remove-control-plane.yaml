@@ -79,7 +79,7 @@ run:
 verify:
   - note: {en: "The Node object is gone and does not come back", zh: "节点已删除且不再出现"}
     on: workstation
-    call: node_assert_stays_absent {{ here.name }}
+    call: node_assert_gone {{ here.name }}
     timeoutSeconds: 60
     retryEverySeconds: 5
   - note: {en: "The endpoints of the `kubernetes` Service are exactly the running API servers", zh: "`kubernetes` Service 的 Endpoints 只包含仍在提供服务的 API server"}
