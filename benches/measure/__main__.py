@@ -1,4 +1,4 @@
-"""Measures all sizes, and prints the tables. Without `--quick` it also writes them into docs/performance.md."""
+"""Measures all sizes, and prints the tables. Without `--quick` it also writes them into docs/reference/performance.md."""
 
 from __future__ import annotations
 
@@ -9,7 +9,7 @@ import tempfile
 from importlib.metadata import version
 
 from . import specs
-from .rounds import ANSIBLE, CHANGED, CHECK, COMMANDS, COPY, FIRST, PAGE, SYNCED_COPY, Results, measure
+from .rounds import ANSIBLE, CHANGED, CHECK, COMMANDS, FIRST, JINJA, PAGE, Results, measure
 
 # By the number of machines.
 ROUNDS = {10: 15, 100: 5, 1_000: 5, 10_000: 3}
@@ -32,21 +32,18 @@ def size(results: Results) -> str:
     return f"{results.files:,} files, {results.megabytes:,.0f} MB"
 
 
-def targets(sizes: dict[int, Results]) -> str:
-    most = max(sizes)
-    ten, tenth, large = sizes[10], sizes[most // 10], sizes[most]
+def targets(sizes: dict[int, Results], kubean: list[Results]) -> str:
+    large, tenth = sizes[max(sizes)], sizes[max(sizes) // 10]
     seconds, memory = large.seconds(FIRST), large.memory(FIRST)
     rows = [
-        ("10 machines: `check`, ms", 10, ten.seconds(CHECK) * 1000),
-        ("10 machines: first plan, ms", 50, ten.seconds(FIRST) * 1000),
-        (f"{most:,} machines: time of the first plan, to {COPY}", 1.2, seconds / large.seconds(COPY)),
-        (f"the same, to {SYNCED_COPY}", 1.2, seconds / large.seconds(SYNCED_COPY)),
+        (f"{max(sizes):,} machines: time of the first plan, to {JINJA}", 0.8, seconds / large.seconds(JINJA)),
         ("memory of the first plan, MB", 400, memory),
+        (f"{CHANGED}: time, to the first plan", 2, large.seconds(CHANGED) / seconds),
+        (f"{PAGE}: time, likewise", 2, large.seconds(PAGE) / seconds),
+        ("ten times the machines: time", 11, seconds / tenth.seconds(FIRST)),
+        ("the same with kubean", 11, kubean[-1].seconds(FIRST) / kubean[0].seconds(FIRST)),
     ]
-    for name in (CHANGED, PAGE):
-        rows += [(f"{name}: time, to the first plan", 2, large.seconds(name) / seconds), (f"{name}: memory, likewise", 1, large.memory(name) / memory)]
-    rows += [("ten times the machines: time", 11, seconds / tenth.seconds(FIRST)), ("ten times the machines: memory", 11, memory / tenth.memory(FIRST))]
-    lines = [[name, str(limit), f"{found:.3g}", "met" if found <= limit else "**missed**"] for name, limit, found in rows]
+    lines = [[name, str(limit), f"{found:.3g}", "met" if found <= limit else "missed"] for name, limit, found in rows]
     return table("Targets", ["", "at most", "measured", ""], lines)
 
 
@@ -54,22 +51,22 @@ def environment() -> str:
     replank = subprocess.check_output(["replank", "--version"], text=True).strip()
     file_system = subprocess.check_output(["findmnt", "-no", "FSTYPE", "-T", tempfile.gettempdir()], text=True).split()[-1]
     peers = f"Jinja2 {version('Jinja2')} and ansible-core {version('ansible-core')}"
-    return f"\nMeasured with {replank}, {peers}, on {os.cpu_count()} cores ({os.uname().machine}) and {file_system}.\n\n"
+    return f"\n`benches/run` measured these compact plans ([method](../../benches/README.md)) with {replank}, {peers}, on {os.cpu_count()} cores ({os.uname().machine}) and {file_system}.\n\n"
 
 
 def main(is_quick: bool) -> None:
     sizes = {count: measure(specs.k3s(count), list(COMMANDS), rounds) for count, rounds in ROUNDS.items() if count <= 1_000 or not is_quick}
     rows = [[name, *(cell(results, name) for results in sizes.values())] for name in [*COMMANDS, ANSIBLE]]
-    text = table("Time and memory", ["machines", *(f"{count:,}" for count in sizes)], [["the plan", *map(size, sizes.values())], *rows])
+    text = table("Compiling", ["machines", *(f"{count:,}" for count in sizes)], [["the plan", *map(size, sizes.values())], *rows])
     # Kubernetes supports 5,000 nodes, and the inventory of kubean holds few more.
-    counts = [500] if is_quick else [500, 5_000]
+    counts = [50, 500] if is_quick else [500, 5_000]
     migrations = specs.k3s_agents, specs.kubeadm, specs.kubean
     others = [(spec, count, measure(spec(count), [CHECK, FIRST], 1)) for spec in migrations for count in counts]
     rows = [[str(spec.__doc__), f"{count:,}", size(results), cell(results, CHECK), cell(results, FIRST)] for spec, count, results in others]
-    text += table("Other migrations", ["", "machines", "the plan", CHECK, FIRST], rows) + targets(sizes) + environment()
-    print(text)
+    text += table("Compiling other migrations", ["", "machines", "the plan", CHECK, FIRST], rows) + environment()
+    print(text + targets(sizes, [results for spec, _, results in others if spec is specs.kubean]))
     if not is_quick:
-        page = specs.REPOSITORY / "docs/performance.md"
+        page = specs.REPOSITORY / "docs/reference/performance.md"
         old = page.read_text()
         page.write_text(old[: old.index(BEGIN)] + BEGIN + text + old[old.index(END) :])
 

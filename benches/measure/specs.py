@@ -18,7 +18,7 @@ class Spec:
         self.document = yaml.safe_load((REPOSITORY / "examples" / example / "migration.yaml").read_text())
         self.network = network
         self.machines: dict[str, dict[str, str]] = {}
-        self.document["spec"] = {"cluster": self.document["spec"]["cluster"], "machines": self.machines}
+        self.document["spec"] = {"planFormat": "compact", "cluster": self.document["spec"]["cluster"], "machines": self.machines}
 
     def add(self, prefix: str, count: int, first: int) -> list[str]:
         added = {f"{prefix}-{index + 1}": {"address": f"{self.network}.{first + index}"} for index in range(count)}

@@ -32,11 +32,11 @@ fn text(engine: &Engine, body: &Body, header: &str) -> Result<String, RenderErro
         Body::ConfigMap { name, namespace, entries } => {
             let mut data = Map::new();
             for (key, value) in entries {
-                data.insert((*key).into(), json!(format!("{header}{}", yaml::write(value)?)));
+                data.insert((*key).into(), format!("{header}{}", yaml::write(value)?).into());
             }
-            let object = json!({
-                "apiVersion": "v1", "kind": "ConfigMap", "metadata": { "name": name, "namespace": namespace }, "data": data,
-            });
+            let metadata = json!({ "name": name, "namespace": namespace });
+            let fields = [("apiVersion", json!("v1")), ("kind", json!("ConfigMap")), ("metadata", metadata), ("data", data.into())];
+            let object = fields.into_iter().collect();
             format!("{header}{}", yaml::write(&object)?)
         }
         Body::Template { template, context } => {

@@ -89,9 +89,9 @@ pub struct PlanText {
 }
 
 impl PlanText {
-    /// `head` is the document without its steps.
+    /// `head` is the document without its steps. Of a compact plan, only `steps` is used.
     pub fn begin(head: &PlanDocument) -> Result<Self, RenderError> {
-        let (text, mut packer) = (pretty(head)?, Packer::default());
+        let (text, mut packer) = (pretty(head)?, if head.is_compact() { Packer::without_digest() } else { Packer::default() });
         packer.push(text.strip_suffix(NO_STEPS).ok_or_else(|| RenderError("plan.json does not end with its steps".into()))?.as_bytes());
         Ok(Self { packer, steps: Vec::new() })
     }

@@ -1,4 +1,4 @@
-//! The enum of all distributions, and methods that their settings had in earlier releases (`docs/library.md`). `model` exports the types.
+//! The enum of all distributions, and methods that their settings had in earlier releases (`docs/reference/library.md`). `model` exports the types.
 
 #![allow(deprecated, reason = "these items use each other")]
 

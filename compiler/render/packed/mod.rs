@@ -145,13 +145,21 @@ pub struct Packer {
     length: usize,
     is_large: bool,
     digest: Begun,
+    /// Only the chunks are needed, and `finish` is not called.
+    skips_digest: bool,
     /// The latest whole chunks, the newest first.
     bases: VecDeque<Arc<[u8]>>,
 }
 
 impl Packer {
+    pub(super) fn without_digest() -> Self {
+        Self { skips_digest: true, ..Self::default() }
+    }
+
     pub fn push(&mut self, bytes: &[u8]) -> Chunk {
-        self.digest.add(bytes);
+        if !self.skips_digest {
+            self.digest.add(bytes);
+        }
         self.length += bytes.len();
         self.is_large |= self.length > SMALL;
         let chunk = if !self.is_large || bytes.len() < SHORTEST { Chunk::Whole(bytes.into()) } else { self.pack(bytes) };

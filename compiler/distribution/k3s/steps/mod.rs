@@ -144,9 +144,9 @@ fn prepare_machine(moment: &Moment<'_>, k3s: &K3s, machine: &MachineName) -> She
     let (migration, common) = (moment.migration, shared::machine::prepare(moment, machine));
     let becomes_node = migration.becomes_control_plane(machine) || migration.becomes_worker(machine);
     if becomes_node && (shared::machine::has_left(moment, machine) || !migration.source.is_node(machine)) {
-        let mut context = context(moment, Role::Server);
-        context.insert("flannel_interface".into(), json!(config_of(moment, k3s, machine).get("flannel-iface").and_then(Value::as_str)));
-        context.insert("protects_kernel".into(), json!(recipe::is_on(&config_of(moment, k3s, machine), "protect-kernel-defaults")));
+        let (mut context, config) = (context(moment, Role::Server), config_of(moment, k3s, machine));
+        context.insert("flannel_interface".into(), json!(config.get("flannel-iface").and_then(Value::as_str)));
+        context.insert("protects_kernel".into(), json!(recipe::is_on(&config, "protect-kernel-defaults")));
         context.insert("own_files".into(), json!(recipe::own_files(k3s, machine)));
         context.insert("data_dir".into(), json!(k3s.data_dirs.of(migration.becomes_control_plane(machine))));
         let sheet = Sheet::new("k3s/prepare-machine", context).join(recipe::configuration(k3s).prepare(moment, machine));

@@ -65,32 +65,35 @@ pub fn config_map(file: &'static str, name: &str, kubean: &Kubean, entries: Vec<
     }
 }
 
+/// `json!` would copy the hosts once for each level.
 fn hosts<'m>(machines: impl Iterator<Item = &'m Machine>, kubean: &Kubean, inventory: &Inventory) -> Value {
-    let hosts: Map<String, Value> = machines.map(|machine| (machine.name.to_string(), host(machine))).collect();
-    json!({ "all": { "hosts": hosts, "children": {
-        "kube_control_plane": group(&inventory.control_plane),
-        "kube_node": group(nodes(&kubean.installation, inventory)),
-        "etcd": group(&inventory.etcd),
-        "k8s_cluster": { "children": { "kube_control_plane": null, "kube_node": null } },
-        "calico_rr": { "hosts": {} },
-    } } })
+    let hosts = machines.map(|machine| (machine.name.as_str(), host(machine))).collect();
+    let children = Value::from_iter([
+        ("kube_control_plane", group(&inventory.control_plane)),
+        ("kube_node", group(nodes(&kubean.installation, inventory))),
+        ("etcd", group(&inventory.etcd)),
+        ("k8s_cluster", json!({ "children": { "kube_control_plane": null, "kube_node": null } })),
+        ("calico_rr", json!({ "hosts": {} })),
+    ]);
+    Value::from_iter([("all", Value::from_iter([("hosts", hosts), ("children", children)]))])
 }
 
 /// With both addresses said: without them kubespray asks the machine, which fails for one that a limit leaves out.
 fn host(machine: &Machine) -> Value {
     let address = machine.address.to_string();
-    let mut host = json!({
-        "ip": address, "access_ip": address, "ansible_host": machine.ssh.address.to_string(), "ansible_connection": "ssh", "ansible_user": machine.ssh.user,
-    });
-    if let (Some(values), true) = (host.as_object_mut(), machine.ssh.port.get() != SSH_PORT) {
-        values.insert("ansible_port".into(), json!(machine.ssh.port));
-    }
-    host
+    let port = (machine.ssh.port.get() != SSH_PORT).then(|| ("ansible_port", json!(machine.ssh.port)));
+    let fields = [
+        ("ip", address.clone().into()),
+        ("access_ip", address.into()),
+        ("ansible_host", machine.ssh.address.to_string().into()),
+        ("ansible_connection", json!("ssh")),
+        ("ansible_user", json!(machine.ssh.user)),
+    ];
+    fields.into_iter().chain(port).collect()
 }
 
 fn group<'n>(names: impl IntoIterator<Item = &'n MachineName>) -> Value {
-    let members: Map<String, Value> = names.into_iter().map(|name| (name.to_string(), Value::Null)).collect();
-    json!({ "hosts": members })
+    Value::from_iter([("hosts", names.into_iter().map(|name| (name.as_str(), Value::Null)).collect::<Value>())])
 }
 
 fn variables(kubean: &Kubean) -> Value {

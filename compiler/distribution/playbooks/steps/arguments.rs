@@ -2,6 +2,8 @@
 //!
 //! Works on the text that will run, not on what was meant by it. Does not know playbooks.
 
+use std::collections::BTreeSet;
+
 use crate::distribution::playbooks::installation::Installation;
 use crate::ir::Inventory;
 use crate::model::MachineName;
@@ -59,13 +61,18 @@ fn patterns(text: &str) -> Vec<String> {
 
 /// The machines that a pattern stands for; `None` for one that the inventory does not know.
 pub fn matching<'i>(pattern: &str, installation: &Installation, inventory: &'i Inventory) -> Option<Vec<&'i MachineName>> {
+    group(pattern, installation, inventory)
+        .or_else(|| inventory.machines().find(|machine| machine.as_str() == pattern).map(|machine| vec![machine]))
+}
+
+fn group<'i>(pattern: &str, installation: &Installation, inventory: &'i Inventory) -> Option<Vec<&'i MachineName>> {
     match pattern {
         "all" | "k8s_cluster" => Some(inventory.machines().filter(|name| pattern == "all" || is_node(name, inventory)).collect()),
         "kube_control_plane" => Some(inventory.control_plane.iter().collect()),
         "kube_node" => Some(nodes(installation, inventory)),
         "etcd" => Some(inventory.etcd.iter().collect()),
         "calico_rr" => Some(Vec::new()),
-        name => inventory.machines().find(|machine| machine.as_str() == name).map(|machine| vec![machine]),
+        _ => None,
     }
 }
 
@@ -82,10 +89,17 @@ fn is_node(name: &MachineName, inventory: &Inventory) -> bool {
 /// Of all machines of the inventory those that a limit leaves, in the inventory's order.
 pub fn limited<'i>(limit: Option<&[String]>, installation: &Installation, inventory: &'i Inventory) -> Vec<&'i MachineName> {
     let Some(patterns) = limit else { return inventory.machines().collect() };
-    let of = |pattern: &str| matching(pattern, installation, inventory).unwrap_or_default();
-    let meant: Vec<_> = patterns.iter().filter(|pattern| !pattern.starts_with('!')).flat_map(|pattern| of(pattern)).collect();
-    let spared: Vec<_> = patterns.iter().filter_map(|pattern| pattern.strip_prefix('!')).flat_map(of).collect();
-    inventory.machines().filter(|name| meant.contains(name) && !spared.contains(name)).collect()
+    // A wave names up to 50 machines: the inventory is read once for all of them.
+    let names = |patterns: &mut dyn Iterator<Item = &str>| -> BTreeSet<String> {
+        let of = |pattern: &str| match group(pattern, installation, inventory) {
+            Some(members) => members.into_iter().map(ToString::to_string).collect(),
+            None => vec![pattern.to_owned()],
+        };
+        patterns.flat_map(of).collect()
+    };
+    let meant = names(&mut patterns.iter().map(String::as_str).filter(|pattern| !pattern.starts_with('!')));
+    let spared = names(&mut patterns.iter().filter_map(|pattern| pattern.strip_prefix('!')));
+    inventory.machines().filter(|name| meant.contains(name.as_str()) && !spared.contains(name.as_str())).collect()
 }
 
 #[cfg(test)]

@@ -3,6 +3,8 @@
 //! What is written is read by programs of either version of YAML: ansible and Kubernetes read version 1.1, where `yes`, `1:30` and
 //! `2001-01-01` are no text unless they are quoted.
 
+mod mappings;
+
 use serde::de::DeserializeOwned;
 use serde_json::{Number, Value};
 
@@ -11,6 +13,10 @@ use super::RenderError;
 /// A value as YAML. Text that a reader of version 1.1 would take for something else is quoted, and a number that it would take for text is
 /// written in its form.
 pub fn write(value: &Value) -> Result<String, RenderError> {
+    mappings::write(value).map_or_else(|| by_the_library(value), Ok)
+}
+
+fn by_the_library(value: &Value) -> Result<String, RenderError> {
     let mut marks = Marks { prefix: unused_prefix(value), written: Vec::new() };
     let marked = marks.mark(value);
     let yaml = serde_yaml::to_string(&marked).map_err(|error| RenderError(error.to_string()))?;
@@ -93,7 +99,7 @@ fn is_ambiguous(text: &str) -> bool {
     };
     // Addresses and releases have more dots than a number.
     let is_like_a_number = begins_like_a_number && text.chars().all(goes_on_like_one) && text.matches('.').count() < 2;
-    words.contains(&text.to_ascii_lowercase().as_str()) || is_like_a_number
+    words.iter().any(|word| word.eq_ignore_ascii_case(text)) || is_like_a_number
 }
 
 /// Whether a text is written as it is, without quotes, wherever it stands.
