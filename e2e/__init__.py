@@ -1,1 +1,1 @@
-"""End-to-end tests: plans are carried out on real clusters. See docs/testing.md."""
+"""End-to-end tests: plans are carried out on real clusters. See docs/development/testing.md."""

@@ -11,6 +11,7 @@ import time
 import traceback
 from collections import Counter
 
+from . import results
 from .lab.machines import Failure, Lab
 from .lab.programs import CACHE, NotGiven
 from .scenarios import SCENARIOS, Scenario
@@ -40,6 +41,7 @@ def run(name: str, scenario: Scenario) -> tuple[str, str]:
         lab.save_logs()
         return "failed", f"plans, output and logs are in {lab.results}"
     else:
+        results.save(name, lab, figures)
         summary = f"{figures.steps} steps in {figures.minutes:.1f} min, longest API gap {figures.longest_gap:.1f} s"
         summary += "".join(f", of the ingress at {address} {gap:.1f} s" for address, gap in figures.ingress_gaps.items())
         outcome = "passed", f"{summary}, {figures.failed} writes failed, 0 of {figures.acknowledged} acknowledged writes lost"
@@ -70,7 +72,7 @@ def main(words: list[str]) -> int:
             print(f"{lines[-1]} (the scenario took {(time.monotonic() - began) / 60:.1f} min)", flush=True)
     print("", *lines, f"e2e: {counts['passed']} passed, {counts['failed']} failed, {counts['skipped']} skipped", sep="\n")
     if counts["skipped"] and os.environ.get("REPLANK_E2E_REQUIRE_ALL"):
-        print("a release needs every scenario: set the variables that the skipped ones name (docs/testing.md)")
+        print("a release needs every scenario: set the variables that the skipped ones name (docs/development/testing.md)")
         return 1
     return 1 if counts["failed"] else 0
 

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import hashlib
 import json
 import os
 import re
@@ -82,6 +83,8 @@ class Migration:
         if not file.exists() or load(file) != spec:
             file.write_text(yaml.safe_dump(spec, sort_keys=False, allow_unicode=True))
         execute(REPLANK, "compile", file, "-o", directory)
+        identity = hashlib.sha256((directory / "SHA256SUMS").read_bytes()).hexdigest()[:12]
+        self.cluster.lab.plans[identity] = execute(REPLANK, "expand", directory)
         return Plan(self, spec, directory)
 
     def lose_power(self, name: str) -> None:
@@ -100,6 +103,10 @@ class Migration:
         powered_on = checks.now()
         in_parallel(lambda machine: machine.power_on(), running)
         self._check(target, removed, powered_on)
+        return self.figures()
+
+    def figures(self) -> Figures:
+        lab = self.cluster.lab
         attempts = writes.read(lab.results)
         writes.check_none_was_denied(attempts, self.periods)
         acknowledged = sum(attempt.is_acknowledged for attempt in attempts)

@@ -1,4 +1,4 @@
-//! How long the steps take: as measured in earlier runs, or else as the spec estimates. Nothing is guessed for the others.
+//! How long the steps take: as measured in earlier runs, or else as the spec estimates. The others get the range of the test clusters.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -6,6 +6,7 @@ use serde::Serialize;
 
 use super::Record;
 use super::steps::is_called_after_its_machine;
+use super::typical::Typical;
 use crate::format::{PlanDocument, StepDocument, WavePlace};
 use crate::render::timetable::Timetable;
 
@@ -23,6 +24,32 @@ pub struct Durations {
     pub elapsed: Vec<u64>,
     /// The number and the column of the step in which the change window ends, if every step has a figure.
     overruns_at: Option<[usize; 2]>,
+    /// If steps without a figure have one from the test clusters.
+    range: Option<Range>,
+}
+
+#[derive(Serialize)]
+struct Range {
+    /// The shorter and the longer time of the whole plan.
+    seconds: [u64; 2],
+    /// How many steps have their time from the test clusters of this installer.
+    typical: usize,
+    installer: &'static str,
+}
+
+impl Range {
+    fn of(plan: &PlanDocument, figures: &[Option<u64>]) -> Option<Self> {
+        let table = Typical::of(plan);
+        let ranges: Vec<Option<[u64; 2]>> = plan
+            .steps
+            .iter()
+            .zip(figures)
+            .map(|(step, figure)| figure.map(|seconds| [seconds; 2]).or_else(|| table.of_step(step)))
+            .collect();
+        let typical = ranges.iter().flatten().count() - figures.iter().flatten().count();
+        let sum = |end: fn([u64; 2]) -> u64| overlapped(plan, ranges.iter().map(|range| range.map(end)).collect()).iter().flatten().sum();
+        (typical > 0).then(|| Self { seconds: [sum(|[low, _]| low), sum(|[_, high]| high)], typical, installer: table.installer })
+    }
 }
 
 impl Durations {
@@ -30,6 +57,7 @@ impl Durations {
         let (mut durations, steps) = (Self::default(), &table.plan.steps);
         let measurements = Measurements::of(steps, earlier_runs);
         let figures: Vec<Option<u64>> = steps.iter().map(|step| durations.count(step, &measurements)).collect();
+        durations.range = Range::of(table.plan, &figures);
         let figures = overlapped(table.plan, figures);
         durations.seconds = figures.iter().flatten().sum();
         let indexes = table.columns.iter().map(|column| (column.start..).step_by(column.period).take(column.steps.len()));

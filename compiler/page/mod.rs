@@ -9,6 +9,7 @@ mod machines;
 mod older;
 mod record;
 mod steps;
+mod typical;
 
 use serde_json::json;
 

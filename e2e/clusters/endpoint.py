@@ -51,9 +51,9 @@ def keepalived_without_check(candidates: Sequence[Machine], address: str, interf
         machine.run("systemctl enable -q --now keepalived")
 
 
-def haproxy(servers: Sequence[Machine], port: int, on: Sequence[Machine] = ()) -> None:
-    """In front of `servers`, and on each of them unless `on` is given."""
-    configuration = f"""\
+def haproxy_configuration(servers: dict[str, str], port: int) -> str:
+    """`servers` has the address of each by its name."""
+    return f"""\
 global
   log stdout format raw local0
   daemon
@@ -76,7 +76,12 @@ backend apiserverbackend
   http-check expect status 200
   mode tcp
   balance roundrobin
-""" + "".join(f"  server {server.name} {server.address}:6443 check verify none\n" for server in servers)
+""" + "".join(f"  server {name} {address}:6443 check verify none\n" for name, address in servers.items())
+
+
+def haproxy(servers: Sequence[Machine], port: int, on: Sequence[Machine] = ()) -> None:
+    """In front of `servers`, and on each of them unless `on` is given."""
+    configuration = haproxy_configuration({server.name: server.address for server in servers}, port)
     for machine in on or servers:
         machine.write("/etc/haproxy/haproxy.cfg", configuration)
         machine.run("systemctl enable -q haproxy; systemctl reload-or-restart haproxy")

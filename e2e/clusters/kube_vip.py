@@ -10,6 +10,7 @@ from ..lab import containers, programs
 from ..lab.machines import Lab, execute
 
 IMAGE = "lab.test/kube-vip:1"
+STATIC_POD = "/etc/kubernetes/manifests/kube-vip.yaml"
 # ServiceLB of k3s starts no pods for a Service with a class. It does clear its status (pkg/cloudprovider/servicelb.go, updateStatus), so
 # kube-proxy also gets the address from `externalIPs`.
 CLASS = "kube-vip.io/kube-vip-class"
@@ -22,6 +23,10 @@ def push(registry: Path) -> None:
 def manifest(kind: str, options: str) -> str:
     printed = execute(programs.current("kube-vip"), "manifest", kind, "--interface", "eth0", "--arp", "--leaderElection", *options.split())
     return re.sub(r"image: \S+", f"image: {IMAGE}", printed)
+
+
+def api_manifest(address: str) -> str:
+    return manifest("pod", f"--controlplane --address {address}")
 
 
 def daemon_set(options: str) -> str:

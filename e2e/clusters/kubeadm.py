@@ -8,7 +8,7 @@ from typing import Any
 import yaml
 
 from ..lab.machines import Lab, Machine, eventually, in_parallel
-from . import endpoint, etcd
+from . import endpoint, etcd, kube_vip
 from .cluster import Cluster, deploy_workload, key_lines
 from .kubeadm_image import Release
 
@@ -48,6 +48,20 @@ def behind_load_balancer(lab: Lab, release: Release, workers: Sequence[str]) -> 
     endpoint.haproxy(machines[:3], 8443, on=[lab.workstation])
     configuration = {"controlPlaneEndpoint": f"{lab.workstation.address}:8443", "etcd": {"local": {"imageTag": release.etcd_tag}}}
     return install(release, machines[:3], machines[3:], configuration, STACKED_ETCDCTL)
+
+
+def behind_kube_vip(lab: Lab, release: Release) -> Cluster:
+    """Three control planes with stacked etcd and a static pod of kube-vip, and one worker."""
+    kube_vip.push(release.registry)
+    *servers, worker = boot(lab, release, "control-1", "control-2", "control-3", "worker-1")
+    manifest = kube_vip.api_manifest(VIRTUAL_IP)
+    # admin.conf has no rights until `kubeadm init` has reached the API (kube-vip#684).
+    servers[0].write(kube_vip.STATIC_POD, manifest.replace(" path: /etc/kubernetes/admin.conf", " path: /etc/kubernetes/super-admin.conf"))
+    configuration = {"controlPlaneEndpoint": f"{VIRTUAL_IP}:6443", "etcd": {"local": {"imageTag": release.etcd_tag}}}
+    cluster = install(release, servers, [worker], configuration, STACKED_ETCDCTL)
+    for server in servers[1:]:
+        server.write(kube_vip.STATIC_POD, manifest)
+    return cluster
 
 
 def hardened(lab: Lab, release: Release) -> Cluster:

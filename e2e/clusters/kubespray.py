@@ -12,7 +12,7 @@ import yaml
 from ..checks import Topology
 from ..lab import programs
 from ..lab.machines import Lab, Machine, eventually
-from . import kubean_image
+from . import endpoint, kubean_image
 from .cluster import Cluster, deploy_workload, key_lines
 
 CHECKOUT = "/opt/kubespray"
@@ -67,6 +67,12 @@ def install(lab: Lab, station: Workstation, topology: Topology, client_of: Machi
     kubeconfig = re.sub(r"server: .*", f"server: https://{first.address}:6443", first.run("cat /etc/kubernetes/admin.conf"))
     lab.workstation.write("/root/.kube/config", kubeconfig, "0600")
     return with_workload(lab, topology, client_of)
+
+
+def balance_client(lab: Lab, servers: dict[str, str]) -> None:
+    """Puts HAProxy on the workstation between the client that writes and these API servers, by name and address. Their certificates cover 127.0.0.1."""
+    lab.workstation.write("/etc/haproxy/haproxy.cfg", endpoint.haproxy_configuration(servers, 8443))
+    lab.workstation.run("systemctl restart haproxy; sleep 5; sed -i 's|server: .*|server: https://127.0.0.1:8443|' /root/.kube/client.yaml")
 
 
 def with_workload(lab: Lab, topology: Topology, client_of: Machine) -> Cluster:

@@ -112,6 +112,8 @@ class Lab:
         self.machines: dict[str, Machine] = {}
         # In place of DNS: these lines are added to /etc/hosts of every machine.
         self.names: list[str] = []
+        # The plan.json of each plan that was compiled, by the ID of the plan.
+        self.plans: dict[str, str] = {}
         self._workstation_image = Path()
 
     def __getitem__(self, name: str) -> Machine:

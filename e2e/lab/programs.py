@@ -32,9 +32,9 @@ def has_current() -> bool:
 
 
 def current(name: str) -> Path:
-    """A program of a current release that no package has. docs/testing.md lists them."""
+    """A program of a current release that no package has. docs/development/testing.md lists them."""
     path = given("REPLANK_E2E_PROGRAMS") / name
-    require(path.exists(), f"REPLANK_E2E_PROGRAMS names a directory without {name}: see docs/testing.md")
+    require(path.exists(), f"REPLANK_E2E_PROGRAMS names a directory without {name}: see docs/development/testing.md")
     return path
 
 

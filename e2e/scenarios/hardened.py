@@ -15,7 +15,7 @@ from . import faults
 from . import k3s as k3s_plans
 from . import kubeadm as kubeadm_plans
 
-CLEAN = "All checks of the first phase have passed; nothing was changed\n"
+CLEAN = "All checks have passed; nothing was changed\n"
 SERVER = "/var/lib/rancher/k3s/server"
 
 

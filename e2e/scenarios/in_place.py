@@ -57,7 +57,7 @@ def _move_and_roll_back(migration: Migration, addresses: Mapping[str, str]) -> P
 
 
 def _repair(migration: Migration, roles: dict[str, list[str]], distribution: dict[str, Any], addresses: Mapping[str, str]) -> Spec:
-    """The machines boot with other addresses. The spec is the one of docs/addresses.md: without the API, no draft can be imported."""
+    """The machines boot with other addresses. The spec is the one of docs/guides/addresses.md: without the API, no draft can be imported."""
     lab = migration.cluster.lab
     old = {name: lab[name].address for name in addresses}
     machines: dict[str, Any] = {name: {"address": lab[name].address} for names in roles.values() for name in names}

@@ -24,7 +24,7 @@ def with_risk_of_release(spec: Spec) -> Spec:
 
 
 def provide_media(machine: Machine, version: k3s.Release) -> None:
-    """What docs/getting-started.md has a user put on a machine that joins."""
+    """What docs/guides/prepare-machines.md has a user put on a machine that joins."""
     k3s.set_name_server(machine)
     machine.write("/opt/k3s/vendor/k3s", version.binary.read_bytes(), "0755")
     machine.write("/opt/k3s/vendor/install-k3s.sh", version.install_script.read_bytes())
@@ -46,7 +46,7 @@ def embedded_cluster(lab: Lab, client_of: str) -> Migration:
 
 
 def embedded_replace(lab: Lab) -> Figures:
-    """The commands of docs/getting-started.md. The new server joins, is rolled back, and joins again."""
+    """The commands of docs/start/first-migration.md. The new server joins, is rolled back, and joins again."""
     migration = embedded_cluster(lab, client_of="server-1")
     spec = with_risk_of_release(migration.imported("--replace server-3=server-4:10.0.0.14"))
     plan = migration.compile(spec)

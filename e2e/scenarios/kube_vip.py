@@ -57,16 +57,8 @@ def k3s_replace_all(lab: Lab) -> Figures:
 
 
 def prepare_kubeadm(lab: Lab) -> tuple[Migration, Spec]:
-    version, path = newest(), "/etc/kubernetes/manifests/kube-vip.yaml"
-    kube_vip.push(version.registry)
-    *servers, worker = kubeadm.boot(lab, version, "control-1", "control-2", "control-3", "worker-1")
-    manifest = kube_vip.manifest("pod", f"--controlplane --address {kubeadm.VIRTUAL_IP}")
-    # admin.conf has no rights until `kubeadm init` has reached the API (kube-vip#684).
-    servers[0].write(path, manifest.replace(" path: /etc/kubernetes/admin.conf", " path: /etc/kubernetes/super-admin.conf"))
-    configuration = {"controlPlaneEndpoint": f"{kubeadm.VIRTUAL_IP}:6443", "etcd": {"local": {"imageTag": version.etcd_tag}}}
-    cluster = kubeadm.install(version, servers, [worker], configuration, kubeadm.STACKED_ETCDCTL)
-    for server in servers[1:]:
-        server.write(path, manifest)
+    version = newest()
+    cluster = kubeadm.behind_kube_vip(lab, version)
     lab.kubectl("apply -f -", kube_vip.daemon_set("--prometheusHTTPServer :2113").encode())
     kube_vip.expose(lab, "ingress", 80, "10.40.0.101")
     visits.start(lab, "10.40.0.101:80")

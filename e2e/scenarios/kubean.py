@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from ..checks import Topology, check_is_forgotten
-from ..clusters import kubean, kubean_image
+from ..clusters import kubean, kubean_image, kubespray
 from ..lab.machines import Lab, require, require_equal
 from ..migration import Figures, Migration
 from .addresses import chores
@@ -59,6 +59,7 @@ def replace_nodes(lab: Lab) -> Figures:
     source = Topology(["master-1", "master-3"], ["worker-1", "worker-2"], ["etcd-1", "etcd-2", "etcd-3"], [], None)
     successors = {"master-1": "master-4", "etcd-1": "etcd-4", "worker-1": "worker-4"}
     migration = _installed(lab, source, list(successors.values()))
+    kubespray.balance_client(lab, {name: _address(name) for name in [*source.control_planes, "master-4"]})
     migration.lose_power("worker-2")
     edits = " ".join(f"--replace {old}={new}:{_address(new)}" for old, new in successors.items())
     spec = migration.imported(f"{edits} --failed worker-2 --remove worker-2", MANAGEMENT)

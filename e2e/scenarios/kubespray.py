@@ -92,6 +92,7 @@ def new_address(lab: Lab) -> Figures:
     """A control plane with its etcd member moves to another subnet."""
     migration, python = _installed(lab, ["worker-1"])
     inventory, old, new = lab.results / kubespray.INVENTORY, ADDRESSES["master-2"], "10.8.1.12"
+    kubespray.balance_client(lab, {**{name: ADDRESSES[name] for name in MASTERS}, "master-2-moved": new})
     before = inventory.read_text()
     spec = _imported(lab, python, f"--replace master-2=master-2:{new}")
     spec["spec"]["accept"] = [{"risk": "etcd-no-tolerance", "at": "68-rebuild-control-plane", "reason": "There is no spare machine."}]

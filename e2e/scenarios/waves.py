@@ -3,9 +3,6 @@
 from __future__ import annotations
 
 import json
-import re
-import time
-from collections import Counter
 from collections.abc import Callable, Sequence
 
 from .. import checks
@@ -37,7 +34,7 @@ def check_budget(lab: Lab) -> None:
     require(BUDGET <= min(ready) < REPLICAS, f"the numbers of Ready pods were {ready}")
 
 
-def _replacing(migration: Migration, name: str, ends: tuple[Sequence[str], Sequence[str]], size: int) -> Spec:
+def replacing(migration: Migration, name: str, ends: tuple[Sequence[str], Sequence[str]], size: int) -> Spec:
     lab = migration.cluster.lab
     spec = migration.imported(" ".join(f"--replace {old}={new}:{lab[new].address}" for old, new in zip(*ends)), "--user ops")
     spec["metadata"]["name"] = name
@@ -46,10 +43,8 @@ def _replacing(migration: Migration, name: str, ends: tuple[Sequence[str], Seque
 
 
 def _replace(migration: Migration, name: str, ends: tuple[Sequence[str], Sequence[str]], size: int, carry_out: Callable[[Plan], None]) -> Spec:
-    spec = _replacing(migration, name, ends, size)
-    plan, before = migration.compile(spec), len(migration.periods)
-    carry_out(plan)
-    print(f"  {name}: {sum(end - begin for begin, end in migration.periods[before:]):.0f} s", flush=True)
+    spec = replacing(migration, name, ends, size)
+    carry_out(migration.compile(spec))
     checks.check_cluster(migration.cluster, checks.Topology.of(spec, "target"))
     return spec
 
@@ -73,29 +68,6 @@ def _run_with_a_failure(plan: Plan) -> None:
     _run(plan)
 
 
-def _print_slowest_commands(lab: Lab, name: str) -> None:
-    seconds = Counter[str]()
-    for note, count in re.findall(r"^\S.* on \S+ \((.*)\): done in (\d+) s", lab.workstation.run(f"cat replank-backups/{name}/log"), re.MULTILINE):
-        seconds[note] += int(count)
-    for note, total in seconds.most_common(10):
-        print(f"    {total:4} s  {note}", flush=True)
-
-
-def _replace_by_the_guide(lab: Lab) -> None:
-    """Only the commands of "Adding Linux worker nodes" and of "Remove the node" in kubeadm's guide, one machine at a time."""
-    began = time.monotonic()
-    join = lab["control-1"].run("kubeadm token create --print-join-command").strip()
-    for name in NODES:
-        lab.workstation.run(f"ssh {lab[name].address} 'systemctl enable kubelet; {join}'")
-        lab.kubectl(f"wait node {name} --for create --timeout=180s")
-        lab.kubectl(f"wait node {name} --for condition=Ready --timeout=180s")
-    for name in WORKERS:
-        lab.kubectl(f"drain {name} --delete-emptydir-data --force --ignore-daemonsets")
-        lab.workstation.run(f"ssh {lab[name].address} kubeadm reset --force")
-        lab.kubectl(f"delete node {name}")
-    print(f"  by-the-guide: {time.monotonic() - began:.0f} s", flush=True)
-
-
 def _check_replicas(migration: Migration) -> None:
     """Longhorn does not run: the API server gets its kinds, and replicas on the nodes of the second wave."""
     lab = migration.cluster.lab
@@ -112,24 +84,21 @@ def _check_replicas(migration: Migration) -> None:
     for volume, numbers in (("together", "235"), ("apart", "125")):
         for number in numbers:
             create("longhorn.io/v1beta2", "Replica", f"{volume}-{number}", {"volumeName": volume, "nodeID": f"node-{number}", "failedAt": ""})
-    report = migration.compile(_replacing(migration, "with-replicas", (NODES, WORKERS), 3)).failed_check()
+    report = migration.compile(replacing(migration, "with-replicas", (NODES, WORKERS), 3)).failed_check()
     require("wave-replicas/together" in report and "wave-replicas/apart" not in report, f"expected one volume in the report:\n{report}")
 
 
 def replace_workers(lab: Lab) -> Figures:
-    """Six workers are replaced in waves of three, by Ansible, with a machine that fails, and one at a time. Then without a plan, for the time."""
+    """Six workers are replaced in waves of three: by Ansible, by run.sh, and with a machine that fails."""
     version = newest()
     migration = Migration(kubeadm.single(lab, version, WORKERS, {"controlPlaneEndpoint": "10.40.0.11:6443"}))
     lab.add(version.image, {name: f"10.40.0.3{name[-1]}" for name in NODES})
     watch_budget(lab)
-    _replace(migration, "in-waves", (WORKERS, NODES), 3, _run)
-    _replace(migration, "through-ansible", (NODES, WORKERS), 3, Plan.carry_out_with_ansible)
-    _replace(migration, "with-a-failure", (WORKERS, NODES), 3, _run_with_a_failure)
-    spec = _replace(migration, "one-at-a-time", (NODES, WORKERS), 1, _run)
-    _print_slowest_commands(lab, "one-at-a-time")
+    _replace(migration, "through-ansible", (WORKERS, NODES), 3, Plan.carry_out_with_ansible)
+    _replace(migration, "in-waves", (NODES, WORKERS), 3, _run)
+    spec = _replace(migration, "with-a-failure", (WORKERS, NODES), 3, _run_with_a_failure)
     check_budget(lab)
-    figures = migration.check_end(spec, removed=NODES)
-    _replace_by_the_guide(lab)
+    figures = migration.check_end(spec, removed=WORKERS)
     _check_replicas(migration)
     return figures
 

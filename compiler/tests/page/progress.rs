@@ -86,6 +86,6 @@ pub fn shows_as_passed(spec: &str, report: &str) {
     browser.call("DOM.setFileInputFiles", json!({ "objectId": input, "files": [browser.file("rehearsal.json", report)] }));
     browser.wait_for("$('#progress').hasChildNodes()");
     browser.says("#progress", &["stand-ins", &format!("It passed. {0} of {0} steps", plan.steps.len())]);
-    browser.says("#duration", &["Unknown"]);
+    browser.says("#duration", &["test clusters"]);
     assert_eq!(Record::read(report.as_bytes()), Err(replank::page::RecordError::Rehearsal));
 }
