@@ -103,7 +103,7 @@ Run it with --spec in the checks of a pull request: it compiles the spec and com
 Examples:
   replank expand plan | jq -r '.steps[0].run[0].shell'")]
     Expand(super::expand::ExpandArguments),
-    /// Print the spec for the rest of a migration whose plan was carried out in part
+    /// Print the spec for the rest of a migration whose plan has run in part
     #[command(after_help = "\
 Examples:
   replank continue migration.yaml --plan plan --failed node-1 -o rest.yaml
@@ -274,10 +274,10 @@ pub struct RehearseArguments {
     /// Skip hooks: they may call programs that are not available in a rehearsal
     #[arg(long)]
     pub skip_hooks: bool,
-    /// What carries the steps out
+    /// What runs the steps
     #[arg(long, value_enum, value_name = "TOOL", default_value_t = Through::RunSh)]
     pub through: Through,
-    /// Play nothing: build the source cluster, and open a shell on its workstation, to practise the plan by hand. Without a terminal, the shell
+    /// Run no step: build the source cluster, and open a shell on its workstation, to practice the plan by hand. Without a terminal, the shell
     /// runs what it reads from standard input
     #[arg(long, conflicts_with_all = ["extent", "skip_hooks", "report", "through"])]
     pub hold: bool,

@@ -28,10 +28,10 @@ pub struct ContinueArguments {
     /// The spec from which the plan was compiled; `-` reads standard input. Its target, and the `state` of machines, may have been edited since
     #[arg(value_name = "SPEC")]
     pub spec: PathBuf,
-    /// The directory of the plan that was carried out in part
+    /// The directory of the plan that has run in part
     #[arg(long, value_name = "DIR")]
     pub plan: PathBuf,
-    /// The last step that was carried out to its end, such as 30-grow-etcd/phy-1. Default: the progress in the record of run.sh, which is in
+    /// The last step that was completed, such as 30-grow-etcd/phy-1. Default: the progress in the record of run.sh, which is in
     /// ~/replank-backups or in the folder that REPLANK_RECORD names
     #[arg(long, value_name = "STEP")]
     pub after: Option<String>,
@@ -215,7 +215,7 @@ fn remarks(continuation: &Continuation, runner: &str, output: &Output) {
     }
     if !continuation.hooks.is_empty() {
         output.notice(&format!(
-            "these hooks were carried out, and are in the new plan again; remove those from `hooks` that must not run twice:\n  {}",
+            "these hooks have run, and are in the new plan again; remove those from `hooks` that must not run twice:\n  {}",
             continuation.hooks.join("\n  ")
         ));
     }
@@ -262,7 +262,7 @@ fn refuse(impossible: Impossible, nearest: &Nearest, file: &SourceFile, step: &s
 
 fn advised(finding: Diagnostic, nearest: &Nearest) -> Diagnostic {
     let finding = match &nearest.later {
-        Some(later) => finding.help_copy("carry the plan out up to the next step after which it can be described", later),
+        Some(later) => finding.help_copy("run the plan up to the next step after which it can be described", later),
         None => finding,
     };
     match &nearest.earlier {

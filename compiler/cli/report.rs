@@ -46,7 +46,7 @@ pub fn bug(what: &str, output: &Output) -> Exit {
 pub fn schema(subject: Subject) -> String {
     let schema = match subject {
         Subject::Migration => spec::schema(),
-        Subject::Reference => return include_str!("../../docs/spec.md").trim_end().to_owned(),
+        Subject::Reference => return include_str!("../../docs/reference/spec.md").trim_end().to_owned(),
         Subject::Plan => format::schema(),
         Subject::CompactPlan => format::compact::schema(),
         Subject::Status => format::reports::status_schema(),

@@ -1,4 +1,4 @@
-//! For programs that were written for earlier releases (`docs/library.md`): actions without a group, and `Workers` in place of a `Vec`.
+//! For programs that were written for earlier releases (`docs/reference/library.md`): actions without a group, and `Workers` in place of a `Vec`.
 
 use serde::{Serialize, Serializer};
 

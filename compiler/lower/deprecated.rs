@@ -1,4 +1,4 @@
-//! Names that `lower` had in earlier releases (`docs/library.md`).
+//! Names that `lower` had in earlier releases (`docs/reference/library.md`).
 
 use super::artifact::ArtifactKind;
 use crate::model::BalancerProgram;

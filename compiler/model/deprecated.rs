@@ -1,4 +1,4 @@
-//! Names that `model` had in earlier releases (`docs/library.md`). No other code uses this file, so it may import `distribution`.
+//! Names that `model` had in earlier releases (`docs/reference/library.md`). No other code uses this file, so it may import `distribution`.
 
 use super::{Family, Migration, OperatingSystem};
 use crate::diag::Findings;

@@ -58,7 +58,7 @@ fn update_proxies(change: &Change<'_>, draft: &mut Draft, group: &StepGroup<'_>,
 }
 
 /// Of the other running control planes, the first by name: installers of some releases read from the first host of the inventory what
-/// the first by name has written (decision 0014).
+/// the first by name has written (decision 14).
 fn first_by_name(draft: &Draft, besides: &MachineName) -> Option<MachineName> {
     draft.standing().api.iter().filter(|name| *name != besides).min().cloned()
 }

@@ -1,6 +1,6 @@
 //! The programs that stand in for what cannot run here, and those that watch, inside the binary.
 //!
-//! `docs/rehearsal/` has a page for each: what it models, and from which source.
+//! `compiler/rehearse/notes/` has a page for each: what it models, and from which source.
 
 use std::collections::BTreeMap;
 

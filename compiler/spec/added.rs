@@ -1,5 +1,5 @@
 //! The keys that were added to the spec after the types of `v1alpha1` were released. Those types cannot get a field or a variant
-//! (docs/library.md), so these keys are merged into their schema, and are taken out of a spec before it is deserialized.
+//! (docs/reference/library.md), so these keys are merged into their schema, and are taken out of a spec before it is deserialized.
 
 use std::collections::{BTreeMap, BTreeSet};
 

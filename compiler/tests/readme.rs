@@ -23,14 +23,17 @@ fn the_spec_of_the_readme_compiles_as_the_readme_shows() {
 }
 
 #[test]
-fn both_readmes_have_the_same_blocks_links_and_structure() {
-    let [english, chinese] = ["README.md", "README.zh.md"].map(|path| {
-        let page = read(path);
+fn translations_have_the_same_blocks_links_and_structure() {
+    let structure = |path: String| {
+        let page = read(&path);
         let blocks: Vec<String> = page.split("```").skip(1).step_by(2).map(str::to_owned).collect();
-        let links: Vec<String> = page.split("](").skip(2).filter_map(|rest| rest.split(')').next()).map(str::to_owned).collect();
+        let links = page.split("](").skip(2).filter_map(|rest| rest.split(')').next());
+        let links: Vec<String> = links.map(|link| link.replace(".zh.md", ".md")).collect();
         (blocks, links, ["## ", "* ", "| "].map(|start| page.lines().filter(|line| line.starts_with(start)).count()))
-    });
-    assert_eq!(english, chinese);
+    };
+    for name in ["README", "docs/start/first-migration"] {
+        assert_eq!(structure(format!("{name}.md")), structure(format!("{name}.zh.md")));
+    }
 }
 
 #[test]
@@ -47,8 +50,8 @@ fn the_refusal_reads_as_the_pages_say() {
     let output = child.wait_with_output().unwrap();
     assert_eq!(output.status.code(), Some(4));
     let said = String::from_utf8(output.stderr).unwrap();
-    let shown = block(&read("docs/safety-model.md"), "error[V202]");
-    assert!(said.contains(&shown), "docs/safety-model.md shows\n{shown}\nthe program says\n{said}");
+    let shown = block(&read("docs/reference/safety-model.md"), "error[V202]");
+    assert!(said.contains(&shown), "docs/reference/safety-model.md shows\n{shown}\nthe program says\n{said}");
 }
 
 #[test]
@@ -56,14 +59,14 @@ fn a_stale_plan_reads_as_the_page_on_pull_requests_says() {
     let story = crate::cli::stale::Story::new();
     story.edit("migration.yaml", "10.20.0.26", "10.20.0.36");
     let refused = story.verify(&[]);
-    let shown = block(&read("docs/recipes/README.md"), "error[W103]");
-    assert!(refused.err.contains(&shown), "docs/recipes/README.md shows\n{shown}\nthe program says\n{}", refused.err);
+    let shown = block(&read("docs/integrations/pull-requests.md"), "error[W103]");
+    assert!(refused.err.contains(&shown), "docs/integrations/pull-requests.md shows\n{shown}\nthe program says\n{}", refused.err);
 }
 
 #[test]
 fn the_rows_of_the_ledger_are_those_of_the_example() {
     let review = read("examples/k3s-external-etcd/plan/REVIEW.md");
-    let page = read("docs/safety-model.md");
+    let page = read("docs/reference/safety-model.md");
     let rows: Vec<&str> = page.lines().filter(|line| line.starts_with("|  | ") && line.contains("vm-1")).collect();
     assert!(rows.len() >= 4, "{rows:?}");
     for row in rows {
@@ -84,7 +87,7 @@ fn a_difference_reads_as_the_page_on_commands_says() {
     let mut command = Command::new(env!("CARGO_BIN_EXE_replank"));
     command.current_dir(env!("CARGO_MANIFEST_DIR")).args(["diff", SPEC]).arg(&fewer);
     let said = String::from_utf8(command.output().unwrap().stdout).unwrap();
-    for line in block(&read("docs/commands.md"), "uecm-tier-1:").lines().filter(|line| line.trim() != "…") {
-        assert!(said.lines().any(|printed| printed == line), "docs/commands.md shows\n{line}\nthe program says\n{said}");
+    for line in block(&read("docs/reference/commands.md"), "uecm-tier-1:").lines().filter(|line| line.trim() != "…") {
+        assert!(said.lines().any(|printed| printed == line), "docs/reference/commands.md shows\n{line}\nthe program says\n{said}");
     }
 }

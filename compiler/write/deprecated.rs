@@ -1,4 +1,4 @@
-//! Functions that `write` had in earlier releases (`docs/library.md`).
+//! Functions that `write` had in earlier releases (`docs/reference/library.md`).
 
 use super::{Existing, FileChanges};
 use crate::render::Tree;

@@ -55,6 +55,7 @@ fn no_plan(why: &str, name: &str, spec: Option<&Path>, exit: Exit, output: &Outp
         Some(spec) => mend::command(spec, name, mend::EVERY_LANGUAGE, Force::No),
         None => mend::command_without_spec(name, Force::No),
     };
+    // Released copies of docs/recipes/comment.sh look for this line.
     output.notice(&format!("mend it with:\n  {command}"));
     exit
 }

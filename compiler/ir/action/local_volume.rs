@@ -1,6 +1,6 @@
 //! The actions on an entry of `localVolumes`.
 //!
-//! The released `Action` cannot get a variant (docs/library.md). These are an `Action::RecoverVolume` with the claim `*`, for all claims
+//! The released `Action` cannot get a variant (docs/reference/library.md). These are an `Action::RecoverVolume` with the claim `*`, for all claims
 //! of the entry; only this file knows that.
 
 use super::Action;

@@ -38,7 +38,10 @@ fn in_another_network(context: &mut Context<'_>, today: VirtualIp, written: &spe
     if old.contains(new.address) || new.contains(old.address) {
         let diagnostic = Diagnostic::at(Code::M413, &address.place, format!("expected an address outside of `{old}`, found `{new}`"))
             .why("each candidate has the virtual IP of its own network.");
-        context.find(diagnostic.help("for another address in the same network, see \"A new endpoint, or new names\" in docs/kubeadm.md"));
+        context.find(
+            diagnostic
+                .help("for another address in the same network, see \"A new endpoint, or new names\" in docs/distributions/kubeadm.md"),
+        );
         return None;
     }
     if written.router_id == today.router_id.get() {

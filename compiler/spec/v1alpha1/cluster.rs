@@ -292,6 +292,6 @@ fn priorities(generator: &mut schemars::SchemaGenerator) -> schemars::Schema {
 pub struct Secret {
     /// A file on the machine that needs the secret.
     pub file: Option<word::AbsolutePath>,
-    /// An environment variable on the workstation from which the plan is carried out.
+    /// An environment variable on the workstation that runs the plan.
     pub env: Option<word::EnvironmentName>,
 }

@@ -101,7 +101,7 @@ pub struct Spec {
     pub target: End,
     /// Machines that join for the time of the migration and leave at its end. Not with `systemd` or `ocboot`.
     pub temporary: Option<Temporary>,
-    /// Whether an earlier plan was carried out in part. Control planes, members of etcd and load balancers may then still be configured for
+    /// Whether an earlier plan has run in part. Control planes, members of etcd and load balancers may then still be configured for
     /// the machines of an earlier moment, so the plan configures them again, also where it would change nothing. `replank continue` writes
     /// this key.
     #[serde(default)]

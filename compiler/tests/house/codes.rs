@@ -47,7 +47,7 @@ fn each_code_has_its_page_and_each_page_its_code() {
     let is_of_a_code = |page: &str| Code::ALL.iter().any(|code| path(code) == page.replace("/zh/", "/"));
     let of_no_code = pages.iter().filter(|(page, _)| page != "docs/diagnostics/README.md" && !is_of_a_code(page));
     findings.extend(of_no_code.map(|(page, _)| format!("{page}: there is no such code")));
-    assert_none(&findings, "who meets a code at night types `replank explain`", "write the page as docs/diagnostics/README.md says");
+    assert_none(&findings, "who meets a code at night types `replank explain`", "write the page as CONTRIBUTING.md describes");
 }
 
 /// What an author of a spec meets, and each risk that can be accepted. The examples are those of the English page.

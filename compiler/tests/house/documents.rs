@@ -46,14 +46,14 @@ fn every_program_of_a_rehearsal_has_its_place_on_a_page_and_no_page_tells_of_one
     const FOLDER: &str = "compiler/rehearse/stand_ins/";
     let programs: BTreeSet<String> =
         files(FOLDER).into_iter().filter_map(|(path, _)| Some(path.strip_prefix(FOLDER)?.to_owned())).collect();
-    let described: BTreeSet<String> = files("docs/rehearsal").iter().flat_map(|(_, page)| described_programs(page)).collect();
+    let described: BTreeSet<String> = files("compiler/rehearse/notes").iter().flat_map(|(_, page)| described_programs(page)).collect();
     let missing = programs.difference(&described).map(|path| format!("{FOLDER}{path}: is described on no page"));
-    let gone = described.difference(&programs).map(|path| format!("docs/rehearsal: describes `{path}`, which is not there"));
+    let gone = described.difference(&programs).map(|path| format!("compiler/rehearse/notes: describes `{path}`, which is not there"));
     let reason = "a rehearsal proves as much as its stand-ins are true, and a reader must be able to look that up";
     assert_none(
         &missing.chain(gone).collect::<Vec<_>>(),
         reason,
-        "name it in a table headed `program` in docs/rehearsal, and say what it models",
+        "name it in a table headed `program` in compiler/rehearse/notes, and say what it models",
     );
 }
 

@@ -12,7 +12,7 @@ use super::{assert_none, files, rooms, root};
 fn pages() -> BTreeMap<String, String> {
     let at_the_top = fs::read_dir(root()).unwrap().map(|entry| entry.unwrap().path()).filter(|path| path.is_file());
     let top = at_the_top.filter_map(|path| Some((path.file_name()?.to_str()?.to_owned(), fs::read_to_string(&path).ok()?)));
-    let below = ["docs", "examples", "benches/peers"].iter().flat_map(|folder| files(folder));
+    let below = ["docs", "examples", "benches/peers", "compiler/rehearse/notes"].iter().flat_map(|folder| files(folder));
     let benches = fs::read_to_string(root().join("benches/README.md")).map(|text| ("benches/README.md".to_owned(), text));
     let all = top.chain(below).chain(benches).filter(|(path, _)| path.ends_with(".md") && !path.contains("/plan/"));
     all.collect()

@@ -1,7 +1,7 @@
 //! The packages that replank is built from: which ones are allowed, from where, and under which licence.
 //!
 //! These are the rules of `deny.toml` that need neither a tool nor a network, read from the lock file and from cargo. `cargo deny check`
-//! checks more, and is run before a release (docs/releasing.md).
+//! checks more, and is run before a release (docs/development/releasing.md).
 
 use std::collections::BTreeSet;
 use std::fs;

@@ -27,7 +27,7 @@ pub struct Edit<'a> {
     pub field: &'a str,
 }
 
-/// docs/spec.md allows `~/` for the home directory at the beginning of these paths.
+/// docs/reference/spec.md allows `~/` for the home directory at the beginning of these paths.
 const MAY_BEGIN_AT_HOME: [&str; 4] = [
     "/spec/ssh/identityFile",
     "/spec/kubeconfig/file",

@@ -1,4 +1,4 @@
-//! `docs/spec.md`, the reference of the spec, is made of the schema, and its examples are parts of specs that are read without an error.
+//! `docs/reference/spec.md`, the reference of the spec, is made of the schema, and its examples are parts of specs that are read without an error.
 //!
 //! Does not say anything about a key; the comments of `compiler/spec/v1alpha1` do.
 
@@ -14,13 +14,13 @@ const HEAD: &str = include_str!("head.md");
 
 #[test]
 fn the_reference_is_current_as_the_schemas_are() {
-    let path = root().join("docs/spec.md");
+    let path = root().join("docs/reference/spec.md");
     let text = page::text(HEAD);
     if std::env::var_os("REPLANK_UPDATE").is_some() {
         std::fs::write(&path, &text).unwrap();
     }
     let committed = std::fs::read_to_string(&path).unwrap_or_default();
-    assert!(committed == text, "docs/spec.md is not current; mend it with: REPLANK_UPDATE=1 cargo test schemas");
+    assert!(committed == text, "docs/reference/spec.md is not current; mend it with: REPLANK_UPDATE=1 cargo test schemas");
 }
 
 #[test]

@@ -92,6 +92,9 @@ fn noun(schema: &Value) -> String {
 fn plural(noun: &str) -> String {
     match noun.split_once(' ') {
         _ if noun.starts_with('[') => noun.replace("[mapping]", "[mappings]"),
+        _ if noun.starts_with("taint,") => "taints".to_owned(),
+        _ if noun.starts_with("one argument") => "arguments".to_owned(),
+        Some(("name", rest)) if rest.ends_with("of kubeadm") => "names of kubeadm's preflight checks".to_owned(),
         Some(("name", rest)) => format!("names of {}s", rest.trim_start_matches("of a ")),
         _ if noun.ends_with("address") => format!("{noun}es"),
         _ if noun.ends_with("text") => noun.to_owned(),

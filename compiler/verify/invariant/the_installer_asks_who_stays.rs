@@ -2,7 +2,7 @@
 //!
 //! An installer deletes a node through the first of its control planes, removes a member through the first of etcd's, and takes a machine
 //! that is new and stands first for a new cluster. In some releases control planes join with a key that the first by name of those that
-//! serve uploads, and that is looked for at the first of the list: that both are one machine is right for every release (decision 0014).
+//! serve uploads, and that is looked for at the first of the list: that both are one machine is right for every release (decision 14).
 
 use crate::diag::{Code, Diagnostic};
 use crate::ir::{Action, MachineRole, NodeAction};

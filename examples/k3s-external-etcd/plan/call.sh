@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Made by replank 0.2.0. Change the spec, not this file.
+# Made by replank 0.3.0. Change the spec, not this file.
 # `bash call.sh FUNCTION ARGUMENT...` runs a function of the library for run.sh, in the plan directory.
 # shellcheck source=/dev/null
 source ./settings.sh || exit

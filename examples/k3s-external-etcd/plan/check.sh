@@ -1,4 +1,4 @@
-# Made by replank 0.2.0. Change the spec, not this file.
+# Made by replank 0.3.0. Change the spec, not this file.
 # `run.sh check` loads this file. It runs the commands in steps/checks, for eight machines at a time, and prints one report.
 # shellcheck shell=bash disable=SC2034,SC2154 # it shares its variables with run.sh
 
@@ -98,7 +98,7 @@ check_report() {
       if (has_names) print "To accept a finding, write its name and a reason under acceptFindings in the spec."
       if (counted < expected) { print "expected the results of " expected " checks, found " counted + 0 "; free some space for temporary files"; exit 1 }
       if (count) print count " of the steps that were checked would stop; nothing was changed"
-      else print "All checks of the first phase have passed; nothing was changed"
+      else print "All checks have passed; nothing was changed"
       exit (count > 0)
     }'
 }

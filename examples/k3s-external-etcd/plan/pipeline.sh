@@ -1,5 +1,5 @@
 # shellcheck shell=bash disable=SC2034,SC2154
-# Made by replank 0.2.0. Change the spec, not this file.
+# Made by replank 0.3.0. Change the spec, not this file.
 # The commands of run.sh for jobs that have no terminal, and that may be repeated: `proceed`, `rewind` and `status --json`.
 
 # read_approvals LIST: sets `approved` for each step of the list. Only its own name or `all` approves a first step that would end another run.

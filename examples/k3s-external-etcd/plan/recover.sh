@@ -1,4 +1,4 @@
-# Made by replank 0.2.0. Change the spec, not this file.
+# Made by replank 0.3.0. Change the spec, not this file.
 # `run.sh recover` loads this file. The work is in lib/recovery.sh.
 # shellcheck shell=bash disable=SC2034,SC2154 # it shares its variables with run.sh
 

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Made by replank 0.2.0. Change the spec, not this file.
+# Made by replank 0.3.0. Change the spec, not this file.
 migration=uecm-tier-1
 title='Move the tier-1 platform from three VMs to six physical machines'
 ssh_options=''
@@ -178,6 +178,12 @@ stop_with_errors() {
 
 # take_lock WHAT: then reads the record again, which may have changed during a prompt.
 take_lock() {
+  if [ -n "$locked" ]; then renew_lock "$1" 0; else create_lock "$1"; fi
+  locked=yes holder="$1 by $who since $now"
+  read_plan
+}
+
+create_lock() {
   local host pid until rest
   mkdir -p "$REPLANK_RECORD" || stop "cannot create $REPLANK_RECORD"
   # A link appears with its content, and only if its name is free.
@@ -195,8 +201,6 @@ take_lock() {
     rm -f "$lock" || { rm -f "$lock.$$"; stop "cannot remove the old lock $lock"; }
   done
   rm -f "$lock.$$"
-  locked=yes holder="$1 by $who since $now"
-  read_plan
 }
 
 lock_line() { read_clock; printf '%s %s %s %s by %s since %s\n' "$here" "$lock_pid" "$((epoch + lock_seconds))" "$1" "$who" "$now"; }
@@ -208,6 +212,10 @@ renew_lock() {
 
 # lock_cluster SECONDS: also compares the cluster and the progress on the machines with the record. A refusal by one machine releases the others.
 lock_cluster() {
+  if [ -n "$shared" ] && [ "$SECONDS" -lt "$((passed_on + 10))" ]; then
+    if [ -n "$step_api" ]; then library cluster_assert_identity_if_ready "$step_api" || stop_with_errors; fi
+    return
+  fi
   shared=yes
   library shared_begin "$1" "$holder" "$step_api" || stop_with_errors
 }
@@ -244,8 +252,17 @@ unlock_cluster() {
   library shared_write 0 -
 }
 
+stop_renewal() { if [ -n "$renewal" ]; then kill "$renewal" 2> /dev/null; wait "$renewal"; renewal=''; fi; }
+
+# pass_lock_on: after a step, both locks stay. The machines get its result with the intent of the next step, or when the lock is dropped.
+pass_lock_on() {
+  stop_renewal
+  mark_finished
+  passed_on=$SECONDS
+}
+
 drop_lock() {
-  if [ -n "$renewal" ]; then kill "$renewal" 2> /dev/null; wait "$renewal"; renewal=''; fi
+  stop_renewal
   if [ -n "$shared" ]; then shared=''; unlock_cluster; fi
   if [ -n "$locked" ]; then rm -f "$lock"; locked=''; fi
 }
@@ -379,6 +396,7 @@ only_described() {
 confirm() {
   local answer=''
   if [ -z "$question" ] || [ -n "$yes" ]; then return; fi
+  drop_lock
   printf '%s\n' "$question"
   if [ ! -t 0 ]; then stop "standard input is not a terminal: add --yes to run $step"; fi
   read -r -p 'Type yes to continue: ' answer
@@ -658,7 +676,7 @@ carry_out() {
   share_record
   if ! perform preconditions run verify; then explain_failure; exit 1; fi
   remember "done" "$step"
-  drop_lock
+  pass_lock_on
   read_plan
   [ "${states[$1]:-}" = "done" ] || stop "$1 has run, but $progress does not have it as done: check that file"
 }
@@ -816,7 +834,7 @@ start_ticks() {
 main() {
   read_arguments "$@"
   check_workstation
-  in_wave='' locked='' shared='' renewal='' child='' step_api='' elsewhere='' silent='' logged=yes lock_pid=$$ lock_seconds=300 here=$(uname -n)
+  in_wave='' locked='' shared='' renewal='' passed_on=0 child='' step_api='' elsewhere='' silent='' logged=yes lock_pid=$$ lock_seconds=300 here=$(uname -n)
   who="$(id -un) on $here${REPLANK_REHEARSAL:+ in a rehearsal}"
   export REPLANK_ATTEMPT=$$.$RANDOM$RANDOM
   cd "$(dirname "${BASH_SOURCE[0]}")" || exit 1
@@ -830,6 +848,9 @@ main() {
   plan=${plan:0:12}
   progress=$record/steps-$plan
   work=$(mktemp -d) || exit 1
+  # What the commands of this run.sh share: see `remembered` and `coalesce`.
+  export REPLANK_SCRATCH=$work/scratch
+  mkdir -p "$REPLANK_SCRATCH/results" || exit 1
   # The path of a socket has at most 107 bytes (unix(7)), and TMPDIR may be long.
   export REPLANK_SSH_SOCKETS
   REPLANK_SSH_SOCKETS=$(mktemp -d /tmp/replank.XXXXXX 2> /dev/null || mktemp -d) || exit 1

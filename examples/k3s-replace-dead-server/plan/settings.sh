@@ -1,4 +1,4 @@
-# Made by replank 0.2.0. Change the spec, not this file.
+# Made by replank 0.3.0. Change the spec, not this file.
 # The values that the functions in lib/ read. `yes` and the empty string are true and false.
 # shellcheck shell=bash disable=SC2034,SC2088,SC2209
 
@@ -10,8 +10,8 @@ PLAN_API_PORT=6443
 PLAN_API_UNIT=k3s
 PLAN_CERTIFICATES=/var/lib/rancher/k3s/server/tls
 PLAN_ACCEPTED_FINDINGS=''
-PLAN_FAILED_MACHINES=lzx-ha-env
-PLAN_RECORD_MACHINES='lzx-ha-env-2 lzx-ha-env-3 lzx-test-add-node'
+PLAN_FAILED_MACHINES=cloud-node
+PLAN_RECORD_MACHINES='cloud-node-2 cloud-node-3 cloud-replacement'
 PLAN_SSH_OPTIONS=''
 PLAN_KUBECONFIG=''
 PLAN_KUBE_CONTEXT=''
@@ -53,8 +53,8 @@ PLAN_K3S_DOCKER=''
 
 # Address, ssh login and ssh port of each machine.
 declare -A PLAN_MACHINES=(
-  [lzx-ha-env]='192.168.0.254 root@192.168.0.254 22'
-  [lzx-ha-env-2]='192.168.0.244 root@192.168.0.244 22'
-  [lzx-ha-env-3]='192.168.0.243 root@192.168.0.243 22'
-  [lzx-test-add-node]='192.168.0.239 root@192.168.0.239 22'
+  [cloud-node]='192.168.0.254 root@192.168.0.254 22'
+  [cloud-node-2]='192.168.0.244 root@192.168.0.244 22'
+  [cloud-node-3]='192.168.0.243 root@192.168.0.243 22'
+  [cloud-replacement]='192.168.0.239 root@192.168.0.239 22'
 )

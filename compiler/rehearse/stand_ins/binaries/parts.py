@@ -23,7 +23,7 @@ def program(name: str, version: str, api: str) -> str:
     """A program that a plan may copy: the way to its stand-in."""
     file = name if name == "kube-apiserver" else "services.py"
     given = f"export KUBERNETES_VERSION={version} ETCD_API={api} PROGRAM_NAME={name}"
-    return f'#!/bin/sh\n# See docs/rehearsal/binaries.md.\n{given}\nexec /stand-ins/binaries/{file} "$@"\n'
+    return f'#!/bin/sh\n# See compiler/rehearse/notes/binaries.md.\n{given}\nexec /stand-ins/binaries/{file} "$@"\n'
 
 
 def unit(description: str, binary: str, words: list[str], files: list[str], kind: str = "simple", install: str = "") -> str:

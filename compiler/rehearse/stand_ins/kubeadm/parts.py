@@ -36,7 +36,7 @@ def dump(item):
 
 def programs(version):
     """The release's programs, each the way to a stand-in."""
-    script = "#!/bin/sh\n# See docs/rehearsal/kubeadm.md.\nexport KUBERNETES_VERSION={version}\nexec /stand-ins/{file} \"$@\"\n"
+    script = "#!/bin/sh\n# See compiler/rehearse/notes/kubeadm.md.\nexport KUBERNETES_VERSION={version}\nexec /stand-ins/{file} \"$@\"\n"
     files = {"kubeadm": "kubeadm/kubeadm", "kubelet": "images/kubelet", "kubectl": "workstation/kubectl", "crictl": "kubeadm/crictl"}
     return {f"/usr/bin/{name}": script.format(version=version, file=file) for name, file in files.items()}
 

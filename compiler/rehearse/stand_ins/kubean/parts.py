@@ -47,7 +47,7 @@ WantedBy=multi-user.target
 """
 
 KUBECTL = f"""#!/bin/sh
-# See docs/rehearsal/kubean.md.
+# See compiler/rehearse/notes/kubean.md.
 export KUBECONFIG="${{KUBECONFIG:-{KUBE}/admin.conf}}"
 exec /stand-ins/workstation/kubectl "$@"
 """
@@ -73,7 +73,7 @@ def sign(host, task, name, certificate, key, *given):
 
 
 def kubelet_program(version):
-    return f'#!/bin/sh\n# See docs/rehearsal/kubean.md.\nexport KUBERNETES_VERSION={version}\nexec /stand-ins/images/kubelet "$@"\n'
+    return f'#!/bin/sh\n# See compiler/rehearse/notes/kubean.md.\nexport KUBERNETES_VERSION={version}\nexec /stand-ins/images/kubelet "$@"\n'
 
 
 def manifest(name, command, tag="latest"):

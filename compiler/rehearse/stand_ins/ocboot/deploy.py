@@ -22,7 +22,7 @@ ROLES = "onecloud/roles/primary-master-node"
 # What plans look for in its files: its k3s, its token, whether it follows `enable_ipip`, whether it quotes the password.
 UNPACKED = {
     "ocboot.sh": '#!/bin/sh\nexec /stand-ins/ocboot/run.py "$@"\n',
-    "run.py": "# See docs/rehearsal/ocboot.md.\n",
+    "run.py": "# See compiler/rehearse/notes/ocboot.md.\n",
     "lib/k3s.py": f'RELEASE = "{K3S["version"]}"\n',
     "lib/ocboot.py": f'TOKEN = "{TOKEN}"\n',
     f"{ROLES}/setup_k3s/templates/calico.yaml.j2": "calico_backend: as enable_ipip is defined\n",

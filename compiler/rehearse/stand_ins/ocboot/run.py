@@ -2,7 +2,7 @@
 """`ocboot.sh run.py STACK FILE` of the rehearsal: installs every server that the file lists, by ssh, whether it runs or not.
 
 Models yunionio/ocboot v3.11 and v4.0 (lib/ocboot.py, the roles k3s and primary-master-node) in what a migration can notice, the harm included: see
-docs/rehearsal/ocboot.md.
+compiler/rehearse/notes/ocboot.md.
 """
 
 import base64

@@ -1,4 +1,4 @@
-//! Compares the public items in the source with `released/library.txt` and `released/library-added.txt` (`docs/library.md`).
+//! Compares the public items in the source with `released/library.txt` and `released/library-added.txt` (`docs/reference/library.md`).
 
 mod listing;
 mod macros;
@@ -53,11 +53,11 @@ fn the_public_items_are_those_of_the_listing() {
     );
 
     let added: Items = today.difference(&released).cloned().collect();
-    let page = fs::read_to_string(root().join("docs/library.md")).unwrap();
+    let page = fs::read_to_string(root().join("docs/reference/library.md")).unwrap();
     let growing = page.split("\n## ").find(|section| section.starts_with("Types that grow")).unwrap();
     let is_breaking = |item: &&String| broken_by(item, &released).is_some_and(|owner| !growing.contains(&format!("`{owner}`")));
     let breaking: Vec<_> = added.iter().filter(is_breaking).map(|item| format!("new member: {item}")).collect();
-    let mend = "keep the data in a `pub(crate)` type; or list the type under \"Types that grow\" in docs/library.md, and in the changelog";
+    let mend = "keep the data in a `pub(crate)` type; or list the type under \"Types that grow\" in docs/reference/library.md, and in the changelog";
     assert_none(&breaking, "complete matches, struct literals and impls in other programs would no longer compile", mend);
 
     if std::env::var_os("REPLANK_UPDATE_LIBRARY").is_some() {

@@ -1,4 +1,4 @@
-# Made by replank 0.2.0. Change the spec, not this file.
+# Made by replank 0.3.0. Change the spec, not this file.
 # With -e step=STEP, rolls back that step and all later ones, as `run.sh rewind` does.
 - import_playbook: setup.yml
 

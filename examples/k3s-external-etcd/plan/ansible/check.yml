@@ -1,4 +1,4 @@
-# Made by replank 0.2.0. Change the spec, not this file.
+# Made by replank 0.3.0. Change the spec, not this file.
 # Checks machines, cluster and workloads for the whole plan, as `run.sh check` does.
 - import_playbook: setup.yml
 

@@ -1,4 +1,4 @@
-# Made by replank 0.2.0. Change the spec, not this file.
+# Made by replank 0.3.0. Change the spec, not this file.
 # One command of a step: step.yml includes this file for each.
 - name: "{{ replank_step }} {{ replank_command[1] }}: read the identity of its machine"
   ansible.builtin.raw: "{{ replank_runner }} identity {{ replank_command[2] }} {{ replank_step | quote }}"

@@ -1,4 +1,4 @@
-# Made by replank 0.2.0. Change the spec, not this file.
+# Made by replank 0.3.0. Change the spec, not this file.
 # The machines of the plan for ansible/plan.yml. The workstation has kubectl and ssh to the machines, and keeps the record: where the playbook runs
 # elsewhere, as in AWX, give it an address of its own, and set replank_plan to the path of this plan there.
 all:

@@ -1,4 +1,4 @@
-# Made by replank 0.2.0. Change the spec, not this file.
+# Made by replank 0.3.0. Change the spec, not this file.
 #
 #   ansible-playbook -i ansible/inventory.yml ansible/plan.yml
 #

@@ -1,4 +1,4 @@
-# Made by replank 0.2.0. Change the spec, not this file.
+# Made by replank 0.3.0. Change the spec, not this file.
 # The other playbooks import this file. With an inventory of your own, it adds the hosts that are missing there.
 - name: Complete the inventory
   hosts: all:localhost

@@ -1,4 +1,4 @@
-# Made by replank 0.2.0. Change the spec, not this file.
+# Made by replank 0.3.0. Change the spec, not this file.
 # One step of the plan: the playbook includes this file for each.
 - name: "{{ replank_step }}: read its commands"
   ansible.builtin.raw: "{{ replank_runner }} about {{ replank_step | quote }} {{ replank_digest }}"

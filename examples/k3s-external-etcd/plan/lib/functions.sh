@@ -1,4 +1,4 @@
-# Made by replank 0.2.0. Change the spec, not this file.
+# Made by replank 0.3.0. Change the spec, not this file.
 # The functions that this plan uses, by name. templates/lib in the sources of replank has them by subject, with all comments.
 # shellcheck shell=bash disable=SC2016,SC2034,SC2088,SC2154,SC2209,SC2317
 
@@ -52,6 +52,8 @@ api_endpoints() {
   kube get endpoints kubernetes -n default -o jsonpath='{.subsets[*].addresses[*].ip}' 2> /dev/null | tr ' ' '\n' | grep . ||
     fail 'endpoints of the kubernetes Service' 'none'
 }
+
+api_groups() { remembered 60 api-groups kube api-versions | grep . || fail 'the API groups of the cluster' 'an error, or none'; }
 
 api_responds() {
   API_STATUS=$(api_status "$@")
@@ -294,14 +296,14 @@ checksum() { sha256sum "${1:--}" | cut -d ' ' -f 1; }
 cluster_assert_identity() {
   local found
   [ -e "$(record_directory)/cluster-uid" ] || return 0
-  found=$(cluster_uid "$1") || exit
+  found=$(cluster_recent_uid "$1") || exit
   cluster_compare_uid "$found"
 }
 
 cluster_assert_identity_if_ready() {
   local found
   [ -e "$(record_directory)/cluster-uid" ] || return 0
-  if found=$(cluster_uid "$1" 2> /dev/null); then
+  if found=$(cluster_recent_uid "$1" 2> /dev/null); then
     cluster_compare_uid "$found"
   elif (api_assert_ready "$1") 2> /dev/null; then
     cluster_assert_identity "$1"
@@ -315,12 +317,43 @@ cluster_compare_uid() {
   [ "$1" = "$noted" ] || fail "the cluster of this run (UID $noted)" "another one (UID $1)" 'check the kubeconfig, its context and the network that you are in'
 }
 
+cluster_recent_uid() { remembered 15 "uid.$1" cluster_uid "$1"; }
+
 cluster_uid() {
   local uid namespace=kube-system
   if [ -n "$PLAN_KUBECTL_IS_OLD" ]; then namespace=default; fi
   uid=$(kube_at "$1" get namespace "$namespace" -o jsonpath='{.metadata.uid}' < /dev/null) || fail "the UID of the namespace $namespace at $1" 'the error above'
   [[ $uid =~ ^[A-Za-z0-9-]+$ ]] || fail "the UID of the namespace $namespace at $1" "${uid:-none}"
   echo "$uid"
+}
+
+coalesce() {
+  local directory=${REPLANK_SCRATCH:-/none}/wave key own holder began=$SECONDS
+  if [ ! -d "$directory" ]; then "$@"; return; fi
+  key=$directory/$(checksum <<< "$PLAN_API_SERVER $*") own=$key.$BASHPID.$RANDOM
+  echo > "$own.request" || fail "space in $directory" 'none'
+  until [ -e "$own.result" ]; do
+    if [ ! -L "$directory/lock" ] && ln -s "$BASHPID" "$directory/lock" 2> /dev/null; then
+      coalesce_run "$key" "$own" "$@" || return
+    elif [ "$((SECONDS - began))" -lt 3 ]; then
+      sleep 0.1
+    else
+      sleep 1
+      if holder=$(readlink "$directory/lock") && ! kill -0 "$holder" 2> /dev/null; then rm -f "$directory/lock"; fi
+    fi
+  done
+  cat "$own.result" && rm -f "$own.result"
+}
+
+coalesce_run() {
+  local request requests=("$1".*.request) status=0
+  if [ -e "$2.result" ]; then rm -f "${1%/*}/lock"; return; fi
+  ("${@:3}") > "$2.output" || status=$?
+  for request in "${requests[@]}"; do
+    if [ "$status" = 0 ]; then { ln -f "$2.output" "${request%.request}.result" && rm -f "$request"; } || status=$?; fi
+  done
+  rm -f "$2.output" "$2.request" "${1%/*}/lock"
+  return "$status"
 }
 
 commit_file() {
@@ -938,6 +971,43 @@ etcd_without_defaults() {
     !index(own, " " $1 " ") && !/^(enable-v2=false|metrics=basic)$/ && !(pod != "" && $0 == "listen-metrics-urls=http://127.0.0.1:2381")'
 }
 
+evicted_compare() {
+  awk -v by="$3" '{ key = $1 " " $2 " " $3 } list == "pods" { ready[key]++ } list == "states" { wanted[key] = $4; if (by == "status") ready[key] = $5 }
+    list == "before" { least = wanted[key] + 0 < $5 + 0 ? wanted[key] + 0 : $5 + 0 }
+    list == "before" && ready[key] + 0 < least { print $2, $1 "/" $3 ":", ready[key] + 0, "of", least, "pods are Ready" }' \
+    list=pods - list=states <(echo "$2") list=before <(echo "$1")
+}
+
+evicted_owners() {
+  local name columns='NAMESPACE:.metadata.namespace,KIND:.metadata.ownerReferences[0].kind,OWNER:.metadata.ownerReferences[0].name'
+  for name in ${1//,/ }; do
+    kube get pods -A --field-selector="spec.nodeName=$name" --no-headers -o "custom-columns=$columns,HASH:.metadata.labels.pod-template-hash" || exit
+  done | awk 'NF == 4 && $2 ~ /^(ReplicaSet|StatefulSet|ReplicationController)$/ && $3 ~ /^[a-z0-9.-]+$/ && !seen[$1, $2, $3]++ { print $1, $2, $3, $4 }'
+}
+
+evicted_ready_pods() {
+  local query queries template='{{if and .metadata.ownerReferences (not .metadata.deletionTimestamp)}}{{$pod := .metadata}}{{range .status.conditions}}
+    {{- if and (eq .type "Ready") (eq .status "True")}}{{with index $pod.ownerReferences 0}}{{$pod.namespace}} {{.kind}} {{.name}}{{"\n"}}
+    {{- end}}{{end}}{{end}}{{end}}'
+  queries=$(awk '$4 != "<none>" { hashes = hashes "," $4; next } !seen[$1]++ { print "namespaces/" $1 "/pods?labelSelector=!pod-template-hash" }
+    END { if (hashes != "") print "pods?labelSelector=pod-template-hash+in+(" substr(hashes, 2) ")" }' <<< "$1")
+  while read -r query; do pods_list "$query" "$template" < /dev/null || exit; done <<< "$queries"
+}
+
+evicted_states() {
+  local columns=NAMESPACE:.metadata.namespace,KIND:.kind,NAME:.metadata.name,WANTED:.spec.replicas,READY:.status.readyReplicas
+  [ -n "$1" ] || return 0
+  awk '{ printf "{\"apiVersion\":\"%sv1\",\"kind\":\"%s\",\"metadata\":{\"namespace\":\"%s\",\"name\":\"%s\"}}\n", ($2 ~ /Set$/ ? "apps/" : ""), $2, $1, $3 }' \
+    <<< "$1" | kube get -f - --ignore-not-found --no-headers -o "custom-columns=$columns"
+}
+
+evicted_unready() {
+  local states missing
+  states=$(evicted_states "$1") || exit
+  missing=$(evicted_compare "$1" "$states" status < /dev/null) || exit
+  if [ -n "$missing" ]; then echo "$missing"; else evicted_ready_pods "$1" | evicted_compare "$1" "$states" pods; fi
+}
+
 existing_paths() {
   local path
   for path in "$@"; do if [ -e "$path" ]; then echo "$path"; fi; done
@@ -1020,8 +1090,11 @@ flatten_config() {
 }
 
 for_each_machine() {
-  local name row entry running=() failed='' REPLANK_SSH_SOCKETS=''
-  while read -r name row; do
+  local name row rows entry running=() failed='' REPLANK_SSH_SOCKETS=${REPLANK_SSH_SOCKETS:-}
+  mapfile -t rows < "$1"
+  if [ "${#rows[@]}" -gt 32 ]; then REPLANK_SSH_SOCKETS=''; fi
+  for row in ${rows[@]+"${rows[@]}"}; do
+    read -r name row <<< "$row"
     case $name in '#'*) continue ;; esac
     PLAN_MACHINES["$name"]=$row
     with_prefix "on $name: " "$2" "$name" "${@:3}" < /dev/null &
@@ -1029,7 +1102,7 @@ for_each_machine() {
     if [ "${#running[@]}" -lt "${MACHINES_AT_ONCE:-8}" ]; then continue; fi
     wait "${running[0]% *}" || failed+=" ${running[0]#* }"
     running=("${running[@]:1}")
-  done < "$1"
+  done
   for entry in ${running[@]+"${running[@]}"}; do wait "${entry% *}" || failed+=" ${entry#* }"; done
   [ -z "$failed" ] || fail "$2 to succeed for all machines" "failures for$failed" 'see the messages above'
 }
@@ -1189,11 +1262,10 @@ images_in_full() {
 }
 
 images_in_use() {
-  local columns='N:.spec.nodeName,O:.metadata.ownerReferences[0].kind,S:.status.phase' list
-  for list in containers initContainers; do columns+=",I:.spec.${list}[*].image,P:.spec.${list}[*].imagePullPolicy"; done
-  kube_list pods -A --no-headers -o "custom-columns=$columns" | awk '$3 !~ /Succeeded|Failed/ {
-    split($5 "," $7, policy, ","); for (i = split($4 "," $6, image, ","); i > 0; i--) if (image[i] != "<none>") print image[i], policy[i], $1, $2
-  }' | images_in_full | sort -u
+  local container='{{.image}} {{.imagePullPolicy}} {{or $pod.spec.nodeName "<none>"}} {{with $pod.metadata.ownerReferences}}{{(index . 0).kind}}
+    {{- else}}<none>{{end}}{{"\n"}}{{end}}'
+  pods_list 'pods?fieldSelector=status.phase!%3DSucceeded,status.phase!%3DFailed' \
+    "{{\$pod := .}}{{range .spec.containers}}$container{{range .spec.initContainers}}$container" | images_in_full | sort -u
 }
 
 images_is_served() {
@@ -2456,16 +2528,21 @@ kube() {
 }
 
 kube_at() {
-  if [ -n "$PLAN_KUBECTL_IS_OLD" ]; then timeout 60 kubectl --server="$1" "${@:2}"; else kubectl --server="$1" --request-timeout=20s "${@:2}"; fi
+  local collect=400
+  if [ -n "$PLAN_KUBECTL_IS_OLD" ]; then timeout 60 kubectl --server="$1" "${@:2}"; return; fi
+  case " $* " in *' --field-selector=spec.nodeName='*) ;; *' -A '* | *' drain '*) collect=100 ;; esac
+  GOGC=$collect kubectl --server="$1" --request-timeout=20s "${@:2}"
 }
 
-kube_list() {
+kube_get_again() {
   local output _
   for _ in ${PLAN_FAILED_MACHINES:+${1//,/ }}; do
-    if output=$(kube get "$@" 2> /dev/null); then printf '%s\n' "$output"; return; fi
+    if output=$(kube get "${@:2}" 2> /dev/null); then printf '%s\n' "$output"; return; fi
   done
-  kube get "$@"
+  kube get "${@:2}"
 }
+
+kube_list() { coalesce kube_get_again "$1" "$@"; }
 
 kube_vip_describe() {
   local pid pids
@@ -2598,6 +2675,16 @@ kubeconfig_set_entry() {
   KUBECONFIG=${files#*/kube-context.yaml:} kubectl config set-cluster "$1" --server="$2" "${@:3}"
 }
 
+kubelet_print_signs() {
+  local unit units state
+  units=$(k3s_units | cut -d ' ' -f 1)
+  for unit in kubelet $units; do
+    state=$(unit_state "$unit")
+    case $state in inactive | failed | unknown) ;; *) echo "$unit is $state" ;; esac
+  done
+  if port_is_served 10250; then echo 'a process listens on port 10250'; fi
+}
+
 lines_without() {
   awk 'list == "others" { other[$0] = 1; next } NF && !($0 in other)' list=others <(printf '%s\n' "$2") list=own - <<< "$1" | LC_ALL=C sort -u
 }
@@ -2656,7 +2743,7 @@ longhorn_findings() {
 
 longhorn_node() {
   local groups
-  groups=$(kube api-versions | grep .) || fail 'the API groups of the cluster' 'an error, or none'
+  groups=$(api_groups) || exit
   grep -q '^longhorn\.io/' <<< "$groups" || return 0
   kube get nodes.longhorn.io -A --field-selector="metadata.name=$1" \
     -o go-template='{{range .items}}{{.metadata.namespace}} {{or .spec.allowScheduling false}} {{or .spec.evictionRequested false}}{{end}}'
@@ -2884,6 +2971,8 @@ model_apply_metadata() {
 
 model_fact() { sed -n "s/^$1 //p" <<< "$MODEL_FACTS"; }
 
+model_facts_now() { configuration_facts "$1" "$2" & wait "$!"; }
+
 model_missing_metadata() {
   local own
   own=$(kube get node "$2" -o go-template='{{range $key, $_ := .metadata.labels}}label {{$key}}{{"\n"}}{{end}}
@@ -2919,7 +3008,7 @@ model_select() {
     MODEL_FACTS=$(cat "$saved") MODEL_ARCHIVE=${saved%facts}tar.gz
   else
     models_add_row "$MODEL"
-    MODEL_FACTS=$(configuration_facts "$MODEL" "$role") MODEL_ARCHIVE=''
+    MODEL_FACTS=$(remembered 120 "$PLAN_STEP.$MODEL.$role" model_facts_now "$MODEL" "$role") MODEL_ARCHIVE=''
   fi
   grep -qx "role $role" <<< "$MODEL_FACTS" || fail "the configuration of $MODEL, the model of $1" 'a machine that has been reset, and no archive of it' \
     "copy the directory $(record_directory)/configuration from the workstation that has run the earlier steps"
@@ -3050,19 +3139,26 @@ node_assert_all_report() {
 
 # node_assert_capacity NAME LEAVING: the other nodes can take the pods of this one.
 node_assert_capacity() {
-  local moving room
-  moving=$(kube get pods -A --field-selector="spec.nodeName=$1,status.phase=Running" --no-headers -o 'custom-columns=KIND:.metadata.ownerReferences[0].kind' |
-    awk 'NF && $1 != "DaemonSet" && $1 != "Node" { n++ } END { print n + 0 }')
-  room=$(node_capacities "$1" "$2" | awk '{ sum += $1 } END { print sum + 0 }')
+  local pods moving room
+  pods=$(node_running_pods)
+  moving=$(node_count_moving "$1" <<< "$pods")
+  room=$(node_capacities "$1" "$2" <<< "$pods" | awk '{ sum += $1 } END { print sum + 0 }')
   [ "$moving" -le "$room" ] || fail "capacity for the $moving pods of $1 on other nodes" "capacity for $room"
   echo "$moving pods move; the other nodes have capacity for $room"
 }
 
+# node_assert_gone NAME: of a machine that responds. Without a kubelet, nothing registers the node again.
+node_assert_gone() {
+  local signs
+  signs=$(on_machine "$1" kubelet_print_signs)
+  if [ -n "$signs" ]; then node_assert_stays_absent "$1"; else node_assert_absent "$1"; fi
+}
+
 node_assert_identity() {
-  local noted found
+  local noted found=${2:-}
   [ -e "$(record_directory)/machine-ids" ] || return 0
-  noted=$(machine_noted_id "$1")
-  found=$(kube get node "$1" -o jsonpath='{.status.nodeInfo.machineID}' | tr -cd A-Za-z0-9)
+  if [ "$#" = 1 ]; then found=$(kube get node "$1" -o jsonpath='{.status.nodeInfo.machineID}'); fi
+  noted=$(machine_noted_id "$1") found=${found//[!A-Za-z0-9]/}
   if [ -z "$noted" ] || [ -z "$found" ] || [ "$noted" = "$found" ]; then return; fi
   report_findings <<< "problem identity/$1 expected the node $1 with the machine ID $noted, found $found; the node is another machine than at the first step"
 }
@@ -3076,40 +3172,40 @@ node_assert_no_volumes() {
   [ -z "$bound" ] || fail "no local PersistentVolume on $1" "$bound"
 }
 
-# node_assert_pod_starts NAME: and reaches another node.
+# node_assert_pod_starts NAME: and reaches another node. If it starts before the agent of the pod network, the kubelet tries again only after ten seconds.
 node_assert_pod_starts() {
   local status=0
+  wait_until 30 1 node_host_pods_are_ready "$1" || true
   node_start_probe "$1"
-  findings_wait 90 node_isolation "$1" &
+  findings_wait 90 node_isolation "$1" "$PROBE_ADDRESS" &
   wait "$!" || status=97
   node_delete_probe "$1"
   return "$status"
 }
 
-# node_assert_stays_absent NAME: a kubelet that still runs registers its node again within ten seconds.
 node_assert_stays_absent() { sleep 10; node_assert_absent "$1"; }
 
 # node_assert_unknown NAME: no node has its name or its address.
 node_assert_unknown() {
-  local found
-  node_assert_absent "$1"
-  found=$(node_list --no-headers -o 'custom-columns=NAME:.metadata.name,IP:.status.addresses[*].address' |
-    awk -v own=",$(machine_address "$1")," 'index("," $2 ",", own) { print $1 }')
+  local nodes found
+  nodes=$(node_list --no-headers -o 'custom-columns=NAME:.metadata.name,IP:.status.addresses[*].address')
+  found=$(awk -v name="$1" '$1 == name' <<< "$nodes")
+  [ -z "$found" ] || fail "no Node object called $1" 'one'
+  found=$(awk -v own=",$(machine_address "$1")," 'index("," $2 ",", own) { print $1 }' <<< "$nodes")
   [ -z "$found" ] || fail "no node with the address of $1" "$found" "$1 is a member of this cluster: do not reset it"
 }
 
 node_capacities() {
-  local nodes pods
+  local nodes
   nodes='{range .items[*]}{.metadata.name} {.status.allocatable.pods} {.spec.unschedulable}{range .spec.taints[*]} {.key}:{.effect}{end}{"\n"}{end}'
-  nodes=$(node_list -o jsonpath="$nodes")
-  pods=$(kube get pods -A --field-selector=status.phase=Running --no-headers -o custom-columns=NODE:.spec.nodeName)
+  nodes=$(node_list -o jsonpath="$nodes" < /dev/null)
   awk -v own="$(awk -v name="$1" '$1 == name' <<< "$nodes") " -v leaving=",$2," '
     list == "nodes" && !index(leaving, "," $1 ",") && $3 != "true" {
       for (i = 3; i <= NF; i++) if ($i ~ /:(NoSchedule|NoExecute)$/ && !index(own, " " $i " ")) next
       room[$1] = $2
     }
     list == "pods" && ($1 in room) { room[$1]-- }
-    END { for (name in room) if (room[name] > 0) print room[name] }' list=nodes <(echo "$nodes") list=pods <(echo "$pods")
+    END { for (name in room) if (room[name] > 0) print room[name] }' list=nodes <(echo "$nodes") list=pods -
 }
 
 # node_cordon NAMES: records which of them were schedulable, so that the rollback uncordons no others.
@@ -3128,6 +3224,8 @@ node_cordoned_of() {
     awk 'list == "file" { listed[$1] = 1; next } $1 in listed && $NF == "true" { print $1 }' list=file "$1" list=nodes -
 }
 
+node_count_moving() { awk -v names=",$1," 'index(names, "," $1 ",") && $2 != "DaemonSet" && $2 != "Node" { n++ } END { print n + 0 }'; }
+
 # node_delete NAME
 node_delete() { kube delete node "$1" --ignore-not-found; }
 
@@ -3136,20 +3234,25 @@ node_delete_probe() { kube -n kube-system delete pod "$(node_probe_name "$1")" -
 # node_drain NAME [SECONDS]: ends when the evicted pods are gone, whether or not their replacements run.
 node_drain() {
   local found
-  found=$(kube get node "$1" --ignore-not-found -o name)
+  found=$(kube get node "$1" --ignore-not-found -o jsonpath='{.metadata.name}={.status.nodeInfo.machineID}')
   [ -n "$found" ] || return 0
-  node_assert_identity "$1"
+  node_assert_identity "$1" "${found#*=}"
   kube --request-timeout=0 drain "$1" --ignore-daemonsets --delete-emptydir-data --timeout="${2:-900}s" || fail "a drained node $1" 'the error above'
 }
 
+node_host_pods_are_ready() {
+  local pods columns='{.spec.hostNetwork}|{.metadata.ownerReferences[0].kind}|{.status.conditions[?(@.type=="Ready")].status}{"\n"}'
+  pods=$(kube get pods -A --field-selector="spec.nodeName=$1" -o jsonpath="{range .items[*]}$columns{end}") || fail "the pods on $1" 'the error above'
+  awk -F '|' '$1 == "true" && $2 == "DaemonSet" && $3 != "True" { exit 1 }' <<< "$pods"
+}
+
 node_isolation() {
-  local address found targets
-  found=$(node_remote_pods "$1" -n kube-system -l k8s-app=kube-dns) || exit
-  if [ -z "$found" ]; then found=$(node_remote_pods "$1" -A) || exit; fi
+  local found targets
+  found=$(node_remote_pods "$1" dns) || exit
+  if [ -z "$found" ]; then found=$(node_remote_pods "$1" all) || exit; fi
   if [ -z "$found" ]; then echo "note pod-network/$1 no pod with the pod network runs on another node, so the way there is not tested"; return; fi
   mapfile -t targets <<< "$found"
-  address=$(kube -n kube-system get pod "$(node_probe_name "$1")" -o jsonpath='{.status.podIP}' | grep .) || fail 'the address of the test pod' 'none'
-  on_machine "$1" pod_print_isolation "$address" "${targets[@]}"
+  on_machine "$1" pod_print_isolation "$2" "${targets[@]}"
 }
 
 node_lease() { kube -n kube-node-lease get lease "$1" --ignore-not-found -o jsonpath='{.spec.renewTime}'; }
@@ -3168,7 +3271,7 @@ node_leases_changed() { local stale; stale=$(node_stale_leases "$1") && [ -z "$s
 
 node_list() {
   local found
-  found=$(kube get nodes "$@") || fail 'the list of nodes' 'the error above'
+  found=$(coalesce kube get nodes "$@") || fail 'the list of nodes' 'the error above'
   [ -n "$found" ] || fail 'the list of nodes' 'an empty response'
   echo "$found"
 }
@@ -3177,7 +3280,7 @@ node_movable_workloads() {
   awk -v accepted=" $PLAN_ACCEPTED_FINDINGS " '
     { name = $3; if ($2 == "ReplicaSet") sub(/-[^-]*$/, "", name) }
     index(accepted, " pinned/" $1 "/" name " ") || index(accepted, " pinned/" $1 " ") || name ~ /^rook-ceph-(osd|mon|crashcollector|exporter)-/ { next }
-    $5 > 0 { print $1, $2, $3, $4 }' | sort
+    NF' | sort
 }
 
 # node_move_kubeconfigs NAME: the guides of kubeadm and k3s have users copy the admin kubeconfig to their home directory.
@@ -3194,9 +3297,17 @@ node_names() { node_list --no-headers -o custom-columns=NAME:.metadata.name; }
 node_probe_name() { echo "replank-probe-$(cksum <<< "$1" | cut -d ' ' -f 1)"; }
 
 node_remote_pods() {
-  local columns='{.spec.nodeName}|{.status.conditions[?(@.type=="Ready")].status}|{.spec.hostNetwork}|{.status.podIP}|{.status.hostIP}{"\n"}'
-  kube get pods "${@:2}" --field-selector=status.phase=Running -o jsonpath="{range .items[*]}$columns{end}" |
+  local pod='{{or .spec.nodeName ""}}|{{range .status.conditions}}{{if eq .type "Ready"}}{{.status}}{{end}}{{end}}|{{or .spec.hostNetwork ""}}|
+    {{- or .status.podIP ""}}|{{or .status.hostIP ""}}{{"\n"}}'
+  case $2 in
+    dns) kube -n kube-system get pods -l k8s-app=kube-dns --field-selector=status.phase=Running -o go-template="{{range .items}}$pod{{end}}" ;;
+    *) pods_list 'pods?fieldSelector=status.phase%3DRunning' "$pod" ;;
+  esac |
     awk -F '|' -v own="$1" '$1 != own && $2 == "True" && $3 != "true" && $4 != "" && $5 != "" && ++count <= 3 { print $4 }'
+}
+
+node_running_pods() {
+  pods_list 'pods?fieldSelector=status.phase%3DRunning' '{{.spec.nodeName}}{{range .metadata.ownerReferences}} {{.kind}}{{end}}{{"\n"}}'
 }
 
 # node_save_workloads NAME: saves how many Ready pods the workloads on the node have before the drain.
@@ -3211,17 +3322,17 @@ node_set() { kube "$1" nodes "$2" --overwrite "${@:3}"; }
 node_stale_leases() { node_leases | awk 'list == "before" { old[$0] = 1; next } $0 in old { print $1 }' list=before <(echo "$1") list=now -; }
 
 node_start_probe() {
-  local pod image state='' spec='"tolerations":[{"operator":"Exists"}],"automountServiceAccountToken":false,"terminationGracePeriodSeconds":0'
-  local columns='IP:.status.podIP,PHASE:.status.phase,REASON:.status.containerStatuses[0].state.waiting.reason' deadline=$((SECONDS + 180))
+  local pod image start state='' spec='"tolerations":[{"operator":"Exists"}],"automountServiceAccountToken":false,"terminationGracePeriodSeconds":0'
+  local columns='IP:.status.podIP,PHASE:.status.phase,REASON:.status.containerStatuses[0].state.waiting.reason' began=$SECONDS
   pod=$(node_probe_name "$1")
   image=$(kube get node "$1" -o jsonpath='{.status.images[*].names[*]}' | tr ' ' '\n' | awk '/pause:[^@]*$/ && !seen++')
-  node_delete_probe "$1"
-  kube -n kube-system run "$pod" --image="${image:-registry.k8s.io/pause:3.10}" --image-pull-policy=Never --restart=Never \
-    --overrides='{"apiVersion":"v1","spec":{"nodeName":"'"$1"'","activeDeadlineSeconds":600,'"$spec}}"
-  while [ "$SECONDS" -lt "$deadline" ]; do
+  start=(kube -n kube-system run "$pod" --image="${image:-registry.k8s.io/pause:3.10}" --image-pull-policy=Never --restart=Never
+    --overrides='{"apiVersion":"v1","spec":{"nodeName":"'"$1"'","activeDeadlineSeconds":600,'"$spec}}")
+  if ! ("${start[@]}" 2> /dev/null); then node_delete_probe "$1"; "${start[@]}"; fi
+  while [ "$((SECONDS - began))" -lt 180 ]; do
     state=$(kube -n kube-system get pod "$pod" --no-headers -o "custom-columns=$columns" || true)
-    case $state in '<none>'*) ;; *Running* | *Image*) return ;; esac
-    sleep 1
+    case $state in '<none>'*) ;; *Running* | *Image*) PROBE_ADDRESS=${state%% *}; return ;; esac
+    wait_pause "$began" 2
   done
   kube -n kube-system get events --field-selector "involvedObject.name=$pod" --no-headers -o custom-columns=REASON:.reason,MESSAGE:.message |
     tail -n 3 >&2 || true
@@ -3258,7 +3369,7 @@ node_unready_daemons() {
 
 node_unready_disks() {
   local groups disks
-  groups=$(kube api-versions | grep .) || fail 'the API groups of the cluster' 'an error, or none'
+  groups=$(api_groups) || exit
   grep -q '^longhorn\.io/' <<< "$groups" || return 0
   disks=$(kube get nodes.longhorn.io -A --field-selector="metadata.name=$1" -o go-template='{{range .items}}{{range $name, $disk := .status.diskStatus}}
     {{- range $disk.conditions}}{{$name}} {{.type}} {{.status}} {{.reason}}{{"\n"}}{{end}}{{end}}{{end}}') || fail 'the disks of Longhorn' 'the error above'
@@ -3276,21 +3387,18 @@ node_wait_for_daemons() {
 
 # node_wait_for_workloads NAME [SECONDS]: waits until each saved workload has as many Ready pods as before, or as it wants now if that is less.
 node_wait_for_workloads() {
-  local file ready wanted missing shown='' deadline=$((SECONDS + ${2:-600}))
-  local columns='{range .items[*]}{.metadata.namespace} {.kind} {.metadata.name} {.spec.replicas}{"\n"}{end}'
+  local file entries='' missing shown='' began=$SECONDS
   file=$(record_file workloads)
-  while grep -qs . "$file"; do
-    if ready=$(node_workloads "$1") && wanted=$(kube get replicasets,statefulsets,replicationcontrollers -A -o jsonpath="$columns"); then
-      missing=$(awk '{ key = $1 " " $2 " " $3 } list == "ready" { ready[key] = $4 } list == "wanted" { wanted[key] = $4 }
-        list == "before" { least = wanted[key] + 0 < $4 + 0 ? wanted[key] + 0 : $4 + 0 }
-        list == "before" && ready[key] + 0 < least { print $2, $1 "/" $3 ":", ready[key] + 0, "of", least, "pods are Ready" }' \
-        list=ready <(echo "$ready") list=wanted <(echo "$wanted") list=before "$file")
+  if [ -e "$file" ]; then entries=$(cat "$file"); fi
+  while [ -n "$entries" ]; do
+    if missing=$(evicted_unready "$entries"); then
       [ -n "$missing" ] || break
       [ "$missing" = "$shown" ] || echo "$missing"
       shown=$missing
     fi
-    [ "$SECONDS" -lt "$deadline" ] || fail 'the evicted workloads to be as ready as before' "${shown:-no response}" "the earlier numbers are in $file"
-    sleep 2
+    [ "$((SECONDS - began))" -lt "${2:-600}" ] ||
+      fail 'the evicted workloads to be as ready as before' "${shown:-no response}" "the earlier numbers are in $file"
+    wait_pause "$began" 2
   done
   rm -f "$file"
 }
@@ -3310,12 +3418,11 @@ node_wait_reported() {
 }
 
 node_workloads() {
-  local columns='NAMESPACE:.metadata.namespace,KIND:.metadata.ownerReferences[0].kind,OWNER:.metadata.ownerReferences[0].name,NODE:.spec.nodeName'
-  kube get pods -A --no-headers -o "custom-columns=$columns"',DELETED:.metadata.deletionTimestamp,READY:.status.conditions[?(@.type=="Ready")].status' |
-    awk -v names=",$1," '$2 ~ /^(ReplicaSet|StatefulSet|ReplicationController)$/ {
-        key = $1 " " $2 " " $3; ready[key] += $5 == "<none>" && $6 == "True"; on_node[key] += (index(names, "," $4 ",") > 0)
-      }
-      END { for (key in ready) print key, ready[key], on_node[key] }'
+  local owners states
+  owners=$(evicted_owners "$1") || exit
+  states=$(evicted_states "$owners") || exit
+  awk 'list == "states" { ready[$1, $2, $3] = $5 } list == "owners" && NF { print $0, ready[$1, $2, $3] + 0 }' \
+    list=states <(echo "$states") list=owners - <<< "$owners"
 }
 
 nonempty_path() { if [ -s "$1" ]; then echo "$1"; fi; }
@@ -3375,6 +3482,22 @@ pod_print_isolation() {
   echo "problem pod-network/$THIS_HOST expected a pod on this node to reach one on another node, found no response from ${*:2};" \
     'open the ports of the pod network between the nodes (VXLAN, WireGuard, or BGP and IP-in-IP)'
 }
+
+pods_in_pages() {
+  local page next='' template=$3'{{range .page.items}}'$2'{{end}}{{"\n"}}{{.page.kind}}={{or .page.metadata.continue ""}}'
+  while :; do
+    page=$(kube_get_again pods --raw="/api/v1/$1&limit=1000${next:+&continue=$next}") || fail 'the list of pods' 'the error above'
+    page=$(printf '{"apiVersion":"v1","kind":"Page","metadata":{"name":"page"},"page":%s}' "$page" |
+      kubectl annotate --local -f - page= -o go-template="$template") || fail 'a list of pods' 'the error above'
+    next=${page##*$'\n'}
+    [[ $next == PodList=* ]] || fail 'a list of pods' 'another response'
+    printf %s "${page%$'\n'*}" || exit
+    next=${next#*=}
+    [ -n "$next" ] || return 0
+  done
+}
+
+pods_list() { coalesce pods_in_pages "$1" "$2" "${3:-}"; }
 
 port_is_served() {
   local found
@@ -3953,6 +4076,18 @@ references_objects() {
     {{- range .data}} {{printf "%q" (base64decode .)}}{{end}}{{"\n"}}{{end}}' 2> /dev/null || echo 'unreadable'
 }
 
+remembered() {
+  local file=${REPLANK_SCRATCH:-/none}/results/${2//\//.} now until output
+  printf -v now '%(%s)T' -1
+  if [ -e "$file" ] && output=$(< "$file") && until=${output%%$'\n'*} && [ "$now" -lt "$until" ] && [ "$now" -ge "$((until - $1))" ]; then
+    printf '%s\n' "${output#*$'\n'}"
+    return
+  fi
+  output=$("${@:3}") || exit
+  if [ -d "${file%/*}" ] && [ -n "$output" ] && printf '%s\n' "$((now + $1))" "$output" > "$file.$BASHPID"; then mv -f "$file.$BASHPID" "$file"; fi
+  printf '%s\n' "$output"
+}
+
 replace_file() {
   local path new
   path=$(readlink -m "$1")
@@ -4240,12 +4375,12 @@ shared_other_runs() {
 shared_owner() { echo "$HOSTNAME $(machine_id) $(ls -di "$(record_directory)")" | cksum | cut -d ' ' -f 1; }
 
 shared_pack() {
-  local record file
-  record=$(record_directory)
+  local record file plan
+  record=$(record_directory) plan=$(record_plan)
   mkdir "$1"
   cp "$record"/{run,cluster-uid,machine-ids} "$1"
-  touch "$record/steps-$(record_plan | cut -d ' ' -f 2)"
-  cp "$record/steps-$(record_plan | cut -d ' ' -f 2)" "$1/progress"
+  : >> "$record/steps-${plan#* }"
+  cp "$record/steps-${plan#* }" "$1/progress"
   for file in "$record"/{health-before-the-first-removal,wave-*,*.cordoned,*.holder,*.node,*.workloads,*.longhorn,*.volume-*}; do
     if [ -f "$file" ]; then cp "$file" "$1" 2> /dev/null || [ ! -e "$file" ]; fi
   done
@@ -4421,12 +4556,17 @@ vip_holders() {
   done
 }
 
+wait_pause() {
+  local quarter=$(((SECONDS - $1) / 4))
+  if [[ $2 == *.* ]] || [ "$quarter" -ge "$2" ]; then sleep "$2"; elif [ "$quarter" -lt 2 ]; then sleep 0.5; else sleep "$quarter"; fi
+}
+
 wait_until() {
-  local deadline=$((SECONDS + $1)) interval=$2
+  local began=$SECONDS limit=$1 interval=$2
   shift 2
   until ("$@"); do
-    [ "$SECONDS" -lt "$deadline" ] || return 1
-    sleep "$interval"
+    [ "$((SECONDS - began))" -lt "$limit" ] || return 1
+    wait_pause "$began" "$interval"
   done
 }
 
@@ -4651,9 +4791,14 @@ workloads_detached_volumes() {
 }
 
 workloads_findings() {
-  local RECORDS metadata kinds=nodes,pods,jobs,services,persistentvolumes,poddisruptionbudgets
-  kinds+=,validatingwebhookconfigurations,mutatingwebhookconfigurations
-  RECORDS=$(grep -v '^#' "steps/$PLAN_STEP/node-changes"; workloads_objects "$kinds"; workloads_new_nodes)
+  local RECORDS metadata kinds=jobs,services,persistentvolumes,poddisruptionbudgets,validatingwebhookconfigurations,mutatingwebhookconfigurations
+  RECORDS=$(
+    grep -v '^#' "steps/$PLAN_STEP/node-changes"
+    workloads_objects nodes
+    pods_list 'pods?' '{{template "object" .}}' "$(workloads_template)"
+    workloads_list "$kinds" || fail "the $kinds" 'the error above'
+    workloads_new_nodes
+  )
   metadata=$(workloads_check_node_metadata)
   workloads_check_drains
   workloads_check_jobs
@@ -4668,7 +4813,7 @@ workloads_findings() {
 
 workloads_health() {
   local kinds=deployments,statefulsets,daemonsets groups
-  groups=$(kube api-versions | grep .) || fail 'the API groups of the cluster' 'an error, or none'
+  groups=$(api_groups) || exit
   if grep -q '^longhorn\.io/' <<< "$groups"; then kinds+=,volumes.longhorn.io; fi
   if grep -q '^ceph\.rook\.io/' <<< "$groups"; then kinds+=,cephclusters.ceph.rook.io; fi
   kube_list "$kinds" -A -o go-template='{{range .items}}{{.kind}}/{{.metadata.namespace}}/{{.metadata.name}}
@@ -4686,6 +4831,8 @@ workloads_health() {
   if [[ $kinds == *longhorn* ]]; then workloads_detached_volumes; fi
 }
 
+workloads_list() { kube_list "$1" -A -o go-template="$(workloads_template)"'{{range .items}}{{template "object" .}}{{end}}'; }
+
 workloads_new_nodes() {
   local name row labels taints annotations size='1000 1000000000' count=0
   while IFS='|' read -r _ name row labels taints annotations; do
@@ -4698,34 +4845,7 @@ workloads_new_nodes() {
   done < <(grep '^joins|' "steps/$PLAN_STEP/node-changes" || true)
 }
 
-workloads_objects() {
-  kube_list "$1" -A -o go-template='
-    {{- define "map"}}{{range $key, $value := .}}{{$key}}={{$value}},{{end}}{{end}}
-    {{- define "rules"}}{{range .}}{{.key}} {{.operator}}{{range .values}} {{.}}{{end}},{{end}}{{end}}
-    {{- define "terms"}}{{range .}}{{template "rules" .matchExpressions}}{{template "rules" .matchFields}};{{end}}{{end}}
-    {{- range .items}}{{.kind}}|{{or .metadata.namespace ""}}|{{.metadata.name}}|{{template "map" .metadata.labels}}|
-    {{- if eq .kind "Node"}}|{{or .spec.unschedulable ""}}|{{.status.allocatable.cpu}}|{{.status.allocatable.memory}}|
-      {{- range .spec.taints}}{{.key}}:{{.effect}},{{end}}|{{range $key, $value := .metadata.annotations}}{{$key}},{{end}}
-    {{- else if eq .kind "Pod"}}{{template "map" .spec.nodeSelector}}|{{or .spec.nodeName ""}}|{{.status.phase}}|
-      {{- if index (or .metadata.annotations .metadata) "kubernetes.io/config.mirror"}}Node {{end}}
-      {{- range .metadata.ownerReferences}}{{.kind}} {{.name}} {{end}}|
-      {{- template "terms" .spec.affinity.nodeAffinity.requiredDuringSchedulingIgnoredDuringExecution.nodeSelectorTerms}}|
-      {{- range .spec.tolerations}}{{or .key "*"}},{{end}}|
-      {{- range .spec.containers}}{{or .resources.requests.cpu 0}} {{or .resources.requests.memory 0}},{{end}}|
-      {{- range .spec.volumes}}{{$volume := .}}{{range $type, $source := .}}{{if eq $type "hostPath" "emptyDir" "persistentVolumeClaim"}}
-      {{- $type}} {{or $source.path $source.claimName $volume.name}},{{end}}{{end}}{{end}}
-    {{- else if eq .kind "Service"}}{{template "map" .spec.selector}}|{{.spec.type}}|{{range .status.loadBalancer.ingress}}{{or .ip ""}},{{end}}|
-      {{- range .spec.ports}}{{.port}},{{end}}
-    {{- else if eq .kind "Job"}}|{{.spec.backoffLimit}}|{{or .status.failed 0}}|
-      {{- range .spec.podFailurePolicy.rules}}{{if eq .action "Ignore"}}{{range .onPodConditions}}{{.type}},{{end}}{{end}}{{end}}
-    {{- else if eq .kind "PodDisruptionBudget"}}{{template "map" .spec.selector.matchLabels}}{{template "rules" .spec.selector.matchExpressions}}|
-      {{- or .status.disruptionsAllowed 0}}|{{or .status.expectedPods 0}}|{{or .status.desiredHealthy 0}}
-    {{- else if eq .kind "PersistentVolume"}}{{template "terms" .spec.nodeAffinity.required.nodeSelectorTerms}}|
-      {{- or .spec.claimRef.namespace ""}}/{{or .spec.claimRef.name ""}}|{{or .spec.hostPath.path .spec.local.path ""}}
-    {{- else}}|{{range .webhooks}}{{.failurePolicy}} {{.clientConfig.service.namespace}}/{{.clientConfig.service.name}}
-      {{- range .rules}}{{range .resources}} {{.}}{{end}}{{end}},{{end}}
-    {{- end}}{{"\n"}}{{end}}' | awk '/^Node[|]/ { found = 1 } { print } END { exit !found }' || fail "the $1" 'an error, or no node'
-}
+workloads_objects() { workloads_list "$1" | awk '/^Node[|]/ { found = 1 } { print } END { exit !found }' || fail "the $1" 'an error, or no node'; }
 
 workloads_query() {
   awk -F '|' '
@@ -4768,6 +4888,35 @@ workloads_replicas() {
 }
 
 workloads_stopped_for_volumes() { cat "$(record_directory)"/stopped.volume-* 2> /dev/null || true; }
+
+workloads_template() {
+  printf %s '
+    {{- define "map"}}{{range $key, $value := .}}{{$key}}={{$value}},{{end}}{{end}}
+    {{- define "rules"}}{{range .}}{{.key}} {{.operator}}{{range .values}} {{.}}{{end}},{{end}}{{end}}
+    {{- define "terms"}}{{range .}}{{template "rules" .matchExpressions}}{{template "rules" .matchFields}};{{end}}{{end}}
+    {{- define "object"}}{{$kind := or .kind "Pod"}}{{$kind}}|{{or .metadata.namespace ""}}|{{.metadata.name}}|{{template "map" .metadata.labels}}|
+    {{- if eq $kind "Node"}}|{{or .spec.unschedulable ""}}|{{.status.allocatable.cpu}}|{{.status.allocatable.memory}}|
+      {{- range .spec.taints}}{{.key}}:{{.effect}},{{end}}|{{range $key, $value := .metadata.annotations}}{{$key}},{{end}}
+    {{- else if eq $kind "Pod"}}{{template "map" .spec.nodeSelector}}|{{or .spec.nodeName ""}}|{{.status.phase}}|
+      {{- if index (or .metadata.annotations .metadata) "kubernetes.io/config.mirror"}}Node {{end}}
+      {{- range .metadata.ownerReferences}}{{.kind}} {{.name}} {{end}}|
+      {{- template "terms" .spec.affinity.nodeAffinity.requiredDuringSchedulingIgnoredDuringExecution.nodeSelectorTerms}}|
+      {{- range .spec.tolerations}}{{or .key "*"}},{{end}}|
+      {{- range .spec.containers}}{{or .resources.requests.cpu 0}} {{or .resources.requests.memory 0}},{{end}}|
+      {{- range .spec.volumes}}{{$volume := .}}{{range $type, $source := .}}{{if eq $type "hostPath" "emptyDir" "persistentVolumeClaim"}}
+      {{- $type}} {{or $source.path $source.claimName $volume.name}},{{end}}{{end}}{{end}}
+    {{- else if eq $kind "Service"}}{{template "map" .spec.selector}}|{{.spec.type}}|{{range .status.loadBalancer.ingress}}{{or .ip ""}},{{end}}|
+      {{- range .spec.ports}}{{.port}},{{end}}
+    {{- else if eq $kind "Job"}}|{{.spec.backoffLimit}}|{{or .status.failed 0}}|
+      {{- range .spec.podFailurePolicy.rules}}{{if eq .action "Ignore"}}{{range .onPodConditions}}{{.type}},{{end}}{{end}}{{end}}
+    {{- else if eq $kind "PodDisruptionBudget"}}{{template "map" .spec.selector.matchLabels}}{{template "rules" .spec.selector.matchExpressions}}|
+      {{- or .status.disruptionsAllowed 0}}|{{or .status.expectedPods 0}}|{{or .status.desiredHealthy 0}}
+    {{- else if eq $kind "PersistentVolume"}}{{template "terms" .spec.nodeAffinity.required.nodeSelectorTerms}}|
+      {{- or .spec.claimRef.namespace ""}}/{{or .spec.claimRef.name ""}}|{{or .spec.hostPath.path .spec.local.path ""}}
+    {{- else}}|{{range .webhooks}}{{.failurePolicy}} {{.clientConfig.service.namespace}}/{{.clientConfig.service.name}}
+      {{- range .rules}}{{range .resources}} {{.}}{{end}}{{end}},{{end}}
+    {{- end}}{{"\n"}}{{end}}'
+}
 
 workloads_unready_daemons() {
   local name columns='{.metadata.ownerReferences[0].kind}/{.metadata.namespace}/{.metadata.ownerReferences[0].name}'

@@ -3,7 +3,7 @@
 # runs the second command of `run` on this machine. A batch also takes the name of a machine: `step.sh run.2 worker-7`.
 #
 # A command is the call after `--`, or the here-document of a hook. It succeeds when it exits with 0 and, with `expect`, a line of its output matches
-# that extended regular expression. It has `within` seconds. With `every` it is repeated at that interval until it succeeds or the time is over.
+# that extended regular expression. It has `within` seconds. With `every` it is repeated until it succeeds or the time is over.
 
 machines() {
   local row
@@ -71,7 +71,7 @@ step_start() { exec timeout -k 10 "$((within > SECONDS ? within - SECONDS : 1))"
 step_try() {
   : > "$files/out" && : > "$files/err" || exit 1
   exec 3< "$files/out" 4< "$files/err"
-  while sleep 0.5 > /dev/null 2>&1 && kill -0 "$$" 2> /dev/null; do cat <&3; cat <&4 >&2; done 5<&- 9>&- &
+  while sleep 0.5 > /dev/null 2>&1 && kill -0 "$$" 2> /dev/null; do step_relay; done 5<&- 9>&- &
   relay=$!
   process_run "$silence" step_start
   status=$PROCESS_STATUS
@@ -85,7 +85,8 @@ step_relay() {
   if [ -s "$files/err" ]; then cat <&4 >&2; fi
 }
 
-step_pause() { exec sleep "$every" > /dev/null 2>&1; }
+# step_pause: most commands succeed within seconds, so the pauses grow to the interval.
+step_pause() { exec sleep "$((SECONDS / 4 >= every ? every : SECONDS / 4 + 1))" > /dev/null 2>&1; }
 
 # step_enter: on a machine, what machine_serve does. run.sh and the playbook set the two variables.
 step_enter() {

@@ -1,4 +1,4 @@
-# Made by replank 0.2.0 for step 40-add-control-plane/server-3.
+# Made by replank 0.3.0 for step 40-add-control-plane/server-3.
 # Caused by /spec/target/controlPlane/2 of the spec. Change the spec, not this file.
 node-name: server-3
 node-ip: 10.30.0.13

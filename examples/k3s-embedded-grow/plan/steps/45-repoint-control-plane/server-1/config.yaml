@@ -1,4 +1,4 @@
-# Made by replank 0.2.0 for step 45-repoint-control-plane/server-1.
+# Made by replank 0.3.0 for step 45-repoint-control-plane/server-1.
 # Caused by /spec/target/controlPlane/0 of the spec. Change the spec, not this file.
 node-name: server-1
 node-ip: 10.30.0.11

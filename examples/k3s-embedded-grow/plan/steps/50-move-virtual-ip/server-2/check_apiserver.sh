@@ -1,5 +1,5 @@
 #!/bin/sh
-# Made by replank 0.2.0 for step 50-move-virtual-ip/server-2.
+# Made by replank 0.3.0 for step 50-move-virtual-ip/server-2.
 # Caused by /spec/target/virtualIp/1 of the spec. Change the spec, not this file.
 # Without its password, keepalived would ignore the other candidates and hold the address at the same time as one of them.
 [ -s /etc/keepalived/auth.conf ] || exit 1

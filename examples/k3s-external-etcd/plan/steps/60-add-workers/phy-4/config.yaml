@@ -1,4 +1,4 @@
-# Made by replank 0.2.0 for step 60-add-workers/phy-4.
+# Made by replank 0.3.0 for step 60-add-workers/phy-4.
 # Caused by /spec/target/workers/0 of the spec. Change the spec, not this file.
 node-name: phy-4
 node-ip: 10.20.0.24

@@ -1,4 +1,4 @@
-# Made by replank 0.2.0 for step 60-add-workers/phy-6.
+# Made by replank 0.3.0 for step 60-add-workers/phy-6.
 # Caused by /spec/target/workers/2 of the spec. Change the spec, not this file.
 node-name: phy-6
 node-ip: 10.20.0.26

@@ -1,4 +1,4 @@
-# Made by replank 0.2.0 for step 85-settle-control-plane/phy-3.
+# Made by replank 0.3.0 for step 85-settle-control-plane/phy-3.
 # Caused by /spec/target/controlPlane/2 of the spec. Change the spec, not this file.
 node-name: phy-3
 node-ip: 10.20.0.23

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Made by replank 0.2.0 from /spec/target. Change the spec, not this file.
+# Made by replank 0.3.0 from /spec/target. Change the spec, not this file.
 # shellcheck disable=SC2016
 commands() {
 step 10-prepare/workstation
@@ -7,17 +7,17 @@ title 'Check the plan, the machines and the cluster'
 setting PLAN_API_SERVER https://192.168.0.244:6443
 
 check on=workstation within=300 every=5 note='All etcd members are healthy and hold the same data, and their release can change members safely' \
-  -- k3s_check_etcd lzx-ha-env-2 lzx-ha-env-2,lzx-ha-env-3,lzx-test-add-node lzx-ha-env-2,lzx-ha-env-3 lzx-ha-env
+  -- k3s_check_etcd cloud-node-2 cloud-node-2,cloud-node-3,cloud-replacement cloud-node-2,cloud-node-3 cloud-node
 check on=workstation within=900 note='Every drain can end, and nothing depends on a machine that leaves' \
   -- workloads_check
-check on=lzx-ha-env-2 within=120 note='No certificate expires within 30 days' \
+check on=cloud-node-2 within=120 note='No certificate expires within 30 days' \
   -- check_certificates
-check on=lzx-ha-env-3 within=120 note='No certificate expires within 30 days' \
+check on=cloud-node-3 within=120 note='No certificate expires within 30 days' \
   -- check_certificates
 check on=workstation within=1800 note='Each machine that joins has its images, or can get them' \
-  -- images_check lzx-ha-env-2 cat copied /var/lib/rancher/k3s/agent/images
+  -- images_check cloud-node-2 cat copied /var/lib/rancher/k3s/agent/images
 check on=workstation within=600 note='The LoadBalancer Services respond to the workstation' \
-  -- services_check 192.168.0.66 6443 lzx-ha-env-2,lzx-ha-env-3
+  -- services_check 192.168.0.66 6443 cloud-node-2,cloud-node-3
 
 precondition on=workstation within=120 note='The files of the plan are unchanged since it was compiled' \
   -- workstation_assert_plan_unchanged
@@ -30,26 +30,26 @@ precondition on=workstation within=1800 note='No machine has an unfinished run f
 precondition on=workstation within=60 every=5 note='The workstation has a kubeconfig, and the API responds' \
   -- workstation_assert_api
 precondition on=workstation within=60 every=5 note='The nodes of the cluster are those in the spec, and all are Ready' \
-  -- workstation_assert_nodes lzx-ha-env
+  -- workstation_assert_nodes cloud-node
 precondition on=workstation within=1800 note='At the address of each node is the machine of that node, and no other machine is a node' \
   -- workstation_assert_identities
 precondition on=workstation within=300 note='The etcd members that take snapshots have space for them' \
-  -- etcd_check_snapshot_space lzx-ha-env-2 lzx-ha-env-2
+  -- etcd_check_snapshot_space cloud-node-2 cloud-node-2
 precondition on=workstation within=300 note='/usr/local/bin/etcdctl is on every server, or can be copied from another machine' \
-  -- k3s_provide_file check /usr/local/bin/etcdctl program lzx-ha-env-2,lzx-ha-env-3 lzx-test-add-node
+  -- k3s_provide_file check /usr/local/bin/etcdctl program cloud-node-2,cloud-node-3 cloud-replacement
 precondition on=workstation within=300 note='/usr/local/bin/etcdutl is on every server, or can be copied from another machine' \
-  -- k3s_provide_file check /usr/local/bin/etcdutl optional lzx-ha-env-2,lzx-ha-env-3 lzx-test-add-node
+  -- k3s_provide_file check /usr/local/bin/etcdutl optional cloud-node-2,cloud-node-3 cloud-replacement
 
 run on=workstation within=120 note='Start the record of this run: backups, notes and confirmations from here on belong to this run only' \
   -- record_start
 run on=workstation within=1800 note='Note the ID of every machine, and create the backup directory of this run there' \
   -- record_start_on_machines
 run on=workstation within=600 note='Copy /usr/local/bin/etcdctl to the servers that lack it' \
-  -- k3s_provide_file copy /usr/local/bin/etcdctl program lzx-ha-env-2,lzx-ha-env-3 lzx-test-add-node
+  -- k3s_provide_file copy /usr/local/bin/etcdctl program cloud-node-2,cloud-node-3 cloud-replacement
 run on=workstation within=600 note='Copy /usr/local/bin/etcdutl to the servers that lack it' \
-  -- k3s_provide_file copy /usr/local/bin/etcdutl optional lzx-ha-env-2,lzx-ha-env-3 lzx-test-add-node
+  -- k3s_provide_file copy /usr/local/bin/etcdutl optional cloud-node-2,cloud-node-3 cloud-replacement
 run on=workstation within=600 every=5 note='Record the ports that respond at virtual IPs and LoadBalancer addresses' \
-  -- services_record 192.168.0.66 6443 lzx-ha-env-2,lzx-ha-env-3
+  -- services_record 192.168.0.66 6443 cloud-node-2,cloud-node-3
 
 verify on=workstation within=60 every=5 note='The API responds' \
   -- api_assert_ready https://192.168.0.244:6443

@@ -1,18 +1,18 @@
 #!/usr/bin/env bash
-# Made by replank 0.2.0 from /spec/source. Change the spec, not this file.
+# Made by replank 0.3.0 from /spec/source. Change the spec, not this file.
 # shellcheck disable=SC2016
 commands() {
 step 20-back-up/control-plane
 title 'Back up the token and the certificates of k3s'
 
-precondition on=lzx-ha-env-2 within=120 note='The server token is where k3s keeps it' \
+precondition on=cloud-node-2 within=120 note='The server token is where k3s keeps it' \
   -- assert_files /var/lib/rancher/k3s/server/token
 
 run on=workstation within=300 note='Copy the token, the certificates and the configuration to the workstation' \
-  -- k3s_back_up lzx-ha-env-2
+  -- k3s_back_up cloud-node-2
 
 verify on=workstation within=120 note='The backup contains the token' \
-  -- k3s_assert_backup lzx-ha-env-2
+  -- k3s_assert_backup cloud-node-2
 
 rollback on=workstation within=120 note='Nothing in the cluster was changed; the backup is kept' \
   -- nothing_to_undo

@@ -1,18 +1,18 @@
 #!/usr/bin/env bash
-# Made by replank 0.2.0 from /spec/target/controlPlane/0. Change the spec, not this file.
+# Made by replank 0.3.0 from /spec/target/controlPlane/0. Change the spec, not this file.
 # shellcheck disable=SC2016
 commands() {
 step 87-settle-etcd/etcd
 title 'Verify that all etcd members hold the same data'
 
-precondition on=lzx-ha-env-3 within=120 every=5 note='All members are healthy voters' \
-  -- etcd_assert_healthy lzx-ha-env-2,lzx-ha-env-3,lzx-test-add-node
+precondition on=cloud-node-3 within=120 every=5 note='All members are healthy voters' \
+  -- etcd_assert_healthy cloud-node-2,cloud-node-3,cloud-replacement
 
-run on=lzx-ha-env-3 within=120 note='Delete the test key of this plan, if an interrupted step has left it' \
-  -- etcd_ctl lzx-ha-env-2,lzx-ha-env-3,lzx-test-add-node del replank/replace-dead-server
+run on=cloud-node-3 within=120 note='Delete the test key of this plan, if an interrupted step has left it' \
+  -- etcd_ctl cloud-node-2,cloud-node-3,cloud-replacement del replank/replace-dead-server
 
-verify on=lzx-ha-env-3 within=120 every=5 note='All members have the same hash at the same revision' \
-  -- etcd_assert_same_data lzx-ha-env-2,lzx-ha-env-3,lzx-test-add-node
+verify on=cloud-node-3 within=120 every=5 note='All members have the same hash at the same revision' \
+  -- etcd_assert_same_data cloud-node-2,cloud-node-3,cloud-replacement
 
 rollback on=workstation within=120 note='Nothing in the cluster was changed' \
   -- nothing_to_undo

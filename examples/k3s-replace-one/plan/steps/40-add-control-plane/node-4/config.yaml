@@ -1,4 +1,4 @@
-# Made by replank 0.2.0 for step 40-add-control-plane/node-4.
+# Made by replank 0.3.0 for step 40-add-control-plane/node-4.
 # Caused by /spec/target/controlPlane/2 of the spec. Change the spec, not this file.
 node-name: node-4
 node-ip: 192.168.40.14

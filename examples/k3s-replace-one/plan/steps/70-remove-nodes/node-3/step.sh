@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Made by replank 0.2.0 from /spec/source/controlPlane/2. Change the spec, not this file.
+# Made by replank 0.3.0 from /spec/source/controlPlane/2. Change the spec, not this file.
 # shellcheck disable=SC2016
 commands() {
 step 70-remove-nodes/node-3
@@ -44,7 +44,7 @@ run on=workstation within=120 every=5 note='Delete any address of the cluster th
   -- services_release_addresses node-3
 
 verify on=workstation within=60 every=5 note='The Node object is gone, and the node has not registered again' \
-  -- node_assert_stays_absent node-3
+  -- node_assert_gone node-3
 verify on=workstation within=120 every=5 note='The endpoints of the `kubernetes` Service are exactly the running API servers' \
   -- api_assert_endpoints 192.168.40.11 192.168.40.12 192.168.40.14
 verify on=workstation within=180 every=5 note='Every kubelet still renews its Lease' \

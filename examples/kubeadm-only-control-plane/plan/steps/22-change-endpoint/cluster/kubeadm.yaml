@@ -1,4 +1,4 @@
-# Made by replank 0.2.0 for step 22-change-endpoint/cluster.
+# Made by replank 0.3.0 for step 22-change-endpoint/cluster.
 # Caused by /spec/source/controlPlane/0 of the spec. Change the spec, not this file.
 apiVersion: kubeadm.k8s.io/v1beta4
 controlPlaneEndpoint: 10.40.0.11:6443

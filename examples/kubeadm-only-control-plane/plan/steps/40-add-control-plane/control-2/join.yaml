@@ -1,4 +1,4 @@
-# Made by replank 0.2.0 for step 40-add-control-plane/control-2.
+# Made by replank 0.3.0 for step 40-add-control-plane/control-2.
 # Caused by /spec/target/controlPlane/0 of the spec. Change the spec, not this file.
 apiVersion: kubeadm.k8s.io/v1beta4
 kind: JoinConfiguration

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Made by replank 0.2.0 from /spec/target/controlPlane/0. Change the spec, not this file.
+# Made by replank 0.3.0 from /spec/target/controlPlane/0. Change the spec, not this file.
 # shellcheck disable=SC2016
 commands() {
 step 40-add-control-plane/control-2

@@ -1,4 +1,4 @@
-# Made by replank 0.2.0 for step 10-prepare/workstation.
+# Made by replank 0.3.0 for step 10-prepare/workstation.
 # Caused by /spec/target of the spec. Change the spec, not this file.
 apiServer:
   certSANs:

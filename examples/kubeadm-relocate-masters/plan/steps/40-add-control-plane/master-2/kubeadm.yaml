@@ -1,4 +1,4 @@
-# Made by replank 0.2.0 for step 40-add-control-plane/master-2.
+# Made by replank 0.3.0 for step 40-add-control-plane/master-2.
 # Caused by /spec/target/controlPlane/1 of the spec. Change the spec, not this file.
 apiServer:
   certSANs:

@@ -1,4 +1,4 @@
-# Made by replank 0.2.0 for step 85-settle-control-plane/cluster.
+# Made by replank 0.3.0 for step 85-settle-control-plane/cluster.
 # Caused by /spec/target of the spec. Change the spec, not this file.
 apiServer:
   certSANs:

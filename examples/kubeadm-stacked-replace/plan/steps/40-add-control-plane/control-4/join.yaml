@@ -1,4 +1,4 @@
-# Made by replank 0.2.0 for step 40-add-control-plane/control-4.
+# Made by replank 0.3.0 for step 40-add-control-plane/control-4.
 # Caused by /spec/target/controlPlane/2 of the spec. Change the spec, not this file.
 apiVersion: kubeadm.k8s.io/v1beta4
 kind: JoinConfiguration

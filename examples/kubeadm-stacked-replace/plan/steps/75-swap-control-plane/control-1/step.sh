@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Made by replank 0.2.0 from /spec/source/controlPlane/0. Change the spec, not this file.
+# Made by replank 0.3.0 from /spec/source/controlPlane/0. Change the spec, not this file.
 # shellcheck disable=SC2016
 commands() {
 step 75-swap-control-plane/control-1
@@ -65,7 +65,7 @@ run on=workstation within=120 every=5 note='Delete any address of the cluster th
   -- services_release_addresses control-1
 
 verify on=workstation within=60 every=5 note='The Node object is gone and does not come back' \
-  -- node_assert_stays_absent control-1
+  -- node_assert_gone control-1
 verify on=workstation within=120 every=5 note='The endpoints of the `kubernetes` Service are exactly the running API servers' \
   -- api_assert_endpoints 10.40.0.12 10.40.0.13 10.40.0.14
 verify on=workstation within=180 every=5 note='Every kubelet still renews its Lease' \

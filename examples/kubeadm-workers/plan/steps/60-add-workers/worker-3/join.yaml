@@ -1,4 +1,4 @@
-# Made by replank 0.2.0 for step 60-add-workers/worker-3.
+# Made by replank 0.3.0 for step 60-add-workers/worker-3.
 # Caused by /spec/target/workers/1 of the spec. Change the spec, not this file.
 apiVersion: kubeadm.k8s.io/v1beta4
 kind: JoinConfiguration

@@ -1,4 +1,4 @@
-# Made by replank 0.2.0 for step 10-prepare/inventory.
+# Made by replank 0.3.0 for step 10-prepare/inventory.
 # Caused by /spec/source of the spec. Change the spec, not this file.
 apiVersion: v1
 kind: ConfigMap
@@ -7,7 +7,7 @@ metadata:
   namespace: kubean-system
 data:
   hosts.yml: |
-    # Made by replank 0.2.0 for step 10-prepare/inventory.
+    # Made by replank 0.3.0 for step 10-prepare/inventory.
     # Caused by /spec/source of the spec. Change the spec, not this file.
     all:
       hosts:

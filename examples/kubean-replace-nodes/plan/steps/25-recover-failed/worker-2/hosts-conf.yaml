@@ -1,4 +1,4 @@
-# Made by replank 0.2.0 for step 25-recover-failed/worker-2.
+# Made by replank 0.3.0 for step 25-recover-failed/worker-2.
 # Caused by /spec/source/workers/1 of the spec. Change the spec, not this file.
 apiVersion: v1
 kind: ConfigMap
@@ -7,7 +7,7 @@ metadata:
   namespace: kubean-system
 data:
   hosts.yml: |
-    # Made by replank 0.2.0 for step 25-recover-failed/worker-2.
+    # Made by replank 0.3.0 for step 25-recover-failed/worker-2.
     # Caused by /spec/source/workers/1 of the spec. Change the spec, not this file.
     all:
       hosts:

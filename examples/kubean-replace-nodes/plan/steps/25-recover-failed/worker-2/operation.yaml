@@ -1,4 +1,4 @@
-# Made by replank 0.2.0 for step 25-recover-failed/worker-2.
+# Made by replank 0.3.0 for step 25-recover-failed/worker-2.
 # Caused by /spec/source/workers/1 of the spec. Change the spec, not this file.
 apiVersion: kubean.io/v1alpha1
 kind: ClusterOperation

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Made by replank 0.2.0 from /spec/source/workers/1. Change the spec, not this file.
+# Made by replank 0.3.0 from /spec/source/workers/1. Change the spec, not this file.
 # shellcheck disable=SC2016
 commands() {
 step 25-recover-failed/worker-2
@@ -40,7 +40,7 @@ run on=workstation within=120 note='Remove worker-2 from the inventory' \
   -- kubean_apply_inventory
 
 verify on=workstation within=60 every=5 note='The Node object is gone and does not come back' \
-  -- node_assert_stays_absent worker-2
+  -- node_assert_gone worker-2
 }
 # shellcheck source=/dev/null
 source "$(dirname "$0")/../../../lib/load.sh" || ! echo 'expected the plan around this file; elsewhere, use: bash step.sh standalone > FILE' >&2

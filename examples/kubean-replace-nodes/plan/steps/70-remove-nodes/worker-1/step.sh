@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Made by replank 0.2.0 from /spec/source/workers/0. Change the spec, not this file.
+# Made by replank 0.3.0 from /spec/source/workers/0. Change the spec, not this file.
 # shellcheck disable=SC2016
 commands() {
 step 70-remove-nodes/worker-1
@@ -54,7 +54,7 @@ run on=workstation within=120 every=5 note='Delete any address of the cluster th
   -- services_release_addresses worker-1
 
 verify on=workstation within=60 every=5 note='The Node object is gone and does not come back' \
-  -- node_assert_stays_absent worker-1
+  -- node_assert_gone worker-1
 verify on=worker-1 within=60 every=5 note='No component of the cluster runs on it any more' \
   -- kubespray_assert_stopped 10250
 }

@@ -1,4 +1,4 @@
-# Made by replank 0.2.0 for step 75-swap-control-plane/etcd-1.
+# Made by replank 0.3.0 for step 75-swap-control-plane/etcd-1.
 # Caused by /spec/source/etcd/0 of the spec. Change the spec, not this file.
 apiVersion: kubean.io/v1alpha1
 kind: ClusterOperation

@@ -1,4 +1,4 @@
-# Made by replank 0.2.0 for step 75-swap-control-plane/etcd-2.
+# Made by replank 0.3.0 for step 75-swap-control-plane/etcd-2.
 # Caused by /spec/source/etcd/1 of the spec. Change the spec, not this file.
 apiVersion: kubean.io/v1alpha1
 kind: ClusterOperation

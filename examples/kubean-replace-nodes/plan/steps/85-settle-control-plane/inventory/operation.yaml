@@ -1,4 +1,4 @@
-# Made by replank 0.2.0 for step 85-settle-control-plane/inventory.
+# Made by replank 0.3.0 for step 85-settle-control-plane/inventory.
 # Caused by /spec/target of the spec. Change the spec, not this file.
 apiVersion: kubean.io/v1alpha1
 kind: ClusterOperation

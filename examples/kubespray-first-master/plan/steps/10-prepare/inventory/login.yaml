@@ -1,4 +1,4 @@
-# Made by replank 0.2.0 for step 10-prepare/inventory.
+# Made by replank 0.3.0 for step 10-prepare/inventory.
 # Caused by /spec/source of the spec. Change the spec, not this file.
 - name: Log in
   hosts: kube_control_plane,etcd,kube_node

@@ -1,4 +1,4 @@
-# Made by replank 0.2.0 for step 10-prepare/master-4.
+# Made by replank 0.3.0 for step 10-prepare/master-4.
 # Caused by /spec/target/controlPlane/2 of the spec. Change the spec, not this file.
 - name: Log in
   hosts: master-4

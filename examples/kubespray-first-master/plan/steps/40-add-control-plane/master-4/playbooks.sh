@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # shellcheck disable=SC2016,SC2088
-# Made by replank 0.2.0 for step 40-add-control-plane/master-4.
+# Made by replank 0.3.0 for step 40-add-control-plane/master-4.
 # Caused by /spec/target/controlPlane/2 of the spec. Change the spec, not this file.
 # The step runs this in the checkout of kubespray. INVENTORY is the inventory file, and FILES a directory with the files of the step.
 set -eux

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Made by replank 0.2.0 from /spec/source/controlPlane/0. Change the spec, not this file.
+# Made by replank 0.3.0 from /spec/source/controlPlane/0. Change the spec, not this file.
 # shellcheck disable=SC2016
 commands() {
 step 75-swap-control-plane/master-1
@@ -67,7 +67,7 @@ run on=workstation within=120 every=5 note='Delete any address of the cluster th
   -- services_release_addresses master-1
 
 verify on=workstation within=60 every=5 note='The Node object is gone and does not come back' \
-  -- node_assert_stays_absent master-1
+  -- node_assert_gone master-1
 verify on=master-2 within=120 every=5 note='The machine is not an etcd member any more' \
   -- etcd_assert_not_member master-1 master-2,master-3,master-4
 verify on=master-2 within=120 every=5 note='The other etcd members are healthy voters and accept writes' \

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # shellcheck disable=SC2016,SC2088
-# Made by replank 0.2.0 for step 10-prepare/inventory.
+# Made by replank 0.3.0 for step 10-prepare/inventory.
 # Caused by /spec/source of the spec. Change the spec, not this file.
 # The step runs this in the checkout of kubespray. INVENTORY is the inventory file, and FILES a directory with the files of the step.
 set -eux

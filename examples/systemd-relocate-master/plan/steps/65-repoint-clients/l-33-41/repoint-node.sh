@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Made by replank 0.2.0 for step 65-repoint-clients/l-33-41.
+# Made by replank 0.3.0 for step 65-repoint-clients/l-33-41.
 # Caused by /spec/target/controlPlane/0 of the spec. Change the spec, not this file.
 # Runs on a node, as root, with `apply` or `undo`. Both may be repeated. The last line of the output is the result.
 set -euo pipefail

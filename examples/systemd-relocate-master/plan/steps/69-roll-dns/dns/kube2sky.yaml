@@ -1,4 +1,4 @@
-# Made by replank 0.2.0 for step 69-roll-dns/dns.
+# Made by replank 0.3.0 for step 69-roll-dns/dns.
 # Caused by /spec/target of the spec. Change the spec, not this file.
 apiVersion: v1
 kind: ReplicationController

@@ -1,21 +1,21 @@
 #!/usr/bin/env bash
-# Made by replank 0.2.0 from /spec/storage/1/volumes/1/on. Change the spec, not this file.
+# Made by replank 0.3.0 from /spec/storage/1/volumes/1/on. Change the spec, not this file.
 # shellcheck disable=SC2016
 commands() {
 step 61-recover-volumes/monitor-minio/export-monitor-minio-1
-title 'Recreate PVC export-monitor-minio-1 of monitor-minio on lzx-test-add-node'
+title 'Recreate PVC export-monitor-minio-1 of monitor-minio on cloud-replacement'
 asks 'This step cannot be rolled back completely. Once the PVC is deleted, the data on the old volume is gone, as the spec permits. The rollback only '\
 'uncordons the nodes; the step must then be repeated.'
 setting PLAN_API_SERVER https://192.168.0.244:6443
 
 precondition on=workstation within=60 every=5 note='The volume of the PVC is on the machine that the plan names' \
-  -- volume_assert_claim_on onecloud-monitoring export-monitor-minio-1 lzx-ha-env
+  -- volume_assert_claim_on onecloud-monitoring export-monitor-minio-1 cloud-node
 precondition on=workstation within=60 every=5 note='The StatefulSet has as many replicas as the spec declares' \
   -- volume_assert_replicas onecloud-monitoring monitor-minio 4
 precondition on=workstation within=120 every=10 note='The node that gets the volume is schedulable' \
-  -- volume_assert_schedulable lzx-test-add-node
+  -- volume_assert_schedulable cloud-replacement
 precondition on=workstation within=120 every=5 note='No other PVC binds the pod to another machine' \
-  -- volume_assert_movable onecloud-monitoring export-monitor-minio-1 lzx-ha-env lzx-test-add-node
+  -- volume_assert_movable onecloud-monitoring export-monitor-minio-1 cloud-node cloud-replacement
 precondition on=workstation within=300 every=10 note='The other volumes are in use by pods that are Ready' \
   -- volume_assert_in_use onecloud-monitoring export-monitor-minio-0 export-monitor-minio-2 export-monitor-minio-3
 precondition on=workstation within=600 note='Every port that responded at the start, at a virtual IP or a LoadBalancer address, still does' \
@@ -23,13 +23,13 @@ precondition on=workstation within=600 note='Every port that responded at the st
 
 run on=workstation within=120 note='Back up the objects of the PVC and its volume' \
   -- volume_back_up onecloud-monitoring export-monitor-minio-1
-run on=workstation within=1800 note='Delete the PVC, then its pod, while only lzx-test-add-node is schedulable' \
-  -- volume_recreate onecloud-monitoring export-monitor-minio-1 lzx-test-add-node
+run on=workstation within=1800 note='Delete the PVC, then its pod, while only cloud-replacement is schedulable' \
+  -- volume_recreate onecloud-monitoring export-monitor-minio-1 cloud-replacement
 run on=workstation within=900 note='Delete the old volume' \
   -- volume_delete_old
 
-verify on=workstation within=900 every=10 note='Its pod is Ready on lzx-test-add-node' \
-  -- volume_assert_pod_ready onecloud-monitoring export-monitor-minio-1 lzx-test-add-node
+verify on=workstation within=900 every=10 note='Its pod is Ready on cloud-replacement' \
+  -- volume_assert_pod_ready onecloud-monitoring export-monitor-minio-1 cloud-replacement
 verify on=workstation within=120 note='Every node that this step cordoned is schedulable again' \
   -- volume_assert_uncordoned
 

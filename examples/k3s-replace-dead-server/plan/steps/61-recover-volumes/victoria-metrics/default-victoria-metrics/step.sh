@@ -1,33 +1,33 @@
 #!/usr/bin/env bash
-# Made by replank 0.2.0 from /spec/storage/2/volumes/0/on. Change the spec, not this file.
+# Made by replank 0.3.0 from /spec/storage/2/volumes/0/on. Change the spec, not this file.
 # shellcheck disable=SC2016
 commands() {
 step 61-recover-volumes/victoria-metrics/default-victoria-metrics
-title 'Recreate PVC default-victoria-metrics of victoria-metrics on lzx-test-add-node'
+title 'Recreate PVC default-victoria-metrics of victoria-metrics on cloud-replacement'
 asks 'This step cannot be rolled back completely. Once the PVC is deleted, the data on the old volume is gone, as the spec permits. The rollback only '\
 'uncordons the nodes; the step must then be repeated.'
 setting PLAN_API_SERVER https://192.168.0.244:6443
 
 precondition on=workstation within=60 every=5 note='The volume of the PVC is on the machine that the plan names' \
-  -- volume_assert_claim_on onecloud default-victoria-metrics lzx-ha-env
+  -- volume_assert_claim_on onecloud default-victoria-metrics cloud-node
 precondition on=workstation within=120 every=10 note='The operator that recreates the PVC and the Deployment is running' \
   -- volume_assert_operator onecloud onecloud-operator
 precondition on=workstation within=120 every=10 note='The node that gets the volume is schedulable' \
-  -- volume_assert_schedulable lzx-test-add-node
+  -- volume_assert_schedulable cloud-replacement
 precondition on=workstation within=120 every=5 note='No other PVC binds the pod to another machine' \
-  -- volume_assert_movable onecloud default-victoria-metrics lzx-ha-env lzx-test-add-node
+  -- volume_assert_movable onecloud default-victoria-metrics cloud-node cloud-replacement
 precondition on=workstation within=600 note='Every port that responded at the start, at a virtual IP or a LoadBalancer address, still does' \
   -- services_assert_respond
 
 run on=workstation within=120 note='Back up the objects of the PVC and its volume' \
   -- volume_back_up onecloud default-victoria-metrics
-run on=workstation within=1800 note='Delete the PVC, then the Deployment, while only lzx-test-add-node is schedulable' \
-  -- volume_recreate onecloud default-victoria-metrics lzx-test-add-node default-victoria-metrics
+run on=workstation within=1800 note='Delete the PVC, then the Deployment, while only cloud-replacement is schedulable' \
+  -- volume_recreate onecloud default-victoria-metrics cloud-replacement default-victoria-metrics
 run on=workstation within=900 note='Delete the old volume' \
   -- volume_delete_old
 
-verify on=workstation within=900 every=10 note='Its pod is Ready on lzx-test-add-node' \
-  -- volume_assert_pod_ready onecloud default-victoria-metrics lzx-test-add-node
+verify on=workstation within=900 every=10 note='Its pod is Ready on cloud-replacement' \
+  -- volume_assert_pod_ready onecloud default-victoria-metrics cloud-replacement
 verify on=workstation within=120 note='Every node that this step cordoned is schedulable again' \
   -- volume_assert_uncordoned
 

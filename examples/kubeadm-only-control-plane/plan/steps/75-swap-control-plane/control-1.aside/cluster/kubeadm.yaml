@@ -1,4 +1,4 @@
-# Made by replank 0.2.0 for step 75-swap-control-plane/control-1.aside/cluster.
+# Made by replank 0.3.0 for step 75-swap-control-plane/control-1.aside/cluster.
 # Caused by /spec/source/controlPlane/0 of the spec. Change the spec, not this file.
 apiVersion: kubeadm.k8s.io/v1beta4
 controlPlaneEndpoint: 10.40.0.12:6443

@@ -1,4 +1,4 @@
-# Made by replank 0.2.0 for step 62-rebuild-workers/centos-worker2/remove.
+# Made by replank 0.3.0 for step 62-rebuild-workers/centos-worker2/remove.
 # Caused by /spec/source/workers/1 of the spec. Change the spec, not this file.
 apiVersion: kubean.io/v1alpha1
 kind: ClusterOperation

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Made by replank 0.2.0 from /spec/source/workers/1. Change the spec, not this file.
+# Made by replank 0.3.0 from /spec/source/workers/1. Change the spec, not this file.
 # shellcheck disable=SC2016
 commands() {
 step 62-rebuild-workers/centos-worker2/remove
@@ -54,7 +54,7 @@ run on=workstation within=120 every=5 note='Delete any address of the cluster th
   -- services_release_addresses centos-worker2
 
 verify on=workstation within=60 every=5 note='The Node object is gone and does not come back' \
-  -- node_assert_stays_absent centos-worker2
+  -- node_assert_gone centos-worker2
 verify on=centos-worker2 within=60 every=5 note='No component of the cluster runs on it any more' \
   -- kubespray_assert_stopped 10250
 }

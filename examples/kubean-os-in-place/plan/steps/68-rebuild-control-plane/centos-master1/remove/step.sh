@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Made by replank 0.2.0 from /spec/source/controlPlane/0. Change the spec, not this file.
+# Made by replank 0.3.0 from /spec/source/controlPlane/0. Change the spec, not this file.
 # shellcheck disable=SC2016
 commands() {
 step 68-rebuild-control-plane/centos-master1/remove
@@ -65,7 +65,7 @@ run on=workstation within=120 every=5 note='Delete any address of the cluster th
   -- services_release_addresses centos-master1
 
 verify on=workstation within=60 every=5 note='The Node object is gone and does not come back' \
-  -- node_assert_stays_absent centos-master1
+  -- node_assert_gone centos-master1
 verify on=centos-master2 within=120 every=5 note='The machine is not an etcd member any more' \
   -- etcd_assert_not_member centos-master1 centos-master2,centos-master3
 verify on=centos-master2 within=120 every=5 note='The other etcd members are healthy voters and accept writes' \

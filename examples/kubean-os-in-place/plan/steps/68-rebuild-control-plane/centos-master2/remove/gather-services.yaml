@@ -1,4 +1,4 @@
-# Made by replank 0.2.0 for step 68-rebuild-control-plane/centos-master2/remove.
+# Made by replank 0.3.0 for step 68-rebuild-control-plane/centos-master2/remove.
 # Caused by /spec/source/controlPlane/1 of the spec. Change the spec, not this file.
 apiVersion: v1
 kind: ConfigMap
@@ -7,7 +7,7 @@ metadata:
   namespace: kubean-system
 data:
   gather-services.yml: |
-    # Made by replank 0.2.0 for step 68-rebuild-control-plane/centos-master2/remove.
+    # Made by replank 0.3.0 for step 68-rebuild-control-plane/centos-master2/remove.
     # Caused by /spec/source/controlPlane/1 of the spec. Change the spec, not this file.
     - name: Look at the services of a machine that is removed
       hosts: '{{ node }}'

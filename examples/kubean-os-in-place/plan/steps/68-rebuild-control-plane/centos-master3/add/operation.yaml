@@ -1,4 +1,4 @@
-# Made by replank 0.2.0 for step 68-rebuild-control-plane/centos-master3/add.
+# Made by replank 0.3.0 for step 68-rebuild-control-plane/centos-master3/add.
 # Caused by /spec/source/controlPlane/2 of the spec. Change the spec, not this file.
 apiVersion: kubean.io/v1alpha1
 kind: ClusterOperation

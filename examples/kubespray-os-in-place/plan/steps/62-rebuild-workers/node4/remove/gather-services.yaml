@@ -1,4 +1,4 @@
-# Made by replank 0.2.0 for step 62-rebuild-workers/node4/remove.
+# Made by replank 0.3.0 for step 62-rebuild-workers/node4/remove.
 # Caused by /spec/source/workers/0 of the spec. Change the spec, not this file.
 - name: Look at the services of a machine that is removed
   hosts: '{{ node }}'

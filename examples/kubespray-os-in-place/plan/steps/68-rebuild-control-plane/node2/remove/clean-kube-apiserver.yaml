@@ -1,4 +1,4 @@
-# Made by replank 0.2.0 for step 68-rebuild-control-plane/node2/remove.
+# Made by replank 0.3.0 for step 68-rebuild-control-plane/node2/remove.
 # Caused by /spec/source/controlPlane/1 of the spec. Change the spec, not this file.
 - name: Clean up after a control plane that was removed
   hosts: '{{ node }}'
