@@ -51,7 +51,8 @@ def environment() -> str:
     replank = subprocess.check_output(["replank", "--version"], text=True).strip()
     file_system = subprocess.check_output(["findmnt", "-no", "FSTYPE", "-T", tempfile.gettempdir()], text=True).split()[-1]
     peers = f"Jinja2 {version('Jinja2')} and ansible-core {version('ansible-core')}"
-    return f"\n`benches/run` measured these compact plans ([method](../../benches/README.md)) with {replank}, {peers}, on {os.cpu_count()} cores ({os.uname().machine}) and {file_system}.\n\n"
+    machine = f"{os.cpu_count()} cores ({os.uname().machine}) and {file_system}"
+    return f"\n`benches/run` measured these compact plans ([method](../../benches/README.md)) with {replank}, {peers}, on {machine}.\n\n"
 
 
 def main(is_quick: bool) -> None:

@@ -63,6 +63,7 @@ fn follow(page: &str, text: &str, first: &Path) -> usize {
     let followed = blocks.filter(|&(language, block)| {
         match language {
             "sh" if block.contains("-o migration.yaml") => output = run(page, directory, &format!("rm -f migration.yaml\n{block}")),
+            "sh" if text.contains("\ncd plan\n") => output = run(page, &directory.join("plan"), block.trim_start_matches("cd plan\n")),
             "sh" => output = run(page, directory, block),
             "text" => assert!(output.contains(block), "{page} shows\n{block}\nand the command prints\n{output}"),
             "yaml" => {

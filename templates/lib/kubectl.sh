@@ -5,8 +5,8 @@
 # garbage collector of Go, unless GOGC is higher; that would cost too much memory for a list of all namespaces, and for the drains of a wave.
 kube_at() {
   local collect=400
-  if [ -n "$PLAN_KUBECTL_IS_OLD" ]; then timeout 60 kubectl --server="$1" "${@:2}"; return; fi
-  case " $* " in *' --field-selector=spec.nodeName='*) ;; *' -A '* | *' drain '*) collect=100 ;; esac
+  if [ -n "$PLAN_KUBECTL_IS_OLD" ]; then timeout 60 kubectl --server="$1" "${@:2}"; return "$?"; fi
+  case " $* " in *' --field-selector=spec.nodeName='*) ;; *' -A '* | *' --request-timeout=0 '*) collect=100 ;; esac
   GOGC=$collect kubectl --server="$1" --request-timeout=20s "${@:2}"
 }
 

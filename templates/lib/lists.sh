@@ -1,5 +1,6 @@
 # shellcheck shell=bash
-# Keeps queries few and small. kubectl keeps a whole list in memory before it prints, which is about 90 kB for each pod. The workstation calls these.
+# Keeps queries few and small. kubectl keeps a whole list in memory before it prints, which is about 90 kB for each pod. The workstation calls these,
+# also in traps, where `return` without a status would return that from before the trap.
 
 # remembered SECONDS KEY COMMAND...: prints the output that the command had for this run.sh, if that is so recent. The command tests its own queries.
 remembered() {
@@ -7,7 +8,7 @@ remembered() {
   printf -v now '%(%s)T' -1
   if [ -e "$file" ] && output=$(< "$file") && until=${output%%$'\n'*} && [ "$now" -lt "$until" ] && [ "$now" -ge "$((until - $1))" ]; then
     printf '%s\n' "${output#*$'\n'}"
-    return
+    return 0
   fi
   output=$("${@:3}") || exit
   if [ -d "${file%/*}" ] && [ -n "$output" ] && printf '%s\n' "$((now + $1))" "$output" > "$file.$BASHPID"; then mv -f "$file.$BASHPID" "$file"; fi
@@ -21,12 +22,12 @@ api_groups() { remembered 60 api-groups kube api-versions | grep . || fail 'the 
 # so no worker gets an older state than from a call of its own. run.sh creates the directory for a wave. Strict mode is suspended in the command.
 coalesce() {
   local directory=${REPLANK_SCRATCH:-/none}/wave key own holder began=$SECONDS
-  if [ ! -d "$directory" ]; then "$@"; return; fi
+  if [ ! -d "$directory" ]; then "$@"; return "$?"; fi
   key=$directory/$(checksum <<< "$PLAN_API_SERVER $*") own=$key.$BASHPID.$RANDOM
   echo > "$own.request" || fail "space in $directory" 'none'
   until [ -e "$own.result" ]; do
     if [ ! -L "$directory/lock" ] && ln -s "$BASHPID" "$directory/lock" 2> /dev/null; then
-      coalesce_run "$key" "$own" "$@" || return
+      coalesce_run "$key" "$own" "$@" || return "$?"
     elif [ "$((SECONDS - began))" -lt 3 ]; then
       sleep 0.1
     else
@@ -40,7 +41,7 @@ coalesce() {
 # coalesce_run KEY OWN COMMAND...: with the lock. After a failure, each of the other workers tries the command itself.
 coalesce_run() {
   local request requests=("$1".*.request) status=0
-  if [ -e "$2.result" ]; then rm -f "${1%/*}/lock"; return; fi
+  if [ -e "$2.result" ]; then rm -f "${1%/*}/lock"; return 0; fi
   ("${@:3}") > "$2.output" || status=$?
   for request in "${requests[@]}"; do
     if [ "$status" = 0 ]; then { ln -f "$2.output" "${request%.request}.result" && rm -f "$request"; } || status=$?; fi
@@ -54,7 +55,7 @@ coalesce_run() {
 kube_get_again() {
   local output _
   for _ in ${PLAN_FAILED_MACHINES:+${1//,/ }}; do
-    if output=$(kube get "${@:2}" 2> /dev/null); then printf '%s\n' "$output"; return; fi
+    if output=$(kube get "${@:2}" 2> /dev/null); then printf '%s\n' "$output"; return 0; fi
   done
   kube get "${@:2}"
 }

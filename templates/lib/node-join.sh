@@ -7,11 +7,18 @@ node_probe_name() { echo "replank-probe-$(cksum <<< "$1" | cut -d ' ' -f 1)"; }
 # node_delete_probe NAME
 node_delete_probe() { kube -n kube-system delete pod "$(node_probe_name "$1")" --ignore-not-found; }
 
+# node_probe_has_failed UID: the kubelet would try its sandbox again only after ten seconds. Events are optional, so an error counts as no.
+node_probe_has_failed() {
+  local reasons
+  reasons=$(kube -n kube-system get events --field-selector "involvedObject.uid=$1" -o jsonpath='{.items[*].reason}' 2> /dev/null) || return 1
+  [[ $reasons == *FailedCreatePodSandBox* ]]
+}
+
 # node_start_probe NAME: a node can be Ready although its CNI plugins fail. Nothing is pulled: without the pause image the runtime still starts the
 # sandbox of the pod, and the kubelet reports its address, which this sets as PROBE_ADDRESS. An earlier attempt may have left its pod.
 node_start_probe() {
   local pod image start state='' spec='"tolerations":[{"operator":"Exists"}],"automountServiceAccountToken":false,"terminationGracePeriodSeconds":0'
-  local columns='IP:.status.podIP,PHASE:.status.phase,REASON:.status.containerStatuses[0].state.waiting.reason' began=$SECONDS
+  local columns='IP:.status.podIP,PHASE:.status.phase,REASON:.status.containerStatuses[0].state.waiting.reason,UID:.metadata.uid' began=$SECONDS
   pod=$(node_probe_name "$1")
   image=$(kube get node "$1" -o jsonpath='{.status.images[*].names[*]}' | tr ' ' '\n' | awk '/pause:[^@]*$/ && !seen++')
   start=(kube -n kube-system run "$pod" --image="${image:-registry.k8s.io/pause:3.10}" --image-pull-policy=Never --restart=Never
@@ -20,6 +27,7 @@ node_start_probe() {
   while [ "$((SECONDS - began))" -lt 180 ]; do
     state=$(kube -n kube-system get pod "$pod" --no-headers -o "custom-columns=$columns" || true)
     case $state in '<none>'*) ;; *Running* | *Image*) PROBE_ADDRESS=${state%% *}; return ;; esac
+    if [ "$((SECONDS - began))" -lt 30 ] && node_probe_has_failed "${state##* }"; then node_delete_probe "$1"; "${start[@]}"; fi
     wait_pause "$began" 2
   done
   kube -n kube-system get events --field-selector "involvedObject.name=$pod" --no-headers -o custom-columns=REASON:.reason,MESSAGE:.message |
@@ -79,7 +87,7 @@ node_host_pods_are_ready() {
   awk -F '|' '$1 == "true" && $2 == "DaemonSet" && $3 != "True" { exit 1 }' <<< "$pods"
 }
 
-# node_assert_pod_starts NAME: and reaches another node. If it starts before the agent of the pod network, the kubelet tries again only after ten seconds.
+# node_assert_pod_starts NAME: and reaches another node.
 node_assert_pod_starts() {
   local status=0
   wait_until 30 1 node_host_pods_are_ready "$1" || true

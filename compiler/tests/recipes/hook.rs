@@ -76,7 +76,7 @@ fn line_ends_that_git_converts_refuse_no_commit() {
 #[test]
 fn the_framework_calls_it_with_the_paths_that_are_given_there() {
     let scratch = Scratch::new(("10.20.0.26", "10.20.0.36"));
-    let page = recipe("README.md");
+    let page = recipe("../integrations/pull-requests.md");
     let example = page.split_once("```yaml\n").unwrap().1.split_once("```").unwrap().0;
     let configuration: serde_yaml::Value = serde_yaml::from_str(example).unwrap();
     let hook = &configuration["repos"][0]["hooks"][0];

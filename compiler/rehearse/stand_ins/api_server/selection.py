@@ -7,7 +7,7 @@ from api_server.storage import Object
 EQUALITY = re.compile(r"([^=!]+)(!=|==|=)(.*)")
 SET = re.compile(r"(\S+)\s+(in|notin)\s+\(([^)]*)\)")
 # Everything else may be asked of a single object alone.
-FIELDS = ("metadata.name", "metadata.namespace", "spec.nodeName", "spec.unschedulable", "status.phase", "type", "involvedObject.name")
+FIELDS = ("metadata.name", "metadata.namespace", "spec.nodeName", "spec.unschedulable", "status.phase", "type", "involvedObject.name", "involvedObject.uid")
 
 
 class Unknown(ValueError):

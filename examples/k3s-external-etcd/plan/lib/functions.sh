@@ -329,12 +329,12 @@ cluster_uid() {
 
 coalesce() {
   local directory=${REPLANK_SCRATCH:-/none}/wave key own holder began=$SECONDS
-  if [ ! -d "$directory" ]; then "$@"; return; fi
+  if [ ! -d "$directory" ]; then "$@"; return "$?"; fi
   key=$directory/$(checksum <<< "$PLAN_API_SERVER $*") own=$key.$BASHPID.$RANDOM
   echo > "$own.request" || fail "space in $directory" 'none'
   until [ -e "$own.result" ]; do
     if [ ! -L "$directory/lock" ] && ln -s "$BASHPID" "$directory/lock" 2> /dev/null; then
-      coalesce_run "$key" "$own" "$@" || return
+      coalesce_run "$key" "$own" "$@" || return "$?"
     elif [ "$((SECONDS - began))" -lt 3 ]; then
       sleep 0.1
     else
@@ -347,7 +347,7 @@ coalesce() {
 
 coalesce_run() {
   local request requests=("$1".*.request) status=0
-  if [ -e "$2.result" ]; then rm -f "${1%/*}/lock"; return; fi
+  if [ -e "$2.result" ]; then rm -f "${1%/*}/lock"; return 0; fi
   ("${@:3}") > "$2.output" || status=$?
   for request in "${requests[@]}"; do
     if [ "$status" = 0 ]; then { ln -f "$2.output" "${request%.request}.result" && rm -f "$request"; } || status=$?; fi
@@ -2529,15 +2529,15 @@ kube() {
 
 kube_at() {
   local collect=400
-  if [ -n "$PLAN_KUBECTL_IS_OLD" ]; then timeout 60 kubectl --server="$1" "${@:2}"; return; fi
-  case " $* " in *' --field-selector=spec.nodeName='*) ;; *' -A '* | *' drain '*) collect=100 ;; esac
+  if [ -n "$PLAN_KUBECTL_IS_OLD" ]; then timeout 60 kubectl --server="$1" "${@:2}"; return "$?"; fi
+  case " $* " in *' --field-selector=spec.nodeName='*) ;; *' -A '* | *' --request-timeout=0 '*) collect=100 ;; esac
   GOGC=$collect kubectl --server="$1" --request-timeout=20s "${@:2}"
 }
 
 kube_get_again() {
   local output _
   for _ in ${PLAN_FAILED_MACHINES:+${1//,/ }}; do
-    if output=$(kube get "${@:2}" 2> /dev/null); then printf '%s\n' "$output"; return; fi
+    if output=$(kube get "${@:2}" 2> /dev/null); then printf '%s\n' "$output"; return 0; fi
   done
   kube get "${@:2}"
 }
@@ -3172,7 +3172,7 @@ node_assert_no_volumes() {
   [ -z "$bound" ] || fail "no local PersistentVolume on $1" "$bound"
 }
 
-# node_assert_pod_starts NAME: and reaches another node. If it starts before the agent of the pod network, the kubelet tries again only after ten seconds.
+# node_assert_pod_starts NAME: and reaches another node.
 node_assert_pod_starts() {
   local status=0
   wait_until 30 1 node_host_pods_are_ready "$1" || true
@@ -3294,6 +3294,12 @@ node_move_kubeconfigs() {
 
 node_names() { node_list --no-headers -o custom-columns=NAME:.metadata.name; }
 
+node_probe_has_failed() {
+  local reasons
+  reasons=$(kube -n kube-system get events --field-selector "involvedObject.uid=$1" -o jsonpath='{.items[*].reason}' 2> /dev/null) || return 1
+  [[ $reasons == *FailedCreatePodSandBox* ]]
+}
+
 node_probe_name() { echo "replank-probe-$(cksum <<< "$1" | cut -d ' ' -f 1)"; }
 
 node_remote_pods() {
@@ -3323,7 +3329,7 @@ node_stale_leases() { node_leases | awk 'list == "before" { old[$0] = 1; next } 
 
 node_start_probe() {
   local pod image start state='' spec='"tolerations":[{"operator":"Exists"}],"automountServiceAccountToken":false,"terminationGracePeriodSeconds":0'
-  local columns='IP:.status.podIP,PHASE:.status.phase,REASON:.status.containerStatuses[0].state.waiting.reason' began=$SECONDS
+  local columns='IP:.status.podIP,PHASE:.status.phase,REASON:.status.containerStatuses[0].state.waiting.reason,UID:.metadata.uid' began=$SECONDS
   pod=$(node_probe_name "$1")
   image=$(kube get node "$1" -o jsonpath='{.status.images[*].names[*]}' | tr ' ' '\n' | awk '/pause:[^@]*$/ && !seen++')
   start=(kube -n kube-system run "$pod" --image="${image:-registry.k8s.io/pause:3.10}" --image-pull-policy=Never --restart=Never
@@ -3332,6 +3338,7 @@ node_start_probe() {
   while [ "$((SECONDS - began))" -lt 180 ]; do
     state=$(kube -n kube-system get pod "$pod" --no-headers -o "custom-columns=$columns" || true)
     case $state in '<none>'*) ;; *Running* | *Image*) PROBE_ADDRESS=${state%% *}; return ;; esac
+    if [ "$((SECONDS - began))" -lt 30 ] && node_probe_has_failed "${state##* }"; then node_delete_probe "$1"; "${start[@]}"; fi
     wait_pause "$began" 2
   done
   kube -n kube-system get events --field-selector "involvedObject.name=$pod" --no-headers -o custom-columns=REASON:.reason,MESSAGE:.message |
@@ -4081,7 +4088,7 @@ remembered() {
   printf -v now '%(%s)T' -1
   if [ -e "$file" ] && output=$(< "$file") && until=${output%%$'\n'*} && [ "$now" -lt "$until" ] && [ "$now" -ge "$((until - $1))" ]; then
     printf '%s\n' "${output#*$'\n'}"
-    return
+    return 0
   fi
   output=$("${@:3}") || exit
   if [ -d "${file%/*}" ] && [ -n "$output" ] && printf '%s\n' "$((now + $1))" "$output" > "$file.$BASHPID"; then mv -f "$file.$BASHPID" "$file"; fi
