@@ -18,6 +18,8 @@ from ..migration import Figures, Migration
 NODES, WAVE, MOST_MEGABYTES = 500, 50, 1000
 ADDRESSES = {f"node-{number}": f"10.40.0.{101 + number}" if number <= WAVE else f"10.41.{number // 250}.{number % 250 + 1}" for number in range(NODES - 2)}
 LEAVING = list(ADDRESSES)[: WAVE + 1]
+# One machine responds to ssh for all nodes that stay.
+STAYING, CROWD = list(ADDRESSES)[WAVE + 1 :], "10.40.0.99"
 MANIFESTS = "/etc/kubernetes/manifests"
 
 
@@ -50,19 +52,21 @@ def _measure(lab: Lab, name: str, work: Callable[[], object]) -> None:
     require(max(samples) - samples[0] <= MOST_MEGABYTES, f"{name} has used more than {MOST_MEGABYTES} MB")
 
 
-def _boot_leaving(lab: Lab, version: Release) -> dict[str, str]:
-    """They have sshd and kubeadm, and no kubelet. Returns their machine IDs."""
+def _boot_workers(lab: Lab, version: Release) -> dict[str, str]:
+    """They have sshd and kubeadm, and no kubelet. Returns the machine IDs of those that leave."""
     ids = {}
     for first in range(0, len(LEAVING), 6):
         machines = lab.add(version.image, {name: ADDRESSES[name] for name in LEAVING[first : first + 6]})
         found = in_parallel(lambda machine: machine.run("systemctl disable -q --now kubelet; cat /etc/machine-id").strip(), machines)
         ids.update({machine.name: identity for machine, identity in zip(machines, found)})
+    (crowd,) = lab.add(version.image, {"crowd": CROWD})
+    crowd.run("systemctl disable -q --now kubelet; ip -batch -", stdin="".join(f"addr add {ADDRESSES[name]}/32 dev lo\n" for name in STAYING).encode())
     return ids
 
 
 def _fill(lab: Lab, version: Release) -> None:
     """No node reports, so the controller for that is off. The others get the request rates of a large cluster."""
-    server, ids = lab["control-1"], _boot_leaving(lab, version)
+    server, ids = lab["control-1"], _boot_workers(lab, version)
     nodes = [{"name": name, "address": address, "id": ids.get(name, ""), "version": f"v{version.version}"} for name, address in ADDRESSES.items()]
     server.run(f"mv {MANIFESTS}/kube-controller-manager.yaml /root/")
     # flannel would add routes for every node.
@@ -92,8 +96,10 @@ def wave_of_fifty(lab: Lab) -> Figures:
     spec = migration.imported("")
     _fill(lab, version)
     spec["spec"]["machines"].update({name: {"address": address} for name, address in ADDRESSES.items()})
+    for name in STAYING:
+        spec["spec"]["machines"][name]["ssh"] = {"address": CROWD}
     spec["spec"]["source"]["workers"] = ["worker-1", *ADDRESSES]
-    spec["spec"]["target"]["workers"] = ["worker-1", *list(ADDRESSES)[len(LEAVING) :]]
+    spec["spec"]["target"]["workers"] = ["worker-1", *STAYING]
     spec["spec"]["policy"] = {"maxUnavailable": WAVE}
     plan = migration.compile(spec)
     _measure(lab, "check", lambda: plan.run_sh("check"))
