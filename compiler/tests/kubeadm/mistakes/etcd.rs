@@ -68,7 +68,7 @@ fn old_api_servers_end_before_the_members_that_they_name() {
     assert!(last < first);
 }
 
-/// A hand-written runbook removes members without looking who leads, and without a look at the others.
+/// A hand-written runbook removes a member without checking which one is the leader, or whether the others are healthy.
 #[test]
 fn a_member_leaves_when_the_others_are_well_and_leads_no_more() {
     let plan = example();

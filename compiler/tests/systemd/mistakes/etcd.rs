@@ -114,7 +114,7 @@ fn the_backup_is_one_of_the_v2_api_and_comes_first() {
     assert!(plan.place("20-back-up/etcd") < plan.place("30-grow-etcd/etcd-new-1"));
 }
 
-/// A hand-written runbook looks once who leads and moves that member last; minutes later another one may lead.
+/// A hand-written runbook finds the leader once, and moves that member last; minutes later another member may be the leader.
 #[test]
 fn who_leads_is_asked_before_each_removal() {
     let plan = example();
