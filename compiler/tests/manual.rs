@@ -18,7 +18,7 @@ sudo() { "$@" --help > /dev/null; }
 bash() {
   case $1 in
     collect.sh) command bash "$@" --help > /dev/null ;;
-    *) command bash "$@" --dry-run 2> refusal || { cat refusal >&2; grep -qE 'not begun|the next step is|no cluster|an ssh connection' refusal; } ;;
+    *) command bash "$@" --dry-run 2> refusal || { cat refusal >&2; grep -qE 'not begun|the next step is|no cluster' refusal; } ;;
   esac
 }
 "#;

@@ -151,7 +151,7 @@ install_text() { printf '%s\n' "$3" | into_machine "$1" write_file "$2" root:roo
 copy_file() {
   local sum
   sum=$(on_machine "$1" checksum "$3")
-  on_machine "$1" cat "$3" | stream_machine "$2" write_file "${5:-$3}" root:root "$4" "$sum"
+  on_machine "$1" cat "$3" | into_machine "$2" write_file "${5:-$3}" root:root "$4" "$sum"
 }
 
 # assert_variable NAME WHAT: the environment of the workstation contains a secret.

@@ -67,7 +67,7 @@ impl<'a> Walk<'a> {
         self.redirected("{}", arguments, writes);
         match name.as_str() {
             _ if self.is_answered(words) => {}
-            "into_machine" | "stream_machine" => self.on_machine(&plain(&arguments[0]), true, |walk| walk.run(&arguments[1..], Vec::new())),
+            "into_machine" => self.on_machine(&plain(&arguments[0]), true, |walk| walk.run(&arguments[1..], Vec::new())),
             // Their own files are temporary ones of run.sh. `waves::library` tests them.
             "coalesce" => self.run(arguments, Vec::new()),
             "remembered" => self.run(&arguments[2..], Vec::new()),

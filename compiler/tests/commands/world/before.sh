@@ -15,5 +15,4 @@ fail() { :; }
 wait_until() { "${@:3}"; }
 assert_host() { export THIS_HOST=$1 THIS_ADDRESS=192.0.2.1; }
 into_machine() { (assert_host "$1"; "${@:2}"); }
-stream_machine() { into_machine "$@"; }
 export -f ended command_not_found_handle sleep

@@ -440,7 +440,7 @@ configuration_save() {
 copy_file() {
   local sum
   sum=$(on_machine "$1" checksum "$3")
-  on_machine "$1" cat "$3" | stream_machine "$2" write_file "${5:-$3}" root:root "$4" "$sum"
+  on_machine "$1" cat "$3" | into_machine "$2" write_file "${5:-$3}" root:root "$4" "$sum"
 }
 
 create_private_directories() {
@@ -2907,8 +2907,6 @@ machine_send() {
   while printf .; do command sleep 8 > /dev/null & wait "$!"; done 2> /dev/null
 }
 
-machine_send_stream() { printf '%s\0' "$1"; exec cat; }
-
 machine_serve() {
   assert_programs base64 head timeout
   MACHINE_INPUT=$(sed '/^[.]$/q')
@@ -2920,8 +2918,6 @@ machine_serve() {
   process_run 60 machine_evaluate "$3"
   exit "$PROCESS_STATUS"
 }
-
-machine_serve_stream() { machine_assert_identity "$THIS_HOST" "$1"; "${@:2}"; }
 
 machine_size() {
   local processors
@@ -4485,13 +4481,6 @@ ssh_to() {
 }
 
 staged_path() { echo "${1%/*}/.${1##*/}.replank-new"; }
-
-stream_machine() (
-  local identity script
-  identity=$(machine_identity "$1") || exit
-  script=$(link_call "$1" machine_serve_stream "$identity" "${@:2}") || exit
-  machine_run_script "$1" "$2" machine_send_stream "$script"
-)
 
 strict_mode() {
   set -Eeuo pipefail
