@@ -19,14 +19,11 @@ cluster_compare_uid() {
   [ "$1" = "$noted" ] || fail "the cluster of this run (UID $noted)" "another one (UID $1)" 'check the kubeconfig, its context and the network that you are in'
 }
 
-# cluster_recent_uid URL: one query serves the changes of 15 seconds.
-cluster_recent_uid() { remembered 15 "uid.$1" cluster_uid "$1"; }
-
 # cluster_assert_identity URL: before every change through the API.
 cluster_assert_identity() {
   local found
   [ -e "$(record_directory)/cluster-uid" ] || return 0
-  found=$(cluster_recent_uid "$1") || exit
+  found=$(cluster_uid "$1") || exit
   cluster_compare_uid "$found"
 }
 
@@ -34,7 +31,7 @@ cluster_assert_identity() {
 cluster_assert_identity_if_ready() {
   local found
   [ -e "$(record_directory)/cluster-uid" ] || return 0
-  if found=$(cluster_recent_uid "$1" 2> /dev/null); then
+  if found=$(cluster_uid "$1" 2> /dev/null); then
     cluster_compare_uid "$found"
   elif (api_assert_ready "$1") 2> /dev/null; then
     cluster_assert_identity "$1"

@@ -296,14 +296,14 @@ checksum() { sha256sum "${1:--}" | cut -d ' ' -f 1; }
 cluster_assert_identity() {
   local found
   [ -e "$(record_directory)/cluster-uid" ] || return 0
-  found=$(cluster_recent_uid "$1") || exit
+  found=$(cluster_uid "$1") || exit
   cluster_compare_uid "$found"
 }
 
 cluster_assert_identity_if_ready() {
   local found
   [ -e "$(record_directory)/cluster-uid" ] || return 0
-  if found=$(cluster_recent_uid "$1" 2> /dev/null); then
+  if found=$(cluster_uid "$1" 2> /dev/null); then
     cluster_compare_uid "$found"
   elif (api_assert_ready "$1") 2> /dev/null; then
     cluster_assert_identity "$1"
@@ -316,8 +316,6 @@ cluster_compare_uid() {
   if [ "$noted" = unknown ]; then save_output "$(record_directory)/cluster-uid" echo "$1"; return; fi
   [ "$1" = "$noted" ] || fail "the cluster of this run (UID $noted)" "another one (UID $1)" 'check the kubeconfig, its context and the network that you are in'
 }
-
-cluster_recent_uid() { remembered 15 "uid.$1" cluster_uid "$1"; }
 
 cluster_uid() {
   local uid namespace=kube-system
