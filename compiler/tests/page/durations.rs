@@ -29,8 +29,8 @@ fn the_page_adds_up_what_is_known_and_holds_it_against_the_window() {
     let estimates = "estimates: {default: 1m, add-workers: 5m, 60-add-workers/phy-6: 1h30m}";
     let mut browser = Browser::start();
     for (estimates, earlier_runs, said) in [
-        ("", &[][..], &[" min – ", "as on small k3s test clusters", "Change window: 2 h"][..]),
-        ("", &staging, &[" – ", "steps: 3 measured, ", "as on small k3s test clusters"]),
+        ("", &[][..], &["more than ", " not counted", "as on small k3s test clusters", "Change window: 2 h"][..]),
+        ("", &staging, &["more than ", "steps: 3 measured, ", "as on small k3s test clusters"]),
         (estimates, &[], &["2 h 22 min", "45 estimated", "It does not fit. Time is up in step 24"]),
         (estimates, &staging, &["1 h 27 min", "3 measured, 42 estimated", "rollback: 33 min"]),
     ] {
