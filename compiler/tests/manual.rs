@@ -10,15 +10,18 @@ use serde_json::Value;
 use crate::house::{files, root};
 
 /// `collect.sh` only reads its arguments, and a collected cluster takes its place. `run.sh` makes a dry run, and may refuse a step that is not due.
+/// Only `take-over` reads from the machines in a dry run.
 const WITHOUT_A_CLUSTER: &str = r#"set -e
 kubectl() { echo 'no cluster' >&2; return 1; }
 ssh() { return 255; }
 export -f kubectl ssh
 sudo() { "$@" --help > /dev/null; }
 bash() {
+  local expected='not begun|the next step is|no cluster'
+  if [ "${2:-}" = take-over ]; then expected='expected an ssh connection'; fi
   case $1 in
     collect.sh) command bash "$@" --help > /dev/null ;;
-    *) command bash "$@" --dry-run 2> refusal || { cat refusal >&2; grep -qE 'not begun|the next step is|no cluster' refusal; } ;;
+    *) command bash "$@" --dry-run 2> refusal || { cat refusal >&2; grep -qE "$expected" refusal; } ;;
   esac
 }
 "#;
