@@ -98,7 +98,7 @@ machine_host() { machine_address "$1" | sed 's/.*:.*/[&]/'; }
 # holds_address ADDRESS: succeeds if an interface of this machine has the address.
 holds_address() {
   local found
-  found=$(ip -o addr show to "$1") || fail 'the addresses of this machine' 'an error of ip'
+  found=$(exec ip -o addr show to "$1") || fail 'the addresses of this machine' 'an error of ip'
   [ -n "$found" ]
 }
 
@@ -106,7 +106,7 @@ holds_address() {
 # lacks /usr/local/bin.
 assert_host() {
   export PATH="$PATH:/usr/local/sbin:/usr/local/bin:/usr/sbin:/sbin"
-  THIS_HOST=$1 THIS_ADDRESS=$(machine_address "$1")
+  THIS_HOST=$1 THIS_ADDRESS=${PLAN_MACHINES[$1]%% *}
   holds_address "$THIS_ADDRESS" || fail "to run on $THIS_HOST ($THIS_ADDRESS)" 'a machine without that address'
 }
 

@@ -14,7 +14,7 @@ cluster_uid() {
 # cluster_compare_uid UID: with the record. A run that began without the API has compared the CA certificate instead, and notes the first UID.
 cluster_compare_uid() {
   local noted
-  noted=$(cat "$(record_directory)/cluster-uid") || exit 97
+  noted=$(exec cat "$(record_directory)/cluster-uid") || exit 97
   if [ "$noted" = unknown ]; then save_output "$(record_directory)/cluster-uid" echo "$1"; return; fi
   [ "$1" = "$noted" ] || fail "the cluster of this run (UID $noted)" "another one (UID $1)" 'check the kubeconfig, its context and the network that you are in'
 }
@@ -40,8 +40,10 @@ cluster_assert_identity_if_ready() {
 
 # machine_id: on a machine. The kubelet reports the first of these files (cAdvisor, machine/info.go).
 machine_id() {
-  local file
-  for file in /etc/machine-id /var/lib/dbus/machine-id; do if [ -s "$file" ]; then tr -cd A-Za-z0-9 < "$file"; return; fi; done
+  local file id
+  for file in /etc/machine-id /var/lib/dbus/machine-id; do
+    if [ -s "$file" ]; then id=$(< "$file") && printf %s "${id//[!A-Za-z0-9]/}"; return "$?"; fi
+  done
 }
 
 # machine_noted_id NAME: on the workstation. Prints nothing for a machine that the record does not have.
@@ -49,12 +51,14 @@ machine_noted_id() { awk -v name="$1" '$1 == name { id = $2 } END { print id }' 
 
 # machine_identity NAME [STEP]: on the workstation. Prints `RUN:ID` for the transport, or nothing while the identities are being noted.
 machine_identity() {
-  local run id
+  local record identity
   if [ "${REPLANK_ATTEMPT:-}" = read-only ] || [ "${2:-${PLAN_STEP:-}}" = 10-prepare/workstation ] || [ -n "${MACHINE_IS_NEW:-}" ]; then return; fi
-  [ -e "$(record_directory)/machine-ids" ] || return 0
-  run=$(sed -n 's/^begun by .*, run \([0-9]*\)$/\1/p' "$(record_directory)/run") && id=$(machine_noted_id "$1") || exit 97
-  [[ $run:$id =~ ^[0-9]+:[A-Za-z0-9]*$ ]] || fail "a run and a machine ID in $(record_directory)" 'damaged files'
-  echo "$run:$id"
+  record=$(record_directory)
+  [ -e "$record/machine-ids" ] || return 0
+  identity=$(exec awk -v name="$1" 'list == "run" && /^begun by .*, run [0-9]*$/ { run = run (runs++ ? " " : "") $NF }
+    list == "ids" && $1 == name { id = $2 } END { print run ":" id }' list=run "$record/run" list=ids "$record/machine-ids") || exit 97
+  [[ $identity =~ ^[0-9]+:[A-Za-z0-9]*$ ]] || fail "a run and a machine ID in $record" 'damaged files'
+  echo "$identity"
 }
 
 # machine_assert_identity NAME IDENTITY: on a machine. After its clean-up, it has no backup directory.
@@ -64,9 +68,9 @@ machine_assert_identity() {
   directory=$(backup_directory) found=$(machine_id) || exit 97
   [ -z "${2#*:}" ] || [ "$found" = "${2#*:}" ] || fail "$1 with the machine ID ${2#*:}" "${found:-none} on $HOSTNAME" \
     "$advice. If $1 was reinstalled on purpose, write the new ID into the file machine-ids of the record"
-  if [ -e "$directory/machine" ]; then found=$(cat "$directory/machine"); [ "$found" = "$1" ] || fail "the machine $1" "$found" "$advice"; fi
+  if [ -e "$directory/machine" ]; then found=$(< "$directory/machine"); [ "$found" = "$1" ] || fail "the machine $1" "$found" "$advice"; fi
   [ -e "$directory/run" ] || return 0
-  found=$(tail -n 1 "$directory/run")
+  found=$(< "$directory/run") found=${found##*$'\n'}
   [[ $found == *", run ${2%%:*}" ]] || fail "this run on $1" "that it was replaced by another (${found/#ended/a later migration})" \
     'its backups are no longer those of this plan: compile a new plan from the state of the cluster'
 }

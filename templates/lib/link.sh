@@ -42,7 +42,7 @@ link_call() {
   shift
   if [ "$on" != workstation ]; then start+=$'\n'"assert_host $on"; elif kubeconfig_is_chosen; then start+=$'\n'kubeconfig_select; fi
   echo 'declare -A PLAN_MACHINES=()'
-  for name in $(tr -cs 'A-Za-z0-9.-' '\n' <<< "$on $*"); do
+  for name in $(exec tr -cs 'A-Za-z0-9.-' '\n' <<< "$on $*"); do
     if [ -n "${PLAN_MACHINES[$name]:-}" ]; then printf "PLAN_MACHINES[%s]='%s'\n" "$name" "${PLAN_MACHINES[$name]}"; fi
   done
   link_definitions "$start $*"

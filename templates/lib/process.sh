@@ -27,7 +27,7 @@ process_end_tree() {
 # process_watch SECONDS PID: waits until its input ends, or is silent for that time (0: no limit). Then the script ends the command; if the script was
 # killed, this does. `read -t` is not used: with it, bash 5.2 may block signals.
 process_watch() {
-  while [ -n "$(timeout --foreground "$1" head -c 1 || true)" ]; do :; done
+  while [ -n "$(exec timeout --foreground "$1" head -c 1)" ]; do :; done
   if kill -TERM "$$"; then sleep 1; fi
   process_end_tree "$2"
 }

@@ -3,7 +3,7 @@
 # `ended` when another migration of its cluster has begun, and run.sh creates the file `finished` while no step is left, or none is begun.
 
 # record_plan: prints the line of the file `run` for this plan.
-record_plan() { echo "plan $(checksum SHA256SUMS | cut -c 1-12)"; }
+record_plan() { printf 'plan %.12s\n' "$(exec sha256sum SHA256SUMS)"; }
 
 # record_is_unfinished DIRECTORY
 record_is_unfinished() { [ -e "$1/run" ] && [ ! -e "$1/finished" ] && ! grep -qx ended "$1/run"; }

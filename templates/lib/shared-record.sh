@@ -40,15 +40,19 @@ shared_update() {
 # shared_pack DIRECTORY: prints an archive of the files of the record that have no secrets, and of the names of all others. It copies them first,
 # because the workers of a wave go on writing.
 shared_pack() {
-  local record file plan
+  local record file plan files=()
   record=$(record_directory) plan=$(record_plan)
   mkdir "$1"
   cp "$record"/{run,cluster-uid,machine-ids} "$1"
   : >> "$record/steps-${plan#* }"
   cp "$record/steps-${plan#* }" "$1/progress"
   for file in "$record"/{health-before-the-first-removal,wave-*,*.cordoned,*.holder,*.node,*.workloads,*.longhorn,*.volume-*}; do
-    if [ -f "$file" ]; then cp "$file" "$1" 2> /dev/null || [ ! -e "$file" ]; fi
+    if [ -f "$file" ]; then files+=("$file"); fi
   done
+  # A worker may delete a file meanwhile, and there may be too many names for one command.
+  if [ "${#files[@]}" != 0 ] && ! cp "${files[@]}" "$1" 2> /dev/null; then
+    for file in "${files[@]}"; do cp "$file" "$1" 2> /dev/null || [ ! -e "$file" ]; done
+  fi
   { ls "$record"; cat "$record/files-elsewhere" 2> /dev/null || true; } | sort -u > "$1/files-elsewhere"
   tar -C "$1" -czf - .
 }
@@ -58,9 +62,10 @@ shared_owner() { echo "$HOSTNAME $(machine_id) $(ls -di "$(record_directory)")" 
 
 # shared_machines: prints those on which this plan has begun its run. Before that, record and machines may have the run of an earlier plan of this name.
 shared_machines() {
-  local name
-  grep -qsx "$(record_plan)" "$(record_directory)/run" || return 0
-  for name in $PLAN_RECORD_MACHINES; do if grep -qs "^$name " "$(record_directory)/machine-ids"; then echo "$name"; fi; done
+  local name record
+  record=$(record_directory)
+  grep -qsx "$(record_plan)" "$record/run" || return 0
+  for name in $PLAN_RECORD_MACHINES; do if grep -qs "^$name " "$record/machine-ids"; then echo "$name"; fi; done
 }
 
 # shared_write SECONDS HOLDER: takes, renews or releases the lock on all machines that respond, and writes the record there. Exits with 75 if one refuses.

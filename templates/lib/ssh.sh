@@ -1,5 +1,6 @@
 # shellcheck shell=bash
 # The transport: runs functions on other machines, and copies files between them. The workstation calls these, except where a comment differs.
+# Every command passes through it, so it starts few processes: in strict mode, `$(exec PROGRAM)` is one, and `$(PROGRAM)` is two.
 
 # ssh_options_for HOST: a machine that is the last jump host is reached without that hop, which ssh refuses (OpenSSH, ssh.c: "jumphost loop").
 ssh_options_for() {
@@ -12,12 +13,12 @@ ssh_options_for() {
 # ssh_to NAME COMMAND: never prompts, and never waits indefinitely. All connections to a machine at one address share a socket in the directory
 # that run.sh provides (ssh_config(5), ControlMaster).
 ssh_to() {
-  local login port options
+  local login port options of_name of_login
   read -r _ login port <<< "${PLAN_MACHINES[$1]}"
   read -r -a options <<< "-o BatchMode=yes -o ConnectTimeout=10 -o ServerAliveInterval=15 ${PLAN_SSH_OPTIONS:+$(ssh_options_for "${login#*@}")}"
   if [ -n "${REPLANK_SSH_SOCKETS:-}" ]; then
-    options+=(-o ControlMaster=auto -o ControlPersist=600)
-    options+=(-o "ControlPath=$REPLANK_SSH_SOCKETS/$(cksum <<< "$1" | cut -d ' ' -f 1)-$(cksum <<< "$login" | cut -d ' ' -f 1)")
+    of_name=$(exec cksum <<< "$1") of_login=$(exec cksum <<< "$login")
+    options+=(-o ControlMaster=auto -o ControlPersist=600 -o "ControlPath=$REPLANK_SSH_SOCKETS/${of_name%% *}-${of_login%% *}")
   fi
   ssh "${options[@]}" -p "$port" "$login" "$2"
 }
@@ -29,7 +30,7 @@ machine_lock() {
   if [ "$1" = read-only ] || [ ! -w /run ] || ! type -P flock > /dev/null; then return 0; fi
   exec 9>> "$file" || return 1
   while [ "$SECONDS" -lt "$deadline" ]; do
-    if flock -s -n 9 && [ "$(cat "$file")" = "$1" ]; then return 0; fi
+    if flock -s -n 9 && [ "$(< "$file")" = "$1" ]; then return 0; fi
     flock -u 9
     # If /run is full, the lock stays exclusive.
     if flock -x -n 9; then echo "$1" > "$file" || return 0; else sleep 0.3; fi
@@ -39,12 +40,14 @@ machine_lock() {
 }
 
 # machine_evaluate LINE: with the input that machine_serve has received.
-machine_evaluate() { eval "$1" < <(printf '%s\n' "${MACHINE_INPUT%.}" | base64 -d 2> /dev/null || true); }
+machine_evaluate() {
+  if [ "$MACHINE_INPUT" = . ]; then eval "$1" < /dev/null; else eval "$1" < <(printf '%s\n' "${MACHINE_INPUT%.}" | base64 -d 2> /dev/null || true); fi
+}
 
 # machine_serve ATTEMPT IDENTITY LINE: on a machine. The other end of into_machine.
 machine_serve() {
   assert_programs base64 head timeout
-  MACHINE_INPUT=$(sed '/^[.]$/q')
+  MACHINE_INPUT=$(exec sed '/^[.]$/q')
   [[ $MACHINE_INPUT == *. ]] || fail 'the whole input of the command' 'a part'
   machine_assert_identity "$THIS_HOST" "$2"
   machine_lock "$1" || exit 97
