@@ -36,6 +36,8 @@ impl Moment<'_> {
         context.insert("migration".into(), json!(self.migration.name.as_str()));
         context.insert("cluster".into(), json!(self.migration.cluster.name.as_str()));
         context.insert("wave".into(), shared::wave::values(self));
+        // The further time for a list of all pods: a minute for each hundred machines.
+        context.insert("list_seconds".into(), json!(self.migration.machines.len() / 100 * 60));
         if let Some(machine) = self.step.action.machine() {
             context.insert("here".into(), self.machine(machine));
             context.insert("certificates".into(), self.certificates(machine.as_str()));

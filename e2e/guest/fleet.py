@@ -10,11 +10,14 @@ import http.client
 import json
 import sys
 import threading
+import time
+from collections.abc import Callable
 from concurrent.futures import ThreadPoolExecutor
+from functools import partial
 from typing import Any
 
 Object = dict[str, Any]
-PODS_ON_A_NODE, REPLICAS, WORKLOADS_IN_A_NAMESPACE, HASH = 28, 5, 60, "5d8f7c9b6"
+PODS_ON_A_NODE, REPLICAS, WORKLOADS_IN_A_NAMESPACE = 28, 5, 60
 own = threading.local()
 
 
@@ -57,12 +60,13 @@ def create_workload(number: int, nodes: list[Object]) -> None:
     def spec(labels: Object) -> Object:
         return {"replicas": REPLICAS, "selector": {"matchLabels": labels}, "template": {"metadata": {"labels": labels}, "spec": pod}}
 
-    labels = {"app": name, "pod-template-hash": HASH}
+    digest = f"5d8f{number:05}"
+    labels = {"app": name, "pod-template-hash": digest}
     deployment = call("POST", f"/apis/apps/v1/{namespace}/deployments", {"metadata": {"name": name}, "spec": spec({"app": name})})
-    metadata = {"name": f"{name}-{HASH}", "labels": labels, **owned_by("Deployment", deployment)}
+    metadata = {"name": f"{name}-{digest}", "labels": labels, **owned_by("Deployment", deployment)}
     replicas = call("POST", f"/apis/apps/v1/{namespace}/replicasets", {"metadata": metadata, "spec": spec(labels)})
     for index in range(REPLICAS):
-        metadata = {"name": f"{name}-{HASH}-{index}", "labels": labels, **owned_by("ReplicaSet", replicas)}
+        metadata = {"name": f"{name}-{digest}-{index}", "labels": labels, **owned_by("ReplicaSet", replicas)}
         node = nodes[(number + index * (len(nodes) // REPLICAS)) % len(nodes)]["name"]
         start_pod(call("POST", f"/api/v1/{namespace}/pods", {"metadata": metadata, "spec": {**pod, "nodeName": node}})["metadata"])
 
@@ -77,18 +81,31 @@ def create(nodes: list[Object]) -> None:
         list(pool.map(lambda number: create_workload(number, nodes), range(workloads)))
 
 
+def persist(request: Callable[[], object]) -> None:
+    """A kubelet repeats a request that has failed."""
+    while True:
+        try:
+            request()
+        except (OSError, RuntimeError, ValueError, http.client.HTTPException):
+            own.connection.close()
+            time.sleep(1)
+        else:
+            return
+
+
 def run() -> None:
     connection = http.client.HTTPConnection("127.0.0.1", 8001)
     connection.request("GET", "/api/v1/pods?watch=1")
+    pool = ThreadPoolExecutor(16)
     for line in connection.getresponse():
         event = json.loads(line)
         metadata, status = event["object"]["metadata"], event["object"]["status"]
         if event["type"] == "DELETED" or not event["object"]["spec"].get("nodeName", "").startswith("node-"):
             continue
         if "deletionTimestamp" in metadata:
-            call("DELETE", f"/api/v1/namespaces/{metadata['namespace']}/pods/{metadata['name']}", {"gracePeriodSeconds": 0})
+            pool.submit(persist, partial(call, "DELETE", f"/api/v1/namespaces/{metadata['namespace']}/pods/{metadata['name']}", {"gracePeriodSeconds": 0}))
         elif status["phase"] == "Pending":
-            start_pod(metadata)
+            pool.submit(persist, partial(start_pod, metadata))
 
 
 if __name__ == "__main__":

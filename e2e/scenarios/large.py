@@ -12,7 +12,7 @@ from .. import writes
 from ..clusters import kubeadm
 from ..clusters.kubeadm_image import Release, newest
 from ..lab.machines import Lab, eventually, in_parallel, require, require_equal
-from ..migration import Figures, Migration
+from ..migration import Figures, Migration, Plan
 
 # The first wave of a plan has one worker.
 NODES, WAVE, MOST_MEGABYTES = 500, 50, 1000
@@ -20,6 +20,11 @@ ADDRESSES = {f"node-{number}": f"10.40.0.{101 + number}" if number <= WAVE else 
 LEAVING = list(ADDRESSES)[: WAVE + 1]
 # One machine responds to ssh for all nodes that stay.
 STAYING, CROWD = list(ADDRESSES)[WAVE + 1 :], "10.40.0.99"
+# Each of its addresses has its own directory for backups.
+AS_A_NODE = """#!/bin/sh
+set -- $SSH_CONNECTION
+exec sudo -n unshare -m sh -c 'mkdir -p /srv/$0 && mount --bind /srv/$0 /var/backups && exec sh -c "$1"' "$3" "$SSH_ORIGINAL_COMMAND"
+"""
 MANIFESTS = "/etc/kubernetes/manifests"
 
 
@@ -40,7 +45,7 @@ def _measure(lab: Lab, name: str, work: Callable[[], object]) -> None:
     samples = [_anonymous_megabytes(namespace)]
 
     def sample() -> None:
-        while not ended.wait(1):
+        while not ended.wait(2):
             samples.append(_anonymous_megabytes(namespace))
 
     threading.Thread(target=sample, daemon=True).start()
@@ -59,14 +64,21 @@ def _boot_workers(lab: Lab, version: Release) -> dict[str, str]:
         machines = lab.add(version.image, {name: ADDRESSES[name] for name in LEAVING[first : first + 6]})
         found = in_parallel(lambda machine: machine.run("systemctl disable -q --now kubelet; cat /etc/machine-id").strip(), machines)
         ids.update({machine.name: identity for machine, identity in zip(machines, found)})
+    return ids
+
+
+def _boot_crowd(lab: Lab, version: Release) -> None:
     (crowd,) = lab.add(version.image, {"crowd": CROWD})
     crowd.run("systemctl disable -q --now kubelet; ip -batch -", stdin="".join(f"addr add {ADDRESSES[name]}/32 dev lo\n" for name in STAYING).encode())
-    return ids
+    crowd.write("/usr/local/bin/as-a-node", AS_A_NODE, "0755")
+    crowd.run("printf 'ForceCommand as-a-node\\nMaxStartups 100\\n' > /etc/ssh/sshd_config.d/crowd.conf; systemctl restart ssh")
+    lab.workstation.run(f"ip route add 10.41.0.0/16 via {CROWD}")
 
 
 def _fill(lab: Lab, version: Release) -> None:
     """No node reports, so the controller for that is off. The others get the request rates of a large cluster."""
     server, ids = lab["control-1"], _boot_workers(lab, version)
+    _boot_crowd(lab, version)
     nodes = [{"name": name, "address": address, "id": ids.get(name, ""), "version": f"v{version.version}"} for name, address in ADDRESSES.items()]
     server.run(f"mv {MANIFESTS}/kube-controller-manager.yaml /root/")
     # flannel would add routes for every node.
@@ -89,19 +101,8 @@ def _assert_settled(lab: Lab) -> None:
     require_equal("the Deployments that are not ready", unready[:3], [])
 
 
-def wave_of_fifty(lab: Lab) -> Figures:
-    """A cluster has 500 nodes and 15,000 pods. `run.sh check` runs, and then a wave removes 50 workers."""
-    version = newest()
-    migration = Migration(kubeadm.single(lab, version, ["worker-1"], {"controlPlaneEndpoint": "10.40.0.11:6443"}))
-    spec = migration.imported("")
-    _fill(lab, version)
-    spec["spec"]["machines"].update({name: {"address": address} for name, address in ADDRESSES.items()})
-    for name in STAYING:
-        spec["spec"]["machines"][name]["ssh"] = {"address": CROWD}
-    spec["spec"]["source"]["workers"] = ["worker-1", *ADDRESSES]
-    spec["spec"]["target"]["workers"] = ["worker-1", *STAYING]
-    spec["spec"]["policy"] = {"maxUnavailable": WAVE}
-    plan = migration.compile(spec)
+def _run(migration: Migration, plan: Plan) -> Figures:
+    lab = migration.cluster.lab
     _measure(lab, "check", lambda: plan.run_sh("check"))
     removals = [step for step in plan.steps if step.startswith("70-remove-nodes/")]
     plan.run_until(removals[0])
@@ -111,3 +112,16 @@ def wave_of_fifty(lab: Lab) -> Figures:
     writes.stop(lab)
     writes.check_none_is_lost(lab)
     return migration.figures()
+
+
+def wave_of_fifty(lab: Lab) -> Figures:
+    """A cluster has 500 nodes and 15,000 pods. `run.sh check` runs, and then a wave removes 50 workers."""
+    version = newest()
+    migration = Migration(kubeadm.single(lab, version, ["worker-1"], {"controlPlaneEndpoint": "10.40.0.11:6443"}))
+    spec = migration.imported("")
+    _fill(lab, version)
+    spec["spec"]["machines"].update({name: {"address": address} for name, address in ADDRESSES.items()})
+    spec["spec"]["source"]["workers"] = ["worker-1", *ADDRESSES]
+    spec["spec"]["target"]["workers"] = ["worker-1", *STAYING]
+    spec["spec"]["policy"] = {"maxUnavailable": WAVE}
+    return _run(migration, migration.compile(spec))

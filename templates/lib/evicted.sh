@@ -84,7 +84,7 @@ node_wait_for_workloads() {
     fi
     [ "$((SECONDS - began))" -lt "${2:-600}" ] ||
       fail 'the evicted workloads to be as ready as before' "${shown:-no response}" "the earlier numbers are in $file"
-    wait_pause "$began" 2
+    wait_pause "$began" 10
   done
   rm -f "$file"
 }

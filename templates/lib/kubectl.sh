@@ -2,11 +2,13 @@
 # Access to the Kubernetes API.
 
 # kube_at URL ARGUMENT...: kubectl with a time limit. Releases before v1.5 have no --request-timeout. A short call spends a quarter of its time in the
-# garbage collector of Go, unless GOGC is higher; that would cost too much memory for a list of all namespaces, and for the drains of a wave.
+# garbage collector of Go, unless GOGC is higher; that would cost too much memory for a list, and in a large wave.
 kube_at() {
-  local collect=400
+  local collect=400 kind=queries
+  case " $* " in *' --field-selector=spec.nodeName='*) ;; *' --request-timeout=0 '*) kind=waits ;; *' -A '* | *' get nodes '*) kind=lists ;; esac
+  if [ "$kind" != waits ] && turn_is_needed; then in_turn "$kind" 240 kube_at "$@"; return "$?"; fi
   if [ -n "$PLAN_KUBECTL_IS_OLD" ]; then timeout 60 kubectl --server="$1" "${@:2}"; return "$?"; fi
-  case " $* " in *' --field-selector=spec.nodeName='*) ;; *' -A '* | *' --request-timeout=0 '*) collect=100 ;; esac
+  if [ -n "${TURN:-}" ]; then collect=50; elif [ "$kind" != queries ]; then collect=100; fi
   GOGC=$collect kubectl --server="$1" --request-timeout=20s "${@:2}"
 }
 

@@ -18,38 +18,6 @@ remembered() {
 # api_groups: prints the groups and their versions.
 api_groups() { remembered 60 api-groups kube api-versions | grep . || fail 'the API groups of the cluster' 'an error, or none'; }
 
-# coalesce COMMAND...: the workers of a wave run one such command at a time. Its output goes to all that asked for the same command before it began,
-# so no worker gets an older state than from a call of its own. run.sh creates the directory for a wave. Strict mode is suspended in the command.
-coalesce() {
-  local directory=${REPLANK_SCRATCH:-/none}/wave key own holder began=$SECONDS
-  if [ ! -d "$directory" ]; then "$@"; return "$?"; fi
-  key=$directory/$(checksum <<< "$PLAN_API_SERVER $*") own=$key.$BASHPID.$RANDOM
-  echo > "$own.request" || fail "space in $directory" 'none'
-  until [ -e "$own.result" ]; do
-    if [ ! -L "$directory/lock" ] && ln -s "$BASHPID" "$directory/lock" 2> /dev/null; then
-      coalesce_run "$key" "$own" "$@" || return "$?"
-    elif [ "$((SECONDS - began))" -lt 3 ]; then
-      sleep 0.1
-    else
-      sleep 1
-      if holder=$(readlink "$directory/lock") && ! kill -0 "$holder" 2> /dev/null; then rm -f "$directory/lock"; fi
-    fi
-  done
-  cat "$own.result" && rm -f "$own.result"
-}
-
-# coalesce_run KEY OWN COMMAND...: with the lock. After a failure, each of the other workers tries the command itself.
-coalesce_run() {
-  local request requests=("$1".*.request) status=0
-  if [ -e "$2.result" ]; then rm -f "${1%/*}/lock"; return 0; fi
-  ("${@:3}") > "$2.output" || status=$?
-  for request in "${requests[@]}"; do
-    if [ "$status" = 0 ]; then { ln -f "$2.output" "${request%.request}.result" && rm -f "$request"; } || status=$?; fi
-  done
-  rm -f "$2.output" "$2.request" "${1%/*}/lock"
-  return "$status"
-}
-
 # kube_get_again KINDS ARGUMENT...: an API server has an etcd client for each kind. After a member has lost power, one read of each may fail with
 # `keepalive ping failed`, so with a failed machine the request is repeated once for each kind.
 kube_get_again() {
@@ -79,5 +47,8 @@ pods_in_pages() {
   done
 }
 
+# pods_in_turn RESOURCE TEMPLATE DEFINITIONS
+pods_in_turn() { if turn_is_needed; then in_turn lists 240 pods_in_pages "$@"; else pods_in_pages "$@"; fi; }
+
 # pods_list RESOURCE TEMPLATE [DEFINITIONS]: prints each pod by the Go template. RESOURCE is the path below /api/v1, with a question mark and its query.
-pods_list() { coalesce pods_in_pages "$1" "$2" "${3:-}"; }
+pods_list() { coalesce pods_in_turn "$1" "$2" "${3:-}"; }

@@ -123,15 +123,6 @@ node_uncordon() {
   rm -f "$file"
 }
 
-# node_drain NAME [SECONDS]: ends when the evicted pods are gone, whether or not their replacements run.
-node_drain() {
-  local found
-  found=$(kube get node "$1" --ignore-not-found -o jsonpath='{.metadata.name}={.status.nodeInfo.machineID}')
-  [ -n "$found" ] || return 0
-  node_assert_identity "$1" "${found#*=}"
-  kube --request-timeout=0 drain "$1" --ignore-daemonsets --delete-emptydir-data --timeout="${2:-900}s" || fail "a drained node $1" 'the error above'
-}
-
 # node_delete NAME
 node_delete() { kube delete node "$1" --ignore-not-found; }
 

@@ -64,20 +64,34 @@ step_command() {
   printf '(\n%s\n)\n' "$text"
 }
 
-# step_start: becomes the command. Its output is relayed from files, because a service that it starts may keep them open.
-step_start() { exec timeout -k 10 "$((within > SECONDS ? within - SECONDS : 1))" bash -c "$text" > "$files/out" 2> "$files/err" 3<&- 4<&-; }
+# step_start: becomes the command. Its output is relayed from files, because a service that it starts may keep them open. In a large wave, an attempt
+# has ten more minutes, in which it may wait for its turns with kubectl.
+step_start() {
+  local seconds=$((within > SECONDS ? within - SECONDS : 1))
+  if [ -d "${REPLANK_SCRATCH:-/none}/turns" ]; then seconds=$((seconds + 600)); fi
+  exec timeout -k 10 "$seconds" bash -c "$text" > "$files/out" 2> "$files/err" 3<&- 4<&-
+}
 
 # step_try: runs `text` once, and sets `status`.
 step_try() {
   : > "$files/out" && : > "$files/err" || exit 1
   exec 3< "$files/out" 4< "$files/err"
-  while sleep 0.5 > /dev/null 2>&1 && kill -0 "$$" 2> /dev/null; do step_relay; done 5<&- 9>&- &
+  step_relay_repeatedly 5<&- 9>&- &
   relay=$!
   process_run "$silence" step_start
   status=$PROCESS_STATUS
   { kill -KILL "$relay"; wait "$relay"; } 2> /dev/null
   relay=''
   step_relay
+}
+
+# step_relay_repeatedly: less often after five seconds, because the fifty commands of a wave may all be waiting.
+step_relay_repeatedly() {
+  local pause=0.5
+  while sleep "$pause" > /dev/null 2>&1 && kill -0 "$$" 2> /dev/null; do
+    step_relay
+    if [ "$SECONDS" -ge 5 ]; then pause=2; fi
+  done
 }
 
 step_relay() {

@@ -97,7 +97,8 @@ wave_save_workloads() {
 
 # wave_drain NAMES SECONDS: drains the nodes in parallel, and fails after the last drain has ended.
 wave_drain() {
-  local name entry processes=() failed=''
+  local name entry processes=() failed='' commas=${1//[!,]/}
+  if [ "${#commas}" -ge 8 ] && [ -n "${REPLANK_SCRATCH:-}" ]; then mkdir -p "$REPLANK_SCRATCH/turns"; fi
   for name in ${1//,/ }; do
     node_drain "$name" "$2" &
     processes+=("$name:$!")

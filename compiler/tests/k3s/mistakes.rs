@@ -63,7 +63,7 @@ fn a_live_server_is_drained_in_words_that_every_kubectl_knows() {
     for version in ["v1.22.17+k3s1", "v1.31.4+k3s1"] {
         let plan = edited(SWAP, &[("v1.31.4+k3s1", version)]);
         let drain = plan.script("75-swap-control-plane/server-2", "run", "workstation", "node_drain");
-        in_order(&drain, &[r#"drain "$1" --ignore-daemonsets --delete-emptydir-data --timeout="${2:-900}s""#, "\nnode_drain server-2"]);
+        in_order(&drain, &[r#"drain "$1" --ignore-daemonsets --delete-emptydir-data --timeout="$2s""#, "\nnode_drain server-2"]);
     }
 }
 

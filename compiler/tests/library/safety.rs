@@ -20,7 +20,7 @@ fn queries() -> BTreeSet<&'static str> {
     let calls = |function: &Function, found: &BTreeSet<&str>| {
         let position = |command: &[String]| match command.first().map(String::as_str) {
             Some("coalesce") => 1,
-            Some("remembered") => 3,
+            Some("remembered" | "in_turn") => 3,
             _ => 0,
         };
         function.simple_commands().iter().filter_map(|command| command.get(position(command))).any(|name| found.contains(name.as_str()))

@@ -107,9 +107,55 @@ fn workers_share_a_query_only_if_it_begins_after_they_have_asked() {
 fn a_failed_query_is_shared_with_no_worker_and_a_dead_worker_holds_none_up() {
     let shell = Shell::new(IN_A_WAVE);
     let script = "query() { if mkdir tried 2> /dev/null; then echo part; return 3; fi; echo whole; }
-        true & wait; ln -s $! wave/lock
+        true & wait; ln -s $! \"wave/$(checksum <<< 'a query').lock\"
         for name in a b; do { coalesce query || echo failed; } > $name & done; wait; sort a b";
     assert_eq!(shell.run(script).out, "failed\nwhole\n");
+}
+
+#[test]
+fn a_slow_query_holds_no_other_query_up() {
+    let script = "slow() { touch begun; wait_until 60 0.1 test -e released; echo slow; }
+        coalesce slow > late & wait_until 60 0.1 test -e begun; coalesce echo quick; touch released; wait; cat late";
+    assert_eq!(Shell::new(IN_A_WAVE).run(script).out, "quick\nslow\n");
+}
+
+#[test]
+fn the_lock_of_the_next_holder_is_not_removed_for_one_that_has_ended() {
+    let script = "true & wait; ln -s $! lock; kill() { ln -sf $$ lock; return 1; }; turn_pause $((SECONDS - 3)) lock; [ \"$(readlink lock)\" = $$ ] && echo kept";
+    assert_eq!(Shell::new(IN_A_WAVE).run(script).out, "kept\n");
+}
+
+#[test]
+fn eight_commands_have_a_turn_and_another_one_waits_for_its_time() {
+    let script = "mkdir turns; hold() { touch held.$1; wait_until 60 0.1 test -e released; }; held() { set -- held.*; [ $# = 8 ]; }
+        for number in {1..9}; do in_turn drains 60 hold $number & done
+        wait_until 60 0.1 held; in_turn drains 1 echo late; in_turn queries 60 echo other; held && echo eight
+        touch released; wait; ls held.* | grep -c .; ls turns";
+    assert_eq!(Shell::new(IN_A_WAVE).run(script).out, "late\nother\neight\n9\n");
+}
+
+#[test]
+fn a_drain_takes_turns_until_it_ends_or_fails_or_its_time_is_over() {
+    let shell = Shell::new(&format!("{IN_A_WAVE}\nmkdir -p turns; rm -f calls; sleep() {{ SECONDS=$((SECONDS + 60)); }}"));
+    let turns = |statuses: &str, seconds: u32| {
+        let turn = format!("drain_for_a_turn() {{ echo x >> calls; local all=(0 {statuses}); return \"${{all[$(grep -c . calls)]}}\"; }}");
+        shell.run(&format!("{turn}; (drain_in_turns a {seconds}) > /dev/null || echo failed; grep -c . calls")).out
+    };
+    assert_eq!([turns("75 75 0", 900), turns("75 1", 900), turns("75 75 0", 30)], ["3\n", "failed\n2\n", "failed\n2\n"]);
+}
+
+#[test]
+fn a_turn_shows_why_a_pod_is_not_evicted_and_not_its_own_timeout() {
+    let script = r#"drain_for() {
+            printf '%s\n' 'error when evicting pods/"b" -n "c" (will retry after 5s): Cannot evict pod' 'pod/b' 'There are pending nodes to be drained:' ' a' \
+                'error when evicting pods/"b" -n "c": global timeout reached: 1m0s' >&2
+            return 1
+        }
+        drain_for_a_turn a 2>&1 || echo $?"#;
+    assert_eq!(
+        Shell::new(IN_A_WAVE).run(script).out,
+        "error when evicting pods/\"b\" -n \"c\" (will retry after 5s): Cannot evict pod\n1\n"
+    );
 }
 
 #[test]

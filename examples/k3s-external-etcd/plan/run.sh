@@ -454,14 +454,14 @@ one_command() {
   if [ "$status" -eq 0 ]; then text="done in $((SECONDS - began)) s"; else text="FAILED after $((SECONDS - began)) s"; fi
   if [ -z "$shown" ] && [ -t 1 ]; then printf '\r'; fi
   if [ -n "$shown" ]; then printf '  %5s  %s\n' '' "$text"; elif [ -z "$in_wave" ]; then printf '%s  %s\n' "$label" "$text"; fi
-  if [ -z "$shown" ]; then sed -n 's/^note: /         | &/p' "$work/output"; fi
+  if [ -z "$shown" ] && [ -s "$work/output" ]; then sed -n 's/^note: /         | &/p' "$work/output"; fi
   if [ -n "$logged" ]; then write_log "$step $id on $on${note:+ ($note)}: $text" "$work/output"; fi
   return "$status"
 }
 
 # begin_command attached|once: see lib/step.sh.
 begin_command() {
-  local login=${reach% *} port=${reach##* } identity there options ssh_options=$ssh_options
+  local login=${reach% *} port=${reach##* } identity there options of_name of_login ssh_options=$ssh_options
   if [ "${login#*@}" = "$jump_host" ]; then ssh_options=$ssh_options_of_jump_host; fi
   read -r -a options <<< "-o BatchMode=yes -o ConnectTimeout=10 -o ServerAliveInterval=15 $ssh_options"
   exec <&5 > "$work/output" 2>&1 5<&- 6<&-
@@ -472,8 +472,8 @@ begin_command() {
   there+="file=\$(mktemp) && trap \"rm -f \$file\" EXIT && head -c $(wc -c < "$work/standalone") > \"\$file\" && bash \"\$file\" \"\$@\""
   there="bash -c '$there' bash $1 $id ${step##*/}"
   case $login in root@*) ;; *) there="sudo -n -H $there" ;; esac
-  options+=(-o ControlMaster=auto -o ControlPersist=600)
-  options+=(-o "ControlPath=$REPLANK_SSH_SOCKETS/$(cksum <<< "$on" | cut -d ' ' -f 1)-$(cksum <<< "$login" | cut -d ' ' -f 1)")
+  of_name=$(cksum <<< "$on") of_login=$(cksum <<< "$login")
+  options+=(-o ControlMaster=auto -o ControlPersist=600 -o "ControlPath=$REPLANK_SSH_SOCKETS/${of_name%% *}-${of_login%% *}")
   exec 5<&0
   exec < <(send_step <&5) 5<&-
   ssh "${options[@]}" -p "$port" "$login" "$there"
@@ -848,7 +848,7 @@ main() {
   plan=${plan:0:12}
   progress=$record/steps-$plan
   work=$(mktemp -d) || exit 1
-  # What the commands of this run.sh share: see `remembered` and `coalesce`.
+  # What the commands of this run.sh share: see `remembered`, `coalesce` and `in_turn`.
   export REPLANK_SCRATCH=$work/scratch
   mkdir -p "$REPLANK_SCRATCH/results" || exit 1
   # The path of a socket has at most 107 bytes (unix(7)), and TMPDIR may be long.

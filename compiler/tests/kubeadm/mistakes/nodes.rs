@@ -9,7 +9,8 @@ use crate::kubeadm::machine::Machine;
 fn a_drain_gives_up_empty_directories_and_ends() {
     for (version, schema) in [("v1.18.20", "v1beta2"), ("v1.22.17", "v1beta3")] {
         let drain = at_release(version, schema).script("40-add-control-plane/master-1", "run", "workstation", "node_drain");
-        in_order(&drain, &["drain \"$1\" --ignore-daemonsets --delete-emptydir-data --timeout=\"${2:-900}s\"", "\nnode_drain master-1"]);
+        let options = "drain \"$1\" --ignore-daemonsets --delete-emptydir-data --timeout=\"$2s\"";
+        in_order(&drain, &["drain_for \"$1\" \"${2:-900}\"", options, "\nnode_drain master-1"]);
     }
 }
 

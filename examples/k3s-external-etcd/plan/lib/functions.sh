@@ -94,7 +94,7 @@ assert_free_space() {
 
 assert_host() {
   export PATH="$PATH:/usr/local/sbin:/usr/local/bin:/usr/sbin:/sbin"
-  THIS_HOST=$1 THIS_ADDRESS=$(machine_address "$1")
+  THIS_HOST=$1 THIS_ADDRESS=${PLAN_MACHINES[$1]%% *}
   holds_address "$THIS_ADDRESS" || fail "to run on $THIS_HOST ($THIS_ADDRESS)" 'a machine without that address'
 }
 
@@ -312,7 +312,7 @@ cluster_assert_identity_if_ready() {
 
 cluster_compare_uid() {
   local noted
-  noted=$(cat "$(record_directory)/cluster-uid") || exit 97
+  noted=$(exec cat "$(record_directory)/cluster-uid") || exit 97
   if [ "$noted" = unknown ]; then save_output "$(record_directory)/cluster-uid" echo "$1"; return; fi
   [ "$1" = "$noted" ] || fail "the cluster of this run (UID $noted)" "another one (UID $1)" 'check the kubeconfig, its context and the network that you are in'
 }
@@ -326,31 +326,24 @@ cluster_uid() {
 }
 
 coalesce() {
-  local directory=${REPLANK_SCRATCH:-/none}/wave key own holder began=$SECONDS
+  local directory=${REPLANK_SCRATCH:-/none}/wave key own began=$SECONDS
   if [ ! -d "$directory" ]; then "$@"; return "$?"; fi
   key=$directory/$(checksum <<< "$PLAN_API_SERVER $*") own=$key.$BASHPID.$RANDOM
   echo > "$own.request" || fail "space in $directory" 'none'
   until [ -e "$own.result" ]; do
-    if [ ! -L "$directory/lock" ] && ln -s "$BASHPID" "$directory/lock" 2> /dev/null; then
-      coalesce_run "$key" "$own" "$@" || return "$?"
-    elif [ "$((SECONDS - began))" -lt 3 ]; then
-      sleep 0.1
-    else
-      sleep 1
-      if holder=$(readlink "$directory/lock") && ! kill -0 "$holder" 2> /dev/null; then rm -f "$directory/lock"; fi
-    fi
+    if turn_try "$key.lock"; then coalesce_run "$key" "$own" "$@" || return "$?"; else turn_pause "$began" "$key.lock"; fi
   done
   cat "$own.result" && rm -f "$own.result"
 }
 
 coalesce_run() {
   local request requests=("$1".*.request) status=0
-  if [ -e "$2.result" ]; then rm -f "${1%/*}/lock"; return 0; fi
+  if [ -e "$2.result" ]; then rm -f "$1.lock"; return 0; fi
   ("${@:3}") > "$2.output" || status=$?
   for request in "${requests[@]}"; do
     if [ "$status" = 0 ]; then { ln -f "$2.output" "${request%.request}.result" && rm -f "$request"; } || status=$?; fi
   done
-  rm -f "$2.output" "$2.request" "${1%/*}/lock"
+  rm -f "$2.output" "$2.request" "$1.lock"
   return "$status"
 }
 
@@ -485,6 +478,26 @@ deletion_assert_safe() {
     found=$(mount_table "$real" below |
       awk '$2 !~ /^(tmpfs|shm|overlay|nsfs|proc)$/ && $1 != "overlay" && $3 !~ /\/pods\/[0-9a-f-]+\/|\/plugins\/|\/overlay2$/ { print $2 " at " $3 }')
     [ -z "$found" ] || fail "no mount below $path, which is deleted" "$found" 'unmount it first'
+  done
+}
+
+drain_for() { kube --request-timeout=0 drain "$1" --ignore-daemonsets --delete-emptydir-data --timeout="$2s"; }
+
+drain_for_a_turn() {
+  local began=$SECONDS timeout='context deadline|global timeout reached|^There are pending (pods|nodes)|^(pod/| )[^ ]*$|Waited .* client-side throttling'
+  if { drain_for "$1" 60 2>&1 >&3 | { grep --line-buffered -vE "$timeout" >&2 || true; }; } 3>&1; then return 0; fi
+  return "$((SECONDS - began >= 60 ? 75 : 1))"
+}
+
+drain_in_turns() {
+  local status deadline=$((SECONDS + $2))
+  while :; do
+    status=0
+    in_turn drains "$((deadline - SECONDS))" drain_for_a_turn "$1" || status=$?
+    [ "$status" = 75 ] || return "$status"
+    [ "$SECONDS" -lt "$deadline" ] || fail "a drained node $1 within $2 s" 'pods that are left' "see kubectl get pods -A --field-selector spec.nodeName=$1"
+    echo "$1 still has pods; its drain continues after those of other workers"
+    sleep 3
   done
 }
 
@@ -1212,7 +1225,7 @@ has_backup() {
 
 holds_address() {
   local found
-  found=$(ip -o addr show to "$1") || fail 'the addresses of this machine' 'an error of ip'
+  found=$(exec ip -o addr show to "$1") || fail 'the addresses of this machine' 'an error of ip'
   [ -n "$found" ]
 }
 
@@ -1377,6 +1390,18 @@ images_status() {
     head=$(curl "${options[@]}" --head -H "Accept: $types" -H "Authorization: Bearer $token" "$1") || head=''
   fi
   awk '/^HTTP\// && !/Connection established/ { status = $2 } END { print status + 0 }' <<< "$head"
+}
+
+in_turn() {
+  local TURN='' lock locks=("$REPLANK_SCRATCH/turns/$1".{1..8}) began=$SECONDS status=0
+  case $1 in queries) locks=("${locks[@]:0:6}") ;; lists) locks=("${locks[@]:0:2}") ;; esac
+  until [ -n "$TURN" ]; do
+    for lock in "${locks[@]}"; do if turn_try "$lock"; then TURN=$lock; break 2; fi; done
+    if [ "$((SECONDS - began))" -ge "$2" ]; then TURN=$lock.none; else turn_pause "$began" "${locks[@]}"; fi
+  done
+  ("${@:3}") || status=$?
+  rm -f "$TURN"
+  return "$status"
 }
 
 # install_file FILE MACHINE PATH OWNER MODE: copies a file of this step to a machine.
@@ -2526,9 +2551,11 @@ kube() {
 }
 
 kube_at() {
-  local collect=400
+  local collect=400 kind=queries
+  case " $* " in *' --field-selector=spec.nodeName='*) ;; *' --request-timeout=0 '*) kind=waits ;; *' -A '* | *' get nodes '*) kind=lists ;; esac
+  if [ "$kind" != waits ] && turn_is_needed; then in_turn "$kind" 240 kube_at "$@"; return "$?"; fi
   if [ -n "$PLAN_KUBECTL_IS_OLD" ]; then timeout 60 kubectl --server="$1" "${@:2}"; return "$?"; fi
-  case " $* " in *' --field-selector=spec.nodeName='*) ;; *' -A '* | *' --request-timeout=0 '*) collect=100 ;; esac
+  if [ -n "${TURN:-}" ]; then collect=50; elif [ "$kind" != queries ]; then collect=100; fi
   GOGC=$collect kubectl --server="$1" --request-timeout=20s "${@:2}"
 }
 
@@ -2692,7 +2719,7 @@ link_call() {
   shift
   if [ "$on" != workstation ]; then start+=$'\n'"assert_host $on"; elif kubeconfig_is_chosen; then start+=$'\n'kubeconfig_select; fi
   echo 'declare -A PLAN_MACHINES=()'
-  for name in $(tr -cs 'A-Za-z0-9.-' '\n' <<< "$on $*"); do
+  for name in $(exec tr -cs 'A-Za-z0-9.-' '\n' <<< "$on $*"); do
     if [ -n "${PLAN_MACHINES[$name]:-}" ]; then printf "PLAN_MACHINES[%s]='%s'\n" "$name" "${PLAN_MACHINES[$name]}"; fi
   done
   link_definitions "$start $*"
@@ -2800,9 +2827,9 @@ machine_assert_identity() {
   directory=$(backup_directory) found=$(machine_id) || exit 97
   [ -z "${2#*:}" ] || [ "$found" = "${2#*:}" ] || fail "$1 with the machine ID ${2#*:}" "${found:-none} on $HOSTNAME" \
     "$advice. If $1 was reinstalled on purpose, write the new ID into the file machine-ids of the record"
-  if [ -e "$directory/machine" ]; then found=$(cat "$directory/machine"); [ "$found" = "$1" ] || fail "the machine $1" "$found" "$advice"; fi
+  if [ -e "$directory/machine" ]; then found=$(< "$directory/machine"); [ "$found" = "$1" ] || fail "the machine $1" "$found" "$advice"; fi
   [ -e "$directory/run" ] || return 0
-  found=$(tail -n 1 "$directory/run")
+  found=$(< "$directory/run") found=${found##*$'\n'}
   [[ $found == *", run ${2%%:*}" ]] || fail "this run on $1" "that it was replaced by another (${found/#ended/a later migration})" \
     'its backups are no longer those of this plan: compile a new plan from the state of the cluster'
 }
@@ -2822,22 +2849,28 @@ machine_describe() {
   echo "$THIS_HOST|$id| $addresses"
 }
 
-machine_evaluate() { eval "$1" < <(printf '%s\n' "${MACHINE_INPUT%.}" | base64 -d 2> /dev/null || true); }
+machine_evaluate() {
+  if [ "$MACHINE_INPUT" = . ]; then eval "$1" < /dev/null; else eval "$1" < <(printf '%s\n' "${MACHINE_INPUT%.}" | base64 -d 2> /dev/null || true); fi
+}
 
 machine_host() { machine_address "$1" | sed 's/.*:.*/[&]/'; }
 
 machine_id() {
-  local file
-  for file in /etc/machine-id /var/lib/dbus/machine-id; do if [ -s "$file" ]; then tr -cd A-Za-z0-9 < "$file"; return; fi; done
+  local file id
+  for file in /etc/machine-id /var/lib/dbus/machine-id; do
+    if [ -s "$file" ]; then id=$(< "$file") && printf %s "${id//[!A-Za-z0-9]/}"; return "$?"; fi
+  done
 }
 
 machine_identity() {
-  local run id
+  local record identity
   if [ "${REPLANK_ATTEMPT:-}" = read-only ] || [ "${2:-${PLAN_STEP:-}}" = 10-prepare/workstation ] || [ -n "${MACHINE_IS_NEW:-}" ]; then return; fi
-  [ -e "$(record_directory)/machine-ids" ] || return 0
-  run=$(sed -n 's/^begun by .*, run \([0-9]*\)$/\1/p' "$(record_directory)/run") && id=$(machine_noted_id "$1") || exit 97
-  [[ $run:$id =~ ^[0-9]+:[A-Za-z0-9]*$ ]] || fail "a run and a machine ID in $(record_directory)" 'damaged files'
-  echo "$run:$id"
+  record=$(record_directory)
+  [ -e "$record/machine-ids" ] || return 0
+  identity=$(exec awk -v name="$1" 'list == "run" && /^begun by .*, run [0-9]*$/ { run = run (runs++ ? " " : "") $NF }
+    list == "ids" && $1 == name { id = $2 } END { print run ":" id }' list=run "$record/run" list=ids "$record/machine-ids") || exit 97
+  [[ $identity =~ ^[0-9]+:[A-Za-z0-9]*$ ]] || fail "a run and a machine ID in $record" 'damaged files'
+  echo "$identity"
 }
 
 machine_lock() {
@@ -2845,7 +2878,7 @@ machine_lock() {
   if [ "$1" = read-only ] || [ ! -w /run ] || ! type -P flock > /dev/null; then return 0; fi
   exec 9>> "$file" || return 1
   while [ "$SECONDS" -lt "$deadline" ]; do
-    if flock -s -n 9 && [ "$(cat "$file")" = "$1" ]; then return 0; fi
+    if flock -s -n 9 && [ "$(< "$file")" = "$1" ]; then return 0; fi
     flock -u 9
     # If /run is full, the lock stays exclusive.
     if flock -x -n 9; then echo "$1" > "$file" || return 0; else sleep 0.3; fi
@@ -2907,7 +2940,7 @@ machine_send() {
 
 machine_serve() {
   assert_programs base64 head timeout
-  MACHINE_INPUT=$(sed '/^[.]$/q')
+  MACHINE_INPUT=$(exec sed '/^[.]$/q')
   [[ $MACHINE_INPUT == *. ]] || fail 'the whole input of the command' 'a part'
   machine_assert_identity "$THIS_HOST" "$2"
   machine_lock "$1" || exit 97
@@ -3229,13 +3262,13 @@ node_delete() { kube delete node "$1" --ignore-not-found; }
 
 node_delete_probe() { kube -n kube-system delete pod "$(node_probe_name "$1")" --ignore-not-found; }
 
-# node_drain NAME [SECONDS]: ends when the evicted pods are gone, whether or not their replacements run.
+# node_drain NAME [SECONDS]
 node_drain() {
   local found
   found=$(kube get node "$1" --ignore-not-found -o jsonpath='{.metadata.name}={.status.nodeInfo.machineID}')
   [ -n "$found" ] || return 0
   node_assert_identity "$1" "${found#*=}"
-  kube --request-timeout=0 drain "$1" --ignore-daemonsets --delete-emptydir-data --timeout="${2:-900}s" || fail "a drained node $1" 'the error above'
+  if turn_is_needed; then drain_in_turns "$1" "${2:-900}"; else drain_for "$1" "${2:-900}"; fi || fail "a drained node $1" 'the error above'
 }
 
 node_host_pods_are_ready() {
@@ -3403,7 +3436,7 @@ node_wait_for_workloads() {
     fi
     [ "$((SECONDS - began))" -lt "${2:-600}" ] ||
       fail 'the evicted workloads to be as ready as before' "${shown:-no response}" "the earlier numbers are in $file"
-    wait_pause "$began" 2
+    wait_pause "$began" 10
   done
   rm -f "$file"
 }
@@ -3502,7 +3535,9 @@ pods_in_pages() {
   done
 }
 
-pods_list() { coalesce pods_in_pages "$1" "$2" "${3:-}"; }
+pods_in_turn() { if turn_is_needed; then in_turn lists 240 pods_in_pages "$@"; else pods_in_pages "$@"; fi; }
+
+pods_list() { coalesce pods_in_turn "$1" "$2" "${3:-}"; }
 
 port_is_served() {
   local found
@@ -3589,7 +3624,7 @@ process_run() {
 process_stop_watch() { if [ -n "$PROCESS_WATCH" ]; then kill -KILL -- "-$PROCESS_WATCH" 2> /dev/null || true; fi; PROCESS_WATCH=''; }
 
 process_watch() {
-  while [ -n "$(timeout --foreground "$1" head -c 1 || true)" ]; do :; done
+  while [ -n "$(exec timeout --foreground "$1" head -c 1)" ]; do :; done
   if kill -TERM "$$"; then sleep 1; fi
   process_end_tree "$2"
 }
@@ -3762,7 +3797,7 @@ record_others() {
   done
 }
 
-record_plan() { echo "plan $(checksum SHA256SUMS | cut -c 1-12)"; }
+record_plan() { printf 'plan %.12s\n' "$(exec sha256sum SHA256SUMS)"; }
 
 record_prepare() {
   local uid
@@ -4366,9 +4401,10 @@ shared_lock_holder() {
 }
 
 shared_machines() {
-  local name
-  grep -qsx "$(record_plan)" "$(record_directory)/run" || return 0
-  for name in $PLAN_RECORD_MACHINES; do if grep -qs "^$name " "$(record_directory)/machine-ids"; then echo "$name"; fi; done
+  local name record
+  record=$(record_directory)
+  grep -qsx "$(record_plan)" "$record/run" || return 0
+  for name in $PLAN_RECORD_MACHINES; do if grep -qs "^$name " "$record/machine-ids"; then echo "$name"; fi; done
 }
 
 shared_other_runs() {
@@ -4380,15 +4416,19 @@ shared_other_runs() {
 shared_owner() { echo "$HOSTNAME $(machine_id) $(ls -di "$(record_directory)")" | cksum | cut -d ' ' -f 1; }
 
 shared_pack() {
-  local record file plan
+  local record file plan files=()
   record=$(record_directory) plan=$(record_plan)
   mkdir "$1"
   cp "$record"/{run,cluster-uid,machine-ids} "$1"
   : >> "$record/steps-${plan#* }"
   cp "$record/steps-${plan#* }" "$1/progress"
   for file in "$record"/{health-before-the-first-removal,wave-*,*.cordoned,*.holder,*.node,*.workloads,*.longhorn,*.volume-*}; do
-    if [ -f "$file" ]; then cp "$file" "$1" 2> /dev/null || [ ! -e "$file" ]; fi
+    if [ -f "$file" ]; then files+=("$file"); fi
   done
+  # A worker may delete a file meanwhile, and there may be too many names for one command.
+  if [ "${#files[@]}" != 0 ] && ! cp "${files[@]}" "$1" 2> /dev/null; then
+    for file in "${files[@]}"; do cp "$file" "$1" 2> /dev/null || [ ! -e "$file" ]; done
+  fi
   { ls "$record"; cat "$record/files-elsewhere" 2> /dev/null || true; } | sort -u > "$1/files-elsewhere"
   tar -C "$1" -czf - .
 }
@@ -4468,12 +4508,12 @@ ssh_options_for() {
 }
 
 ssh_to() {
-  local login port options
+  local login port options of_name of_login
   read -r _ login port <<< "${PLAN_MACHINES[$1]}"
   read -r -a options <<< "-o BatchMode=yes -o ConnectTimeout=10 -o ServerAliveInterval=15 ${PLAN_SSH_OPTIONS:+$(ssh_options_for "${login#*@}")}"
   if [ -n "${REPLANK_SSH_SOCKETS:-}" ]; then
-    options+=(-o ControlMaster=auto -o ControlPersist=600)
-    options+=(-o "ControlPath=$REPLANK_SSH_SOCKETS/$(cksum <<< "$1" | cut -d ' ' -f 1)-$(cksum <<< "$login" | cut -d ' ' -f 1)")
+    of_name=$(exec cksum <<< "$1") of_login=$(exec cksum <<< "$login")
+    options+=(-o ControlMaster=auto -o ControlPersist=600 -o "ControlPath=$REPLANK_SSH_SOCKETS/${of_name%% *}-${of_login%% *}")
   fi
   ssh "${options[@]}" -p "$port" "$login" "$2"
 }
@@ -4496,6 +4536,17 @@ systemd_query() {
 }
 
 tcp_connects() { timeout 5 bash -c ': < "/dev/tcp/$0/$1"' "$1" "$2"; }
+
+turn_is_needed() { [ -z "${TURN:-}" ] && [ -d "${REPLANK_SCRATCH:-/none}/turns" ]; }
+
+turn_pause() {
+  local holder index=$((RANDOM % ($# - 1) + 2))
+  if [ "$((SECONDS - $1))" -lt 3 ]; then sleep 0.2; return 0; fi
+  sleep "$((SECONDS - $1 < 10 ? 1 : 2))"
+  if holder=$(exec readlink "${!index}") && ! kill -0 "$holder" 2> /dev/null && [ "$(exec readlink "${!index}")" = "$holder" ]; then rm -f "${!index}"; fi
+}
+
+turn_try() { [ ! -L "$1" ] && ln -s "$BASHPID" "$1" 2> /dev/null; }
 
 unit_exists() { systemd_query cat "$1"; }
 
