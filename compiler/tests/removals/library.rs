@@ -70,7 +70,10 @@ impl<'a> Walk<'a> {
             "into_machine" => self.on_machine(&plain(&arguments[0]), true, |walk| walk.run(&arguments[1..], Vec::new())),
             // Their own files are temporary ones of run.sh. `waves::library` tests them.
             "coalesce" => self.run(arguments, Vec::new()),
-            "remembered" | "in_turn" => self.run(&arguments[2..], Vec::new()),
+            "remembered" => self.run(&arguments[2..], Vec::new()),
+            "turn_is_needed" => self.status = Some(false),
+            // Its command calls `kube_at` again, which the branch without a turn covers.
+            "in_turn" => {}
             "link_call" if arguments[0] == "workstation" => self.printed_by(|walk| walk.printed = library::call_line(&arguments[1..])),
             // k3s has the units and the directory of its install script here. `check::own_units` tests the others.
             "k3s_unit" => self.printed_by(|walk| walk.printed = format!("{}\n", arguments.first().map_or("k3s", String::as_str))),
