@@ -98,7 +98,7 @@ machine_host() { machine_address "$1" | sed 's/.*:.*/[&]/'; }
 # holds_address ADDRESS: succeeds if an interface of this machine has the address.
 holds_address() {
   local found
-  found=$(exec ip -o addr show to "$1") || fail 'the addresses of this machine' 'an error of ip'
+  found=$(ip -o addr show to "$1") || fail 'the addresses of this machine' 'an error of ip'
   [ -n "$found" ]
 }
 

@@ -1225,7 +1225,7 @@ has_backup() {
 
 holds_address() {
   local found
-  found=$(exec ip -o addr show to "$1") || fail 'the addresses of this machine' 'an error of ip'
+  found=$(ip -o addr show to "$1") || fail 'the addresses of this machine' 'an error of ip'
   [ -n "$found" ]
 }
 
