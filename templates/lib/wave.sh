@@ -95,10 +95,11 @@ wave_save_workloads() {
   save_once "$(record_file workloads)" echo "$workloads"
 }
 
-# wave_drain NAMES SECONDS: drains the nodes in parallel, and fails after the last drain has ended.
+# wave_drain NAMES SECONDS: drains the nodes in parallel, and fails after the last drain has ended. The turns are in a directory that later commands
+# do not use.
 wave_drain() {
   local name entry processes=() failed='' commas=${1//[!,]/}
-  if [ "${#commas}" -ge 8 ] && [ -n "${REPLANK_SCRATCH:-}" ]; then mkdir -p "$REPLANK_SCRATCH/turns"; fi
+  if [ "${#commas}" -ge 8 ] && [ -n "${REPLANK_SCRATCH:-}" ]; then local REPLANK_SCRATCH=$REPLANK_SCRATCH/drains; mkdir -p "$REPLANK_SCRATCH/turns"; fi
   for name in ${1//,/ }; do
     node_drain "$name" "$2" &
     processes+=("$name:$!")

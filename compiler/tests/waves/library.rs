@@ -146,16 +146,18 @@ fn a_drain_takes_turns_until_it_ends_or_fails_or_its_time_is_over() {
 
 #[test]
 fn a_turn_shows_why_a_pod_is_not_evicted_and_not_its_own_timeout() {
-    let script = r#"drain_for() {
-            printf '%s\n' 'error when evicting pods/"b" -n "c" (will retry after 5s): Cannot evict pod' 'pod/b' 'There are pending nodes to be drained:' ' a' \
-                'error when evicting pods/"b" -n "c": global timeout reached: 1m0s' >&2
-            return 1
-        }
-        drain_for_a_turn a 2>&1 || echo $?"#;
-    assert_eq!(
-        Shell::new(IN_A_WAVE).run(script).out,
-        "error when evicting pods/\"b\" -n \"c\" (will retry after 5s): Cannot evict pod\n1\n"
-    );
+    let causes = "error when evicting pods/b (will retry after 5s): Cannot evict pod\nInternal error occurred: failed calling webhook: context deadline exceeded\n";
+    let timeout = "pod/b\nThere are pending nodes to be drained:\n a\nerror when evicting pods/b: global timeout reached: 1m0s\n";
+    let shell = Shell::new(&format!("{IN_A_WAVE}\ndrain_for() {{ printf %s '{causes}{timeout}' >&2; return 1; }}"));
+    assert_eq!(shell.run("drain_for_a_turn a 0 2>&1 || echo $?").out, format!("{causes}75\n"));
+    assert_eq!(shell.run("drain_for_a_turn a 60 2>&1 || echo $?").out, format!("{causes}{timeout}1\n"));
+}
+
+#[test]
+fn the_drains_of_one_command_take_turns_from_nine_workers_on_and_later_commands_do_not() {
+    let shell = Shell::new(&format!("{IN_A_WAVE}\nnode_drain() {{ if turn_is_needed; then echo turn; fi; }}"));
+    assert_eq!(shell.run("wave_drain a,b,c,d,e,f,g,h 9").out, "");
+    assert_eq!(shell.run("wave_drain a,b,c,d,e,f,g,h,i 9; turn_is_needed || echo none").out, "turn\n".repeat(9) + "none\n");
 }
 
 #[test]

@@ -484,16 +484,18 @@ deletion_assert_safe() {
 drain_for() { kube --request-timeout=0 drain "$1" --ignore-daemonsets --delete-emptydir-data --timeout="$2s"; }
 
 drain_for_a_turn() {
-  local began=$SECONDS timeout='context deadline|global timeout reached|^There are pending (pods|nodes)|^(pod/| )[^ ]*$|Waited .* client-side throttling'
-  if { drain_for "$1" 60 2>&1 >&3 | { grep --line-buffered -vE "$timeout" >&2 || true; }; } 3>&1; then return 0; fi
-  return "$((SECONDS - began >= 60 ? 75 : 1))"
+  local began=$SECONDS errors status=0
+  local timeout='context deadline|global timeout reached|^There are pending (pods|nodes)|^(pod.| )[^ ]*$|Waited .* client-side throttling'
+  { errors=$(drain_for "$1" "$2" 2>&1 >&3); } 3>&1 || status=$((SECONDS - began >= $2 ? 75 : 1))
+  if [ "$status" = 1 ]; then printf '%s\n' "$errors" >&2; else sed -E -e '/Internal error/b' -e "/^\$|$timeout/d" <<< "$errors" >&2; fi
+  return "$status"
 }
 
 drain_in_turns() {
   local status deadline=$((SECONDS + $2))
   while :; do
     status=0
-    in_turn drains "$((deadline - SECONDS))" drain_for_a_turn "$1" || status=$?
+    in_turn drains "$((deadline - SECONDS))" drain_for_a_turn "$1" 60 || status=$?
     [ "$status" = 75 ] || return "$status"
     [ "$SECONDS" -lt "$deadline" ] || fail "a drained node $1 within $2 s" 'pods that are left' "see kubectl get pods -A --field-selector spec.nodeName=$1"
     echo "$1 still has pods; its drain continues after those of other workers"
