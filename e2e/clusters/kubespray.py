@@ -71,7 +71,9 @@ def install(lab: Lab, station: Workstation, topology: Topology, client_of: Machi
 
 def balance_client(lab: Lab, servers: dict[str, str]) -> None:
     """Puts HAProxy on the workstation between the client that writes and these API servers, by name and address. Their certificates cover 127.0.0.1."""
-    lab.workstation.write("/etc/haproxy/haproxy.cfg", endpoint.haproxy_configuration(servers, 8443))
+    # As docs/distributions/kubespray.md advises.
+    configuration = endpoint.haproxy_configuration(servers, 8443).replace("defaults\n", "defaults\n  default-server inter 1s fastinter 200ms\n")
+    lab.workstation.write("/etc/haproxy/haproxy.cfg", configuration)
     lab.workstation.run("systemctl restart haproxy; sleep 5; sed -i 's|server: .*|server: https://127.0.0.1:8443|' /root/.kube/client.yaml")
 
 
