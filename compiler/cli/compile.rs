@@ -5,7 +5,7 @@ use std::path::Path;
 
 use crate::diff::{self, Files, Side};
 use crate::pipeline;
-use crate::render::{Language, Rendered, is_artifact};
+use crate::render::{Language, Rendered};
 use crate::source::SourceFile;
 use crate::write::{self, Force, Outcome, WriteError, Written};
 
@@ -61,7 +61,8 @@ fn changes(outcome: &mut Outcome, directory: &str, file: &SourceFile, rendered: 
         return None;
     };
     let before = Files::of_packed(std::mem::take(&mut replaced.files));
-    let artifacts = rendered.others.files.into_iter().filter(|(path, _)| is_artifact(path)).map(|(path, text)| (path, text.into_bytes()));
+    let artifacts =
+        rendered.others.files.into_iter().filter(|(path, _)| Files::is_compared(path)).map(|(path, text)| (path, text.into_bytes()));
     let after = Files { plan: Some(rendered.plan), files: artifacts.collect(), pages: BTreeMap::new() };
     let [old, new] = diff::read_differing(&before, &after);
     let before = Side::with_document(directory, before, BTreeMap::new(), old).ok()?;

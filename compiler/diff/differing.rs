@@ -6,14 +6,24 @@ use super::side::Files;
 use super::step::is_same;
 use super::version::Version;
 use crate::format::{PlanDocument, StepDocument};
+use crate::render::compact::{self, FUNCTIONS};
 use crate::render::packed::StepText;
 
 /// Both documents; or neither, if each is to be parsed whole.
 pub fn read_differing(before: &Files, after: &Files) -> [Option<PlanDocument>; 2] {
-    read(before, after).map_or([None, None], |both| both.map(Some))
+    let both = if after.files.contains_key(FUNCTIONS) { read_compact(before, after) } else { read_full(before, after) };
+    both.map_or([None, None], |both| both.map(Some))
 }
 
-fn read(before: &Files, after: &Files) -> Option<[PlanDocument; 2]> {
+fn read_compact(before: &Files, after: &Files) -> Option<[PlanDocument; 2]> {
+    let functions = before.files.get(FUNCTIONS).filter(|functions| after.files.get(FUNCTIONS) == Some(functions))?;
+    let is_unchanged = |old: &StepDocument, new: &StepDocument| {
+        version(before, old).zip(version(after, new)).is_some_and(|(old, new)| is_same(&old, &new))
+    };
+    compact::read_differing([&before.plan.as_ref()?.bytes(), &after.plan.as_ref()?.bytes()], functions, is_unchanged)
+}
+
+fn read_full(before: &Files, after: &Files) -> Option<[PlanDocument; 2]> {
     let (old, new) = (before.plan.as_ref()?.steps()?, after.plan.as_ref()?.steps()?);
     // Each of these has the commands of a new step, or is read again whole.
     let mut outlines = old.map(|text| text.around_commands().map(StepDocument::into_outline))?;

@@ -38,6 +38,11 @@ pub struct Files {
 }
 
 impl Files {
+    /// Whether a file belongs in `files`.
+    pub(crate) fn is_compared(path: &str) -> bool {
+        render::is_artifact(path) || path == compact::FUNCTIONS
+    }
+
     /// Files that were read whole.
     pub fn of(files: BTreeMap<String, Vec<u8>>) -> Self {
         Self::of_packed(files.into_iter().map(|(path, content)| (path, Packed::of(&content))))
@@ -48,7 +53,7 @@ impl Files {
         for (path, content) in files {
             if path == PLAN {
                 sorted.plan = Some(content);
-            } else if render::is_artifact(&path) || path == compact::FUNCTIONS {
+            } else if Self::is_compared(&path) {
                 sorted.files.insert(path, content.bytes().into_owned());
             } else {
                 sorted.pages.insert(path, content.digest().to_owned());

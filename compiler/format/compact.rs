@@ -85,30 +85,56 @@ pub fn read(text: &[u8]) -> Result<PlanDocument> {
     struct Head {
         format_version: String,
     }
-    let is_compact = is_version(&serde_json::from_slice::<Head>(text)?.format_version);
-    let plan = if is_compact { read_compact(serde_json::from_slice(text)?)? } else { serde_json::from_slice(text)? };
-    let lacks_shell =
-        |step: &&StepDocument| step.commands().any(|command| command.call.is_some() && command.shell.is_empty() != is_compact);
-    match plan.steps.iter().find(lacks_shell) {
-        Some(step) => Err(Error::custom(format!("the `shell` of a call in the step {:?} does not fit `formatVersion`", step.id))),
-        None => Ok(plan),
+    if !is_version(&serde_json::from_slice::<Head>(text)?.format_version) {
+        let plan: PlanDocument = serde_json::from_slice(text)?;
+        return plan.steps.iter().try_for_each(|step| check_shell(step, false)).map(|()| plan);
     }
+    let (expander, entries) = Expander::read(text)?;
+    let steps = entries.into_iter().map(|entry| expander.step(entry)).collect::<Result<_>>()?;
+    Ok(PlanDocument { steps, ..expander.plan })
 }
 
-fn read_compact(mut fields: Map<String, Value>) -> Result<PlanDocument> {
-    let templates: BTreeMap<String, Value> = serde_json::from_value(fields.shift_remove("templates").unwrap_or_else(|| json!({})))?;
-    let templates: BTreeMap<String, String> = templates.into_iter().map(|(name, step)| (name, step.to_string())).collect();
-    let steps: Vec<Value> = serde_json::from_value(fields.insert("steps".into(), json!([])).ok_or_else(|| Error::missing_field("steps"))?)?;
-    let plan: PlanDocument = serde_json::from_value(fields.into())?;
-    let template_of = |step: &Value| templates.get(step.get("template")?.as_str()?);
-    if steps.iter().filter_map(template_of).map(String::len).sum::<usize>() > EXPANSION_LIMIT {
-        return Err(Error::custom(format!("its steps have more than {EXPANSION_LIMIT} bytes")));
+fn check_shell(step: &StepDocument, is_compact: bool) -> Result<()> {
+    if step.commands().any(|command| command.call.is_some() && command.shell.is_empty() != is_compact) {
+        return Err(Error::custom(format!("the `shell` of a call in the step {:?} does not fit `formatVersion`", step.id)));
     }
-    let expand = |step: Value| match template_of(&step) {
-        Some(template) => serde_json::from_value::<TemplatedStep>(step)?.expand(template, &plan.machines),
-        None => serde_json::from_value(step),
-    };
-    Ok(PlanDocument { steps: steps.into_iter().map(expand).collect::<Result<_>>()?, ..plan })
+    Ok(())
+}
+
+/// Makes steps of the entries of a compact plan.
+pub(crate) struct Expander {
+    /// Without steps.
+    pub plan: PlanDocument,
+    templates: BTreeMap<String, String>,
+}
+
+impl Expander {
+    /// Also returns the entries of `steps`.
+    pub(crate) fn read(text: &[u8]) -> Result<(Self, Vec<Value>)> {
+        let mut fields: Map<String, Value> = serde_json::from_slice(text)?;
+        let templates: BTreeMap<String, Value> = serde_json::from_value(fields.shift_remove("templates").unwrap_or_else(|| json!({})))?;
+        let templates = templates.into_iter().map(|(name, step)| (name, step.to_string())).collect();
+        let Some(Value::Array(entries)) = fields.insert("steps".into(), json!([])) else {
+            return Err(Error::custom("`steps` is missing, or is not a list"));
+        };
+        let expander = Self { plan: serde_json::from_value(fields.into())?, templates };
+        if entries.iter().filter_map(|entry| expander.template_of(entry)).map(str::len).sum::<usize>() > EXPANSION_LIMIT {
+            return Err(Error::custom(format!("its steps have more than {EXPANSION_LIMIT} bytes")));
+        }
+        Ok((expander, entries))
+    }
+
+    pub(crate) fn step(&self, entry: Value) -> Result<StepDocument> {
+        let step = match self.template_of(&entry) {
+            Some(template) => serde_json::from_value::<TemplatedStep>(entry)?.expand(template, &self.plan.machines),
+            None => serde_json::from_value(entry),
+        }?;
+        check_shell(&step, true).map(|()| step)
+    }
+
+    fn template_of(&self, entry: &Value) -> Option<&str> {
+        self.templates.get(entry.get("template")?.as_str()?).map(String::as_str)
+    }
 }
 
 /// The JSON Schema of a compact `plan.json`.

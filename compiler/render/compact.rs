@@ -1,12 +1,14 @@
 //! Gives the commands of a compact plan their `shell`, from the functions of that plan. The result is the plan in format 1.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
+use rayon::prelude::*;
 use serde::de::Error as _;
-use serde_json::{Error, Result};
+use serde_json::{Error, Result, Value};
 
 use super::library::{self, Linked, STEP};
-use crate::format::{PlanDocument, compact};
+use crate::format::compact::{self, Expander};
+use crate::format::{PlanDocument, StepDocument};
 
 /// The path of the functions in a compact plan.
 pub const FUNCTIONS: &str = "lib/functions.sh";
@@ -21,8 +23,64 @@ pub fn read_full(text: &[u8], functions: Option<&[u8]>) -> Result<PlanDocument> 
 
 /// The same in less memory: only the first command that uses a function has its definition.
 pub(crate) fn read_for_comparison(text: &[u8], functions: Option<&[u8]>) -> Result<PlanDocument> {
+    link_for_comparison(compact::read(text)?, functions)
+}
+
+fn link_for_comparison(plan: PlanDocument, functions: Option<&[u8]>) -> Result<PlanDocument> {
     let mut seen = BTreeSet::new();
-    link(compact::read(text)?, functions, |definition| seen.insert(definition.as_ptr()))
+    link(plan, functions, |definition| seen.insert(definition.as_ptr()))
+}
+
+/// Reads two compact plans that have the same functions. A step from a template becomes an outline if its commands would be linked alike in both
+/// and `is_same` accepts it. `None` if a plan is invalid, or if their settings differ.
+pub(crate) fn read_differing(
+    [before, after]: [&[u8]; 2],
+    functions: &[u8],
+    is_same: impl Fn(&StepDocument, &StepDocument) -> bool + Sync,
+) -> Option<[PlanDocument; 2]> {
+    let (old, new) = rayon::join(|| Expander::read(before), || Expander::read(after));
+    let ((old, old_entries), (new, new_entries)) = (old.ok()?, new.ok()?);
+    if !old.plan.is_compact() || !new.plan.is_compact() || old.plan.settings != new.plan.settings {
+        return None;
+    }
+    let repeated = repeated(&old_entries);
+    let read = |entry: Value| {
+        let step = new.step(entry).ok()?;
+        let earlier = repeated.get(step.id.as_str()).and_then(|(index, entry)| Some((*index, old.step((*entry).clone()).ok()?)));
+        Some(match earlier.filter(|(_, earlier)| is_linked_alike([&old.plan, &new.plan], earlier, &step) && is_same(earlier, &step)) {
+            Some((index, earlier)) => (Some((index, outline(earlier))), outline(step)),
+            None => (None, step),
+        })
+    };
+    let (outlines, new_steps): (Vec<_>, Vec<_>) = new_entries.into_par_iter().map(read).collect::<Option<Vec<_>>>()?.into_iter().unzip();
+    let mut outlines: BTreeMap<usize, StepDocument> = outlines.into_iter().flatten().collect();
+    let old_steps = old_entries.into_iter().enumerate().map(|(index, entry)| outlines.remove(&index).or_else(|| old.step(entry).ok()));
+    let old_steps = old_steps.collect::<Option<_>>()?;
+    let link = |steps, plan: PlanDocument| link_for_comparison(PlanDocument { steps, ..plan }, Some(functions)).ok();
+    let (old, new) = rayon::join(|| link(old_steps, old.plan), || link(new_steps, new.plan));
+    Some([old?, new?])
+}
+
+/// The entries that come from a template, by their id. The first one of each template is left out, so that a plan keeps all its functions.
+fn repeated(entries: &[Value]) -> BTreeMap<&str, (usize, &Value)> {
+    let mut templates = BTreeSet::new();
+    let is_repeated = |(_, entry): &(usize, &Value)| entry.get("template").is_some_and(|name| !templates.insert(name.to_string()));
+    entries.iter().enumerate().filter(is_repeated).filter_map(|(index, entry)| Some((entry.get("id")?.as_str()?, (index, entry)))).collect()
+}
+
+/// Whether `link` gets the same input from two versions of a step, and from the machines that they name.
+fn is_linked_alike(plans: [&PlanDocument; 2], before: &StepDocument, after: &StepDocument) -> bool {
+    let mut names = after.commands().flat_map(|command| library::names_in(&command.on, command.call.as_deref().unwrap_or_default()));
+    let has_same_row = |name: &str| {
+        let [old, new] = plans.map(|plan| plan.machines.get(name).map(library::machine_row));
+        old == new
+    };
+    before.settings == after.settings && before.commands().eq(after.commands()) && names.all(has_same_row)
+}
+
+fn outline(mut step: StepDocument) -> StepDocument {
+    step.parts_mut().into_iter().for_each(Vec::clear);
+    step.into_outline()
 }
 
 fn link(mut plan: PlanDocument, functions: Option<&[u8]>, mut is_wanted: impl FnMut(&'static str) -> bool) -> Result<PlanDocument> {

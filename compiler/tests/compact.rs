@@ -1,8 +1,10 @@
 //! `planFormat: compact`: the same plan as in the full form, in a directory that a code host can show.
 
+use std::collections::BTreeMap;
 use std::fs;
 use std::process::Command;
 
+use replank::diff::{Files, Side, compare, read_differing};
 use replank::format::{PlanDocument, compact};
 use replank::pipeline::compile;
 use replank::render::{Language, Tree};
@@ -93,6 +95,42 @@ fn every_command_reads_it_and_a_change_of_form_changes_no_step() {
     }
     assert!(replank(&["expand", "full"], at).out == fs::read_to_string(at.join("full/plan.json")).unwrap());
     assert!(serde_json::from_str::<PlanDocument>(&replank(&["expand", "small"], at).out).unwrap().steps.len() > 48);
+}
+
+#[test]
+fn compile_prints_the_same_changes_for_both_forms() {
+    let [small, full] = [KEY, "planFormat: full"].map(|key| {
+        let (folder, spec) = (tempfile::tempdir().unwrap(), with_workers(12).replace(KEY, key));
+        let compile = |spec: &str| {
+            fs::write(folder.path().join("spec.yaml"), spec).unwrap();
+            replank(&["compile", "spec.yaml", "-o", "plan"], folder.path()).out
+        };
+        compile(&spec);
+        let out = compile(&spec.replace("10.40.2.7}", "10.40.3.7}"));
+        out.split_once("against the plan before:").unwrap().1.split_once("files: ").unwrap().0.to_owned()
+    });
+    assert!(small.contains("new-6") && small == full, "{small}\n{full}");
+}
+
+#[test]
+fn the_difference_without_the_unchanged_steps_is_that_of_the_whole_plans() {
+    let spec = with_workers(40);
+    let files = |tree: &Tree| Files::of(tree.files.iter().map(|(path, text)| (path.clone(), text.clone().into_bytes())).collect());
+    let before = tree(&spec);
+    let edits = [("10.40.2.7}", "10.40.3.7}"), ("10.40.2.9}", "10.40.2.9, ssh: {port: 2222}}"), ("new-20", "other"), ("new-30, ", "")];
+    for (old, new) in edits {
+        let text = spec.replace(old, new);
+        let after = tree(&if new.is_empty() { text.replace("    new-30: {address: 10.40.2.31}\n", "") } else { text });
+        let difference = |[old, new]: [Option<PlanDocument>; 2]| {
+            let side = |tree, document| Side::with_document("plan", files(tree), BTreeMap::new(), document).unwrap();
+            compare(&side(&before, old), &side(&after, new), &|_| None)
+        };
+        let parts = read_differing(&files(&before), &files(&after));
+        assert!(parts[1].as_ref().unwrap().steps.iter().filter(|step| step.commands().next().is_none()).count() > 40, "{old}");
+        let found = difference(parts);
+        assert!(!found.steps.is_empty(), "{old}");
+        assert_eq!(serde_json::to_string(&found).unwrap(), serde_json::to_string(&difference([None, None])).unwrap(), "{old}");
+    }
 }
 
 #[test]
