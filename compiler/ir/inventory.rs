@@ -32,6 +32,11 @@ impl Inventory {
         self.groups(machine).into_iter().any(|(_, is_listed)| is_listed)
     }
 
+    /// The listed machine of this name, without a walk through the workers.
+    pub(crate) fn get(&self, machine: &MachineName) -> Option<&MachineName> {
+        self.workers.get(machine).or_else(|| self.control_plane.iter().chain(&self.etcd).find(|name| *name == machine))
+    }
+
     /// Whether the machine is listed with these roles and no other.
     pub fn lists_as(&self, machine: &MachineName, roles: &[MachineRole]) -> bool {
         self.groups(machine).into_iter().all(|(role, is_listed)| is_listed == roles.contains(&role))

@@ -30,6 +30,10 @@ impl Workers {
         self.positions.contains_key(name)
     }
 
+    pub(super) fn get(&self, name: &MachineName) -> Option<&MachineName> {
+        self.positions.get_key_value(name).map(|(name, _)| name)
+    }
+
     pub fn iter(&self) -> impl DoubleEndedIterator<Item = &MachineName> + ExactSizeIterator + Clone {
         Restartable::new(|| self.names.values())
     }

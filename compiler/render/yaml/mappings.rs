@@ -50,8 +50,7 @@ fn is_block(text: &str) -> bool {
     text.ends_with('\n')
         && !text.starts_with([' ', '\n'])
         && text.bytes().all(|byte| byte == b'\n' || (b' '..=b'~').contains(&byte))
-        && !text.contains("\n\n")
-        && !text.contains(" \n")
+        && text.split_terminator('\n').all(|line| !line.is_empty() && !line.ends_with(' '))
 }
 
 #[cfg(test)]

@@ -61,8 +61,7 @@ fn patterns(text: &str) -> Vec<String> {
 
 /// The machines that a pattern stands for; `None` for one that the inventory does not know.
 pub fn matching<'i>(pattern: &str, installation: &Installation, inventory: &'i Inventory) -> Option<Vec<&'i MachineName>> {
-    group(pattern, installation, inventory)
-        .or_else(|| inventory.machines().find(|machine| machine.as_str() == pattern).map(|machine| vec![machine]))
+    group(pattern, installation, inventory).or_else(|| Some(vec![inventory.get(&MachineName::parse(pattern).ok()?)?]))
 }
 
 fn group<'i>(pattern: &str, installation: &Installation, inventory: &'i Inventory) -> Option<Vec<&'i MachineName>> {
