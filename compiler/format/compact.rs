@@ -125,10 +125,15 @@ impl Expander {
     }
 
     pub(crate) fn step(&self, entry: Value) -> Result<StepDocument> {
-        let step = match self.template_of(&entry) {
-            Some(template) => serde_json::from_value::<TemplatedStep>(entry)?.expand(template, &self.plan.machines),
-            None => serde_json::from_value(entry),
-        }?;
+        let id = entry.get("id").cloned().unwrap_or_default();
+        let step = match (self.template_of(&entry), entry.get("template")) {
+            (Some(template), _) => {
+                serde_json::from_value::<TemplatedStep>(entry).and_then(|step| step.expand(template, &self.plan.machines))
+            }
+            (None, Some(name)) => Err(Error::custom(format!("`templates` has no entry {name}"))),
+            (None, None) => serde_json::from_value(entry),
+        };
+        let step = step.map_err(|error| Error::custom(format!("step {id}: {error}")))?;
         check_shell(&step, true).map(|()| step)
     }
 

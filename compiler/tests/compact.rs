@@ -160,3 +160,12 @@ fn a_damaged_file_is_refused() {
         assert!(compact::read(edited.to_string().as_bytes()).is_err(), "{pointer}");
     }
 }
+
+#[test]
+fn a_missing_template_is_reported_with_its_step() {
+    let mut plan: Value = serde_json::from_str(&tree(&with_workers(12)).files["plan.json"]).unwrap();
+    let step = plan["steps"].as_array_mut().unwrap().iter_mut().find(|step| step.get("template").is_some()).unwrap();
+    step["template"] = "gone".into();
+    let expected = format!("step {}: `templates` has no entry \"gone\"", step["id"]);
+    assert_eq!(compact::read(plan.to_string().as_bytes()).unwrap_err().to_string(), expected);
+}
