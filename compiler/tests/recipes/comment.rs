@@ -114,8 +114,10 @@ fn a_program_that_fails_or_is_missing_is_no_reason() {
         scratch.done(&format!("printf '#!/bin/sh\\n[ \"$1\" = diff ] || exit {exit}\\n' > ../bin/replank"));
         fails(&comment(&scratch, &scratch.base, &head), &format!("replank verify ended with {exit}"));
     }
-    scratch.done("rm ../bin/replank");
-    fails(&comment(&scratch, &scratch.base, &head), "ended with 127");
+    // replank may be installed on this machine, so the PATH has only the other programs that the script needs.
+    scratch.done("rm ../bin/replank; mkdir ../few; ln -s $(type -P bash cat git mktemp rm) ../few");
+    let ran = scratch.run(&format!("PATH=$PWD/../few bash {SCRIPT} {} {head} migration.yaml plan", scratch.base), &[]);
+    fails(&ran, "replank diff ended with 127");
 }
 
 #[test]
