@@ -31,7 +31,7 @@ collect_known_keys() {
   local programs='kube|kubelet|kubeadm|kubectl|etcd|calico|cilium|flannel|multus|metallb|containerd|container|docker|crio?|cni|runc|(core|nodelocal)?dns'
   local kinds='dir|path|file|name|domain|plugin|mode|manager|type|driver|tool|interface|iface|address(es)?|subnets?|cidr|servers|behavior|strategy|backend'
   if [ "$1" = tree ]; then
-    echo '^(apiServer|controllerManager|scheduler|etcd|dns|networking|featureGates|node_labels|node_taints|eviction_hard.*|loadbalancer_apiserver|'\
+    echo '^(apiServer|controllerManager|scheduler|etcd|dns|networking|featureGates|node_labels|node_taints|eviction_hard.*|loadbalancer_apiserver|downloads|'\
 '(kube_kubeadm_[a-z]*|kubelet_config)_extra_args|(apiserver|controller_manager|scheduler)_extra_volumes|containerd_(runc|additional)_runtimes?)$'
     return
   fi

@@ -49,6 +49,10 @@ fn secrets_are_hidden_and_all_else_stays() {
         ),
         ("{\"a\": {\n  \"ip\": \"fd00::1\",\n  \"mine\": \"hunter2\"}}", "{\"a\": {\n  \"ip\": \"fd00::1\",\n  \"mine\": <secret>}}"),
         ("apiServer:\n  extraEnvs:\n  - name: SEED\n    value: hunter2", "apiServer:\n  extraEnvs:\n  - name: SEED\n    value: <secret>"),
+        (
+            "downloads:\n  cni:\n    url: https://a.example/cni.tgz\n    owner: root\n    password: hunter2\n  runc:\n    url: https://a.example/r?sig=hunter2",
+            "downloads:\n  cni:\n    url: https://a.example/cni.tgz\n    owner: root\n    password: <secret>\n  runc:\n    url: <secret>",
+        ),
         ("# was: hunter2\na: b", "a: b"),
     ];
     for (input, output) in pairs {
