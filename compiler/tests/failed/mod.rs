@@ -2,5 +2,6 @@
 
 pub mod k3s;
 mod kubeadm;
+mod playbooks;
 mod refused;
 pub mod said;

@@ -45,7 +45,7 @@ fn contacts(line: &str, address: &str) -> bool {
 
 /// Nobody runs a command on the machine, copies a file there, or asks it anything; only the steps about itself look whether it is silent.
 #[track_caller]
-pub fn nobody_asks(plan: &Compiled, machine: &str, address: &str) {
+pub fn no_command_contacts(plan: &Compiled, machine: &str, address: &str) {
     let about_itself = [
         format!("25-recover-failed/{machine}.fence"),
         format!("25-recover-failed/{machine}"),
@@ -63,7 +63,7 @@ pub fn nobody_asks(plan: &Compiled, machine: &str, address: &str) {
                 }
                 continue;
             };
-            let probes = is_own && ["fence_assert_silent", "fence_assert_off"].contains(&call[0].as_str());
+            let probes = is_own && ["fence_assert_silent", "fence_assert_off", "kubespray_assert_off"].contains(&call[0].as_str());
             for (position, word) in call.iter().enumerate() {
                 let is_named = word.contains(address) || word.split(',').any(|name| name == machine);
                 assert!(!is_named || probes || is_only_named(&call[0], position), "{id} contacts {machine}: {call:?}");
@@ -72,6 +72,12 @@ pub fn nobody_asks(plan: &Compiled, machine: &str, address: &str) {
             assert_eq!(setting, None, "{id}: {call:?}");
         }
     }
+}
+
+/// No command contacts the machine, and no file that is installed has its address.
+#[track_caller]
+pub fn nobody_asks(plan: &Compiled, machine: &str, address: &str) {
+    no_command_contacts(plan, machine, address);
     // What is installed on machines names it no more. What is compared with the cluster of today still does.
     let pages = |path: &str| {
         !is_artifact(path)

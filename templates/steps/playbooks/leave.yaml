@@ -108,7 +108,7 @@ verify:
   - when: is_node
     note: {en: "The Node object is gone and does not come back", zh: "节点已删除且不再出现"}
     on: workstation
-    call: node_assert_gone {{ here.name }}
+    call: "{{ 'node_assert_stays_absent' if has_failed else 'node_assert_gone' }} {{ here.name }}"
     timeoutSeconds: 60
     retryEverySeconds: 5
   - when: is_member

@@ -40,7 +40,7 @@ run on=workstation within=120 note='Remove worker-2 from the inventory' \
   -- kubean_apply_inventory
 
 verify on=workstation within=60 every=5 note='The Node object is gone and does not come back' \
-  -- node_assert_gone worker-2
+  -- node_assert_stays_absent worker-2
 }
 # shellcheck source=/dev/null
 source "$(dirname "$0")/../../../lib/load.sh" || ! echo 'expected the plan around this file; elsewhere, use: bash step.sh standalone > FILE' >&2
