@@ -43,7 +43,7 @@ fn contacts(line: &str, address: &str) -> bool {
         || (line.contains("curl ") && urls.iter().any(|url| line.contains(url)))
 }
 
-/// Nobody runs a command on the machine, copies a file there, or asks it anything; only the steps about itself look whether it is silent.
+/// No command runs on the machine or connects to it; only its own steps probe whether it responds.
 #[track_caller]
 pub fn no_command_contacts(plan: &Compiled, machine: &str, address: &str) {
     let about_itself = [
