@@ -95,7 +95,7 @@ fn a_ready_node_on_which_no_pod_starts_stops_the_join() {
     workstation.program(
         "kubectl",
         r#"echo "$*" >> "$root/calls"
-        case $* in *'get pod '*) cat "$root/pod" ;; annotate*) cat > /dev/null; printf '\nPodList=' ;; *'get events'*) echo 'FailedCreatePodSandBox failed to find plugin "bridge"' ;; esac"#,
+        case $* in *'get pod '*) cat "$root/pod" ;; *' run '*) echo created ;; *'delete pod'*) echo deleted ;; annotate*) cat > /dev/null; printf '\nPodList=' ;; *'get events'*) echo 'FailedCreatePodSandBox failed to find plugin "bridge"' ;; esac"#,
     );
     workstation.write("/pod", "<none> Pending ContainerCreating\n");
     let stopped = workstation.run(&probe);
@@ -104,6 +104,7 @@ fn a_ready_node_on_which_no_pod_starts_stops_the_join() {
         !stopped.status.success() && message.contains("failed to find plugin") && message.contains("to start on worker-3"),
         "{message}"
     );
+    assert_eq!(String::from_utf8_lossy(&stopped.stdout), "", "the output of each new test pod would hide the cause");
     assert!(workstation.read("/calls").lines().last().unwrap().contains("delete pod replank-probe-7"));
     for started in ["10.244.3.2 Running <none>", "10.244.3.2 Pending ErrImageNeverPull"] {
         workstation.write("/pod", started);

@@ -3262,7 +3262,7 @@ node_count_moving() { awk -v names=",$1," 'index(names, "," $1 ",") && $2 != "Da
 # node_delete NAME
 node_delete() { kube delete node "$1" --ignore-not-found; }
 
-node_delete_probe() { kube -n kube-system delete pod "$(node_probe_name "$1")" --ignore-not-found; }
+node_delete_probe() { kube -n kube-system delete pod "$(node_probe_name "$1")" --ignore-not-found > /dev/null; }
 
 # node_drain NAME [SECONDS]
 node_drain() {
@@ -3367,11 +3367,11 @@ node_start_probe() {
   image=$(kube get node "$1" -o jsonpath='{.status.images[*].names[*]}' | tr ' ' '\n' | awk '/pause:[^@]*$/ && !seen++')
   start=(kube -n kube-system run "$pod" --image="${image:-registry.k8s.io/pause:3.10}" --image-pull-policy=Never --restart=Never
     --overrides='{"apiVersion":"v1","spec":{"nodeName":"'"$1"'","activeDeadlineSeconds":600,'"$spec}}")
-  if ! ("${start[@]}" 2> /dev/null); then node_delete_probe "$1"; "${start[@]}"; fi
+  if ! ("${start[@]}" &> /dev/null); then node_delete_probe "$1"; "${start[@]}" > /dev/null; fi
   while [ "$((SECONDS - began))" -lt 180 ]; do
     state=$(kube -n kube-system get pod "$pod" --no-headers -o "custom-columns=$columns" || true)
     case $state in '<none>'*) ;; *Running* | *Image*) PROBE_ADDRESS=${state%% *}; return ;; esac
-    if [ "$((SECONDS - began))" -lt 30 ] && node_probe_has_failed "${state##* }"; then node_delete_probe "$1"; "${start[@]}"; fi
+    if [ "$((SECONDS - began))" -lt 30 ] && node_probe_has_failed "${state##* }"; then node_delete_probe "$1"; "${start[@]}" > /dev/null; fi
     wait_pause "$began" 2
   done
   kube -n kube-system get events --field-selector "involvedObject.name=$pod" --no-headers -o custom-columns=REASON:.reason,MESSAGE:.message |
