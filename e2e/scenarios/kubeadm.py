@@ -68,7 +68,8 @@ def workers(lab: Lab) -> Figures:
     plan.run_sh("check")
     plan.expect_stop(f"until {plan.steps[-1]} --yes", "expected a pod with the pod network to start on worker-3")
     require("web-" in lab.kubectl("get pods --field-selector spec.nodeName=worker-1"), "worker-1 was drained")
-    broken.run("mv /opt/cni/elsewhere /opt/cni/bin")
+    # flannel's pod creates the directory again, for its own plugin.
+    broken.run("mkdir -p /opt/cni/bin && mv /opt/cni/elsewhere/* /opt/cni/bin/")
     plan.run_until(plan.steps[-1])
     return migration.check_end(spec, removed=["worker-1"])
 
