@@ -59,7 +59,7 @@ impl Machine {
         }
         machine.write("/proc/self/mountinfo", "1 1 8:1 / / rw - ext4 /dev/sda1 rw\n");
         machine.program("ip", "echo '2: eth0 inet'");
-        for name in ["systemctl", "sleep", "chown"] {
+        for name in ["systemctl", "sleep", "chown", "ss"] {
             machine.program(name, "exit 0");
         }
         machine.program("pgrep", "exit 1");
