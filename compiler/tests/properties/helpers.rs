@@ -4,6 +4,7 @@
 use std::collections::BTreeMap;
 
 use proptest::prelude::*;
+use replank::diag::Code;
 use replank::format::{PlanDocument, StepDocument};
 use replank::pipeline::{Refusal, compile};
 use replank::render::Language;
@@ -147,8 +148,11 @@ proptest! {
                 prop_assert!(wrong.is_empty(), "{wrong:#?}\n{text}");
             }
             Err(Refusal::Bug(what)) => return Err(TestCaseError::fail(format!("{what}\n{text}"))),
-            Err(Refusal::Spec(findings)) => return Err(TestCaseError::fail(format!("{findings:?}\n{text}"))),
             // A single server cannot be rebuilt without another one.
+            Err(Refusal::Spec(findings)) => {
+                let lacks_spare = draw.servers == 1 && draw.rebuilt[0] && draw.helping_servers == 0;
+                prop_assert!(lacks_spare && findings.iter().all(|found| found.code == Code::M126), "{findings:?}\n{text}");
+            }
             Err(Refusal::Unsafe { .. }) => prop_assert!(draw.servers == 1 || draw.helping_servers == 0, "{text}"),
         }
     }
