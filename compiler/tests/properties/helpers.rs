@@ -4,7 +4,7 @@
 use std::collections::BTreeMap;
 
 use proptest::prelude::*;
-use replank::diag::Code;
+use replank::diag::{Code, Severity};
 use replank::format::{PlanDocument, StepDocument};
 use replank::pipeline::{Refusal, compile};
 use replank::render::Language;
@@ -151,7 +151,8 @@ proptest! {
             // A single server cannot be rebuilt without another one.
             Err(Refusal::Spec(findings)) => {
                 let lacks_spare = draw.servers == 1 && draw.rebuilt[0] && draw.helping_servers == 0;
-                prop_assert!(lacks_spare && findings.iter().all(|found| found.code == Code::M126), "{findings:?}\n{text}");
+                let errors: Vec<Code> = findings.iter().map(|found| found.code).filter(|code| code.severity() == Severity::Error).collect();
+                prop_assert!(lacks_spare && errors == [Code::M126], "{findings:?}\n{text}");
             }
             Err(Refusal::Unsafe { .. }) => prop_assert!(draw.servers == 1 || draw.helping_servers == 0, "{text}"),
         }
