@@ -70,7 +70,7 @@ cases! {
     as_root_worse_than_degraded
 }
 
-/// Each half takes minutes, so `.ci/run` leaves this module to `./test release`.
+/// Each half takes minutes. In a module of its own, the sweep is not part of `./test rehearsals faults::as_root_`.
 mod sweep {
     #[test]
     fn as_root_no_check_of_the_first_half_passes_when_a_query_fails() {

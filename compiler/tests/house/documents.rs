@@ -21,7 +21,7 @@ fn what_runs_in_ci_is_what_the_readme_says() {
     let ci = read(".ci/run");
     let levels: Vec<&str> =
         ci.lines().filter_map(|line| line.strip_prefix(COMMAND)).map(|rest| rest.split(' ').nth(1).unwrap_or("")).collect();
-    assert_eq!(levels, ["", "rehearsals", "e2e"]);
+    assert_eq!(levels, ["", "e2e"]);
     assert!(read("README.md").contains(COMMAND), "README.md does not say that `{COMMAND}` runs the tests");
     for path in [".ci/run", "test"] {
         let mode = fs::metadata(root().join(path)).unwrap().permissions().mode();
