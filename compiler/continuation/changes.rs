@@ -39,6 +39,7 @@ pub fn roles(document: &Document, original: &Migration, reached: &Reached<'_>) -
     changes.extend(leftovers.filter(|pointer| document.has(pointer)).map(Change::remove));
     changes.extend(installations(document, reached));
     changes.extend(addresses(original, reached));
+    changes.extend(predecessors(document, original, reached));
     changes.extend(settings_with_addresses(document, original, reached));
     changes.extend(runtimes(original, reached));
     changes.extend(reached.moved_virtual_ip().into_iter().flat_map(virtual_ip));
@@ -143,14 +144,23 @@ fn address(address: &JoinAddress) -> Option<&str> {
     }
 }
 
-/// A machine has only its new address, and its predecessor is not declared any more.
+/// A machine has only its new address.
 fn addresses(original: &Migration, reached: &Reached<'_>) -> Vec<Change> {
-    let machines = reached.readdressed().filter_map(|name| original.machines.get(name));
-    let change = |machine: &Machine| match &machine.predecessor {
-        Some(predecessor) => Change::remove(format!("/spec/machines/{predecessor}")),
-        None => Change::set(format!("/spec/machines/{}/address", machine.name), machine.target_address().to_string()),
-    };
-    machines.map(change).collect()
+    let machines = reached.readdressed().filter_map(|name| original.machines.get(name)).filter(|machine| machine.predecessor.is_none());
+    machines.map(|machine| Change::set(format!("/spec/machines/{}/address", machine.name), machine.target_address().to_string())).collect()
+}
+
+/// A machine whose address another one has taken is not declared any more, and no `replaces` names it. It stays until its replacement has
+/// joined, because the join finds the saved configuration by that name.
+fn predecessors(document: &Document, original: &Migration, reached: &Reached<'_>) -> Vec<Change> {
+    let replaces = &document.added.replaces;
+    let is_waiting = |new: &str| MachineName::parse(new).is_ok_and(|new| !reached.has_joined(&new));
+    let needed: BTreeSet<&str> = replaces.iter().filter(|(new, _)| is_waiting(new)).map(|(_, old)| old.as_str()).collect();
+    let taken = reached.readdressed().filter_map(|name| Some(original.predecessor(name)?.as_str()));
+    let gone: BTreeSet<&str> = taken.filter(|name| !needed.contains(name)).collect();
+    let replacing = replaces.iter().filter(|(new, old)| gone.contains(old.as_str()) && !gone.contains(new.as_str()));
+    let keys = replacing.map(|(new, _)| Change::remove(format!("/spec/machines/{new}/replaces")));
+    keys.chain(gone.iter().map(|name| Change::remove(format!("/spec/machines/{name}")))).collect()
 }
 
 /// A change in place has also replaced the addresses in the settings of the cluster.

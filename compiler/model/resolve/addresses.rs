@@ -82,9 +82,24 @@ pub(super) fn find_successors(context: &Context<'_>, machines: &mut Machines) {
 /// An address, its place in the spec, and its machine.
 type Written<'m> = (IpAddr, Place, &'m Machine);
 
-pub(super) fn check(context: &mut Context<'_>, machines: &Machines) {
-    let today = machines.values().filter(|machine| machine.predecessor.is_none());
-    let today = today.map(|machine| (machine.address, place(context, machine), machine));
+/// The machines that have their addresses today. A successor gets its address later. A machine that only `replaces` names has left in an earlier
+/// plan, and no command runs on it.
+pub(super) fn owners<'m>(context: &Context<'_>, machines: &'m Machines) -> Vec<&'m Machine> {
+    let (document, source) = (context.document, &context.document.migration.spec.source);
+    let mut gone: BTreeSet<&str> = document.added.replaces.values().map(String::as_str).collect();
+    for name in source.control_plane.iter().chain(&source.workers) {
+        gone.remove(name.0.as_str());
+    }
+    if let Some(spec) = (!gone.is_empty()).then(|| document.value("/spec")).flatten() {
+        for (_, text) in texts("/spec", &spec).into_iter().filter(|(pointer, _)| !pointer.starts_with("/spec/machines/")) {
+            gone.remove(text);
+        }
+    }
+    machines.values().filter(|machine| machine.predecessor.is_none() && !gone.contains(machine.name.as_str())).collect()
+}
+
+pub(super) fn check(context: &mut Context<'_>, machines: &Machines, owners: &[&Machine]) {
+    let today = owners.iter().copied().map(|machine| (machine.address, place(context, machine), machine));
     let new = machines.values().filter_map(|machine| machine.new_address.as_ref().map(|new| (new.value, new.place.clone(), machine)));
     let all: Vec<Written<'_>> = today.chain(new).filter(|(address, ..)| !address.is_unspecified()).collect();
     check_unique(context, &all);

@@ -24,8 +24,9 @@ pub fn resolve(context: &mut Context<'_>) -> Machines {
         }
     }
     addresses::find_successors(context, &mut machines);
-    addresses::check(context, &machines);
-    check_logins_differ(context, &machines);
+    let owners = addresses::owners(context, &machines);
+    addresses::check(context, &machines, &owners);
+    check_logins_differ(context, &owners);
     check_dots(context, &machines);
     machines
 }
@@ -126,9 +127,9 @@ fn capacity(context: &mut Context<'_>, pointer: &str, pods: spec::Pods) -> u32 {
 }
 
 /// Commands for one machine would run on another.
-fn check_logins_differ(context: &mut Context<'_>, machines: &Machines) {
+fn check_logins_differ(context: &mut Context<'_>, machines: &[&Machine]) {
     let mut first: BTreeMap<(&SshAddress, Port), &Machine> = BTreeMap::new();
-    for machine in machines.values().filter(|machine| machine.predecessor.is_none()) {
+    for machine in machines {
         let pointer = format!("/spec/machines/{}/ssh/address", machine.name);
         let Some(other) = first.insert((&machine.ssh.address, machine.ssh.port), machine) else { continue };
         let place = if context.document.has(&pointer) { pointer } else { format!("/spec/machines/{}/ssh/address", other.name) };

@@ -91,6 +91,40 @@ fn a_plan_with_the_configuration_of_the_team_can_be_continued_after_every_step()
 }
 
 #[test]
+fn a_predecessor_that_replaces_names_stays_declared_until_its_successor_has_joined() {
+    let text = "\
+apiVersion: replank/v1
+kind: Migration
+metadata: {name: same-address}
+spec:
+  cluster:
+    name: edge
+    distribution:
+      k3s: {version: v1.31.4+k3s1, datastore: embedded, token: {file: /etc/rancher/k3s/join-token}}
+  machines:
+    server-1: {address: 10.30.0.11}
+    agent-1: {address: 10.30.0.21}
+    agent-2: {address: 10.30.0.22}
+    agent-3: {address: 10.30.0.21, replaces: agent-1}
+  source: {controlPlane: [server-1], workers: [agent-1, agent-2]}
+  target: {controlPlane: [server-1], workers: [agent-2, agent-3]}
+";
+    let example = Example::compiled("same address", text);
+    let last = example.plan.steps.len() - 1;
+    let interrupted = Interrupted::read(&example.spec, &example.plan, last).ok().unwrap();
+    let address = example.step("62-rebuild-workers/agent-3/address");
+    assert!((address..=last).all(|step| is_sayable(&example, &interrupted, step)));
+    let before_join = interrupted.after(address).ok().unwrap().spec;
+    let tree = pipeline::compile(&before_join, &[]).unwrap().tree;
+    assert!(tree.files.values().any(|text| text.contains("\nreplaced agent-3 agent-1\n")), "{}", before_join.text());
+    let with_role = before_join.text().replace("workers: [agent-2]", "workers: [agent-2]}\n  temporary: {workers: [agent-1]");
+    let refusal = pipeline::compile(&before_join.with_text(with_role), &[]).err().unwrap();
+    assert!(format!("{refusal:?}").contains("M106"), "{refusal:?}");
+    let rest = interrupted.after(last).ok().unwrap().spec;
+    assert!(rest.text().contains("agent-3: {address: 10.30.0.21}") && !rest.text().contains("agent-1"), "{}", rest.text());
+}
+
+#[test]
 fn a_new_endpoint_and_other_load_balancers_can_be_continued() {
     use crate::kubeadm::clusters::{Front, cluster};
     for cluster in [
