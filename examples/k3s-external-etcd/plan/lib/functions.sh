@@ -3367,7 +3367,7 @@ node_start_probe() {
   image=$(kube get node "$1" -o jsonpath='{.status.images[*].names[*]}' | tr ' ' '\n' | awk '/pause:[^@]*$/ && !seen++')
   start=(kube -n kube-system run "$pod" --image="${image:-registry.k8s.io/pause:3.10}" --image-pull-policy=Never --restart=Never
     --overrides='{"apiVersion":"v1","spec":{"nodeName":"'"$1"'","activeDeadlineSeconds":600,'"$spec}}")
-  if ! ("${start[@]}" &> /dev/null); then node_delete_probe "$1"; "${start[@]}" > /dev/null; fi
+  if ! ("${start[@]}" > /dev/null 2>&1); then node_delete_probe "$1"; "${start[@]}" > /dev/null; fi
   while [ "$((SECONDS - began))" -lt 180 ]; do
     state=$(kube -n kube-system get pod "$pod" --no-headers -o "custom-columns=$columns" || true)
     case $state in '<none>'*) ;; *Running* | *Image*) PROBE_ADDRESS=${state%% *}; return ;; esac
