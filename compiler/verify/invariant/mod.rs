@@ -8,6 +8,7 @@ mod a_candidate_has_the_certificate_for_the_address;
 mod a_candidate_serves_the_api;
 mod a_control_plane_is_no_candidate_when_it_is_removed;
 mod a_hand_over_is_decided_by_priority;
+mod a_hook_reaches_its_machine;
 mod a_load_balancer_leads_to_those_who_serve;
 mod a_machine_is_cleaned_up_when_it_has_no_role_left;
 mod a_machine_is_prepared_before_it_joins;
@@ -117,6 +118,7 @@ pub fn of_the_whole(whole: &Whole<'_>, report: &mut Report) {
     only_workers_change_in_parallel::check(whole, report);
     no_more_workers_are_away_than_allowed::check(whole, report);
     each_hook_runs_once_at_its_place::check(whole, report);
+    a_hook_reaches_its_machine::check(whole, report);
     a_machine_is_cleaned_up_when_it_has_no_role_left::check_the_end(whole, report);
     a_candidate_has_the_certificate_for_the_address::check_the_end(whole, report);
     a_load_balancer_leads_to_those_who_serve::check_the_end(whole, report);
