@@ -178,6 +178,12 @@ fn remark_on_steps(resumption: &Resumption, runner: &str, output: &Output) {
         let commands = commands("", &resumption.finish);
         output.notice(&format!("the new spec describes the cluster after these steps. {by_hand}. First run:{commands}"));
     }
+    if !resumption.removed_hooks.is_empty() {
+        let hooks = resumption.removed_hooks.join("\n  ");
+        output.notice(&format!(
+            "these hooks have run, and the new spec omits them, because its plan lacks their step or machine:\n  {hooks}"
+        ));
+    }
 }
 
 fn remark_on_nodes(resumption: &Resumption, output: &Output) {

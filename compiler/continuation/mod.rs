@@ -5,6 +5,7 @@
 
 mod changes;
 mod edits;
+mod hooks;
 mod original;
 mod progress;
 mod resume;
@@ -18,13 +19,14 @@ use crate::diag::Findings;
 use crate::diag::suggest::nearest;
 use crate::distribution;
 use crate::format::PlanDocument;
-use crate::ir::{Action, Frame, HostAction, Plan, VolumeAction};
+use crate::ir::{Action, Frame, HostAction, VolumeAction};
 use crate::model::{self, MachineName};
 use crate::pipeline::{self, Refusal};
 use crate::source::SourceFile;
 use crate::spec::{self, Change, Document, NotEditable};
 use crate::verify::{self, Obstacle};
 
+use hooks::DoneHooks;
 use original::Original;
 pub use progress::Progress;
 pub use resume::{NotResumed, Resumption};
@@ -174,6 +176,8 @@ impl<'a> Interrupted<'a> {
         changes.extend(changes::roles(document, original, &reached));
         changes.extend(given_up.iter().flat_map(|name| changes::without_rebuild(document, original, name)));
         changes.extend(self.original.backend.continued(document, original, &reached));
+        let mut hooks = DoneHooks::of(self.actions(done));
+        changes.extend(hooks.remove_without_machine(document, original, &reached));
         let (_, described) = self.described(&changes)?;
         changes.extend(changes::what_defaults_hide(document, &described, &reached));
         let (_, described) = self.described(&changes)?;
@@ -189,14 +193,19 @@ impl<'a> Interrupted<'a> {
         let first = verify::reached(&then, []).frame();
         unsayable(difference(&first, &reached.frame(), comparison.cordoned.len()).into_iter().collect())?;
         changes::remove_members(&mut changes, &reached, lost);
-        let (spec, new) = self.described(&changes)?;
+        let (mut spec, new) = self.described(&changes)?;
+        let mut planned = crate::plan::plan(&new);
+        if let Some(change) = planned.as_ref().err().and_then(|findings| hooks.remove_without_place(document, &new, findings)) {
+            changes.push(change);
+            (spec, planned) = self.described(&changes).map(|(spec, new)| (spec, crate::plan::plan(&new)))?;
+        }
         let left: BTreeSet<&MachineName> = reached.left(&new).filter(|name| !original.is_failed(name)).collect();
         let clean_up = self.steps(|action| match action.on_local_volume() {
             Some(VolumeAction::DeleteCopy { volume, on }) => reached.has_old_copy(volume, on),
             Some(VolumeAction::Move { .. }) => false,
             None => matches!(action, Action::Host(HostAction::CleanUp { machine }) if left.contains(machine)),
         });
-        let hooks = crate::plan::plan(&new).map(|plan| self.hooks_again(done, &plan)).unwrap_or_default();
+        let hooks = planned.map(|plan| hooks.repeated_in(&plan)).unwrap_or_default();
         let refusal = pipeline::judge(&spec).err();
         Ok((Continuation { spec, cordoned: comparison.cordoned, clean_up, hooks }, refusal))
     }
@@ -236,16 +245,6 @@ impl<'a> Interrupted<'a> {
         let steps = self.plan.steps.iter().zip(&self.original.actions);
         steps.filter(|(_, action)| action.as_ref().is_some_and(&is_meant)).map(|(step, _)| step.id.clone()).collect()
     }
-
-    fn hooks_again(&self, done: &BTreeSet<usize>, new: &Plan) -> Vec<String> {
-        let done: BTreeSet<String> = self.actions(done).filter_map(hook).collect();
-        new.steps.iter().filter_map(|step| hook(&step.action)).filter(|hook| done.contains(hook)).collect()
-    }
-}
-
-fn hook(action: &Action) -> Option<String> {
-    let Action::RunHook { hook } = action else { return None };
-    Some(hook.to_string())
 }
 
 fn unsayable(obstacles: Vec<Obstacle>) -> Result<(), Impossible> {

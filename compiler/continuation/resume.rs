@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use super::changes::is_in_target;
 use super::progress::Progress;
 use super::unfinished::{self, Settlement};
-use super::{Continuation, Impossible, Interrupted, edits};
+use super::{Continuation, Impossible, Interrupted, edits, hooks};
 use crate::diag::{Findings, Severity};
 use crate::import::Edit;
 use crate::model::MachineName;
@@ -31,6 +31,8 @@ pub struct Resumption {
     pub omitted_nodes: Vec<MachineName>,
     /// Nodes that an installer has removed to add them again. The new plan does not restore their labels and taints.
     pub returning: Vec<MachineName>,
+    /// Hooks that have run, and that the new spec omits because its plan lacks their step or their machine.
+    pub removed_hooks: Vec<String>,
 }
 
 /// Why there is no new spec.
@@ -99,6 +101,7 @@ impl Interrupted<'_> {
         let ids = |indexes: &[usize]| indexes.iter().filter_map(|index| Some(self.plan.steps.get(*index)?.id.clone())).collect();
         let (roll_back, finish, partial_joins) = (ids(&settlement.roll_back), ids(&settlement.finish), ids(&settlement.partial_joins));
         Resumption {
+            removed_hooks: spec::read(&continuation.spec).map(|new| hooks::removed(&self.document, &new)).unwrap_or_default(),
             continuation,
             roll_back,
             finish,

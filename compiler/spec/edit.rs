@@ -165,7 +165,10 @@ fn set(text: &str, key: Span, node: &Node, value: &Value) -> Option<Vec<Edit>> {
         (Content::List(items), Value::Array(wanted)) => {
             let parts = items.iter().map(|item| Some(Part { name: name(item)?, span: item.extent })).collect::<Option<Vec<_>>>()?;
             let spans = parts.iter().map(|part| (part.name, part.span)).collect();
-            let wanted = wanted.iter().map(|name| Some(Wanted::item(text, &spans, name.as_str()?))).collect::<Option<Vec<_>>>()?;
+            let wanted = wanted
+                .iter()
+                .map(|item| Some(Wanted::item(text, &spans, item.get(ID).unwrap_or(item).as_str()?)))
+                .collect::<Option<Vec<_>>>()?;
             (parts, wanted)
         }
         (Content::Map(entries), Value::Object(wanted)) => {
@@ -215,10 +218,14 @@ impl Wanted {
     }
 }
 
+/// The key that identifies a mapping in a list. Such an item can be kept or removed, but not changed or added.
+const ID: &str = "id";
+
 fn name(item: &Node) -> Option<&str> {
     match &*item.content {
         Content::Text(text) => Some(text),
-        Content::Null | Content::Bool(_) | Content::Number(_) | Content::List(_) | Content::Map(_) => None,
+        Content::Map(entries) => name(&entries.get(ID)?.value),
+        Content::Null | Content::Bool(_) | Content::Number(_) | Content::List(_) => None,
     }
 }
 

@@ -1,6 +1,7 @@
 //! The rest of a plan that was carried out in part: after every step of every example there is a true spec for it, or a reason why not.
 
 mod failures;
+mod hooks;
 pub mod record;
 pub mod steps;
 mod text;
