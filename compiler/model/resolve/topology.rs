@@ -210,9 +210,18 @@ pub fn compare(context: &mut Context<'_>, source: &Roles, target: &Roles, tempor
         .collect();
     let volumes = context.document.migration.spec.storage.iter().flat_map(|application| &application.volumes);
     let has_volume: IndexSet<&str> = volumes.map(|volume| volume.on.0.as_str()).collect();
+    let nodes: IndexSet<&str> = source.control_plane.iter().chain(&source.workers).map(|role| role.value.as_str()).collect();
+    let waiting = context.document.added.replaces.iter().filter(|(new, _)| !nodes.contains(new.as_str()));
+    let replacements: IndexMap<&str, &String> = waiting.map(|(new, old)| (old.as_str(), new)).collect();
     for machine in machines.values().filter(|machine| !used.contains(&machine.name) && !has_volume.contains(machine.name.as_str())) {
         let label = format!("`{}` is in no list of `source`, `target` or `temporary`", machine.name);
-        context.find(Diagnostic::at(Code::M105, &machine.place, label).help("give it a role, or remove it"));
+        let help = match replacements.get(machine.name.as_str()) {
+            Some(new) => {
+                format!("if it is a node, add it to `source`; if an earlier plan has removed it, keep it until `{new}` has joined")
+            }
+            None => "give it a role, or remove it".to_owned(),
+        };
+        context.find(Diagnostic::at(Code::M105, &machine.place, label).help(help));
     }
 }
 

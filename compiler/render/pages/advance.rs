@@ -7,7 +7,7 @@ use serde::{Deserialize, Serialize};
 
 use super::alike::Said;
 use super::sections::Section;
-use crate::format::{PlanDocument, Requirements, StateDocument, StepDocument};
+use crate::format::{PlanDocument, Requirements, StateDocument, StepDocument, TopologyPair};
 use crate::render::requirements::{Needs, Place, Reader, Usage, WORKSTATION};
 use crate::render::{RenderError, library};
 
@@ -156,7 +156,10 @@ impl Gathering<'_> {
     /// Machines with the same requirements share an entry.
     fn requirements(&self) -> Vec<Requirements> {
         let mut groups: IndexMap<(Needs, bool), Vec<String>> = IndexMap::new();
-        for (name, machine) in self.plan.machines.iter().filter(|(_, machine)| machine.state == StateDocument::Running) {
+        let with_role = machines_with_a_role(&self.plan.topology);
+        let is_used = |name: &String| with_role.contains(name) || self.needs.contains_key(name) || self.changed.contains(name);
+        for (name, machine) in self.plan.machines.iter().filter(|(name, machine)| machine.state == StateDocument::Running && is_used(name))
+        {
             let mut needs = self.needs.get(name).cloned().unwrap_or_default();
             needs.add_programs_of(self.needs.get(LISTED));
             groups.entry((self.reader.of_machine(name, needs), machine.ssh.user != "root")).or_default().push(name.clone());
@@ -165,6 +168,11 @@ impl Gathering<'_> {
         let others = groups.into_iter().map(|((needs, sudo), machines)| needs.document(machines, sudo, self.plan));
         own.into_iter().chain(others).collect()
     }
+}
+
+fn machines_with_a_role(TopologyPair { source, target, temporary }: &TopologyPair) -> BTreeSet<&String> {
+    let ends = [source, target].into_iter().flat_map(|end| [&end.control_plane, &end.workers, &end.etcd, &end.virtual_ip]);
+    ends.chain(temporary.iter().flat_map(|roles| [&roles.control_plane, &roles.workers, &roles.etcd])).flatten().collect()
 }
 
 /// Stands for the machines in the list of a step. It is no possible name of a machine.

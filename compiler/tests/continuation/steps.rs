@@ -117,6 +117,9 @@ spec:
     let before_join = interrupted.after(address).ok().unwrap().spec;
     let tree = pipeline::compile(&before_join, &[]).unwrap().tree;
     assert!(tree.files.values().any(|text| text.contains("\nreplaced agent-3 agent-1\n")), "{}", before_join.text());
+    assert!(tree.files["steps/programs"].contains(",agent-2,") && !tree.files["steps/programs"].contains(",agent-1,"));
+    let warnings = format!("{:?}", pipeline::judge(&before_join).unwrap().warnings);
+    assert!(warnings.contains("keep it until `agent-3` has joined"), "{warnings}");
     let with_role = before_join.text().replace("workers: [agent-2]", "workers: [agent-2]}\n  temporary: {workers: [agent-1]");
     let refusal = pipeline::compile(&before_join.with_text(with_role), &[]).err().unwrap();
     assert!(format!("{refusal:?}").contains("M106"), "{refusal:?}");
