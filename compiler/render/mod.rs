@@ -164,17 +164,25 @@ pub fn render(input: &Input<'_>) -> Result<Rendered, RenderError> {
     let engine = Engine::shared()?;
     let head = assemble::document(input)?;
     let Gathered { mut tree, plan_text, outlines } = steps(Renderer { engine, plan: &head }, input, json::PlanText::begin(&head)?)?;
-    let divided = pages::divide(&head, &outlines, &plan_text.steps)?;
     tree.files.extend(pages::final_objects(&head, &outlines, &tree.files));
-    tree.files.extend(pages::render(engine, &head, &outlines, &plan_text.steps, &divided, input.languages)?);
-    let (scripts, requirements) = (pages::scripts(&outlines, &divided.sections), divided.advance.requirements);
-    let plan = if head.is_compact() {
-        Packed::of(pages::compact_plan(&PlanDocument { scripts, requirements, ..head }, &outlines, &plan_text.steps)?.as_bytes())
-    } else {
-        plan_text.end(&scripts, &requirements)?
+    // Much of the work for the pages is sequential, so the other cores meanwhile do what needs only the steps.
+    let for_pages = || -> Result<_, RenderError> {
+        let divided = pages::divide(&head, &outlines, &plan_text.steps)?;
+        let files = pages::render(engine, &head, &outlines, &plan_text.steps, &divided, input.languages)?;
+        Ok((files, pages::scripts(&outlines, &divided.sections), divided.advance.requirements))
+    };
+    let for_steps = || (head.is_compact().then(|| pages::compact_steps(&head, &outlines, &plan_text.steps)), digest::of(&tree.files));
+    let (rendered, (compact_steps, mut digests)) = rayon::join(for_pages, for_steps);
+    let (files, scripts, requirements) = rendered?;
+    let for_plan = || match compact_steps {
+        Some(steps) => Ok(Packed::of(pages::compact_plan(&PlanDocument { scripts, requirements, ..head }, steps?)?.as_bytes())),
+        None => plan_text.end(&scripts, &requirements),
     };
     // Outlines of ten thousand steps are a million pieces of memory: they are freed meanwhile.
-    let (mut digests, ()) = rayon::join(|| digest::of(&tree.files), || drop(outlines));
+    let (plan, ((), of_pages)) = rayon::join(for_plan, || rayon::join(|| drop(outlines), || digest::of(&files)));
+    let plan = plan?;
+    tree.files.extend(files);
+    digests.extend(of_pages);
     digests.insert(PLAN.to_owned(), plan.digest().to_owned());
     tree.files.insert(digest::SUMS.into(), digest::list(&digests));
     Ok(Rendered { others: tree, plan })

@@ -17,7 +17,7 @@ use super::WriteError;
 use super::contents::{Content, Contents};
 use super::existing::Kind;
 use super::folder::{Folder, Standing};
-use super::parallel::each;
+use super::parallel::each_group;
 
 const FILE: u32 = 0o644;
 const DIRECTORY: u32 = 0o755;
@@ -53,21 +53,11 @@ impl<'a> Layer<'a> {
     /// Puts every file of the plan there. One that the plan before has, too, as it would be made now, gets a second name instead of
     /// being written: it keeps its time, and costs a tenth. The list of digests is always written, and shows how files are made here.
     pub fn plan(&mut self, tree: &Contents<'_>, unchanged: &Unchanged<'_>) -> Result<(), WriteError> {
-        let mut last = "";
-        for &path in tree.files.keys() {
-            if !digest::is_inside(path) && path != digest::SUMS {
-                return Err(WriteError::io("write", Path::new(path))(io::Error::other("the path leads out of the plan")));
-            }
-            let folder = path.rsplit_once('/').map_or("", |(folder, _)| folder);
-            if folder != last {
-                self.parents(Path::new(path))?;
-                last = folder;
-            }
-        }
+        let folders = by_folder(tree)?;
+        folders.iter().try_for_each(|(folder, _)| self.parents(Path::new(folder)))?;
         let sums = tree.files.get(digest::SUMS).copied().unwrap_or(Content::Text(""));
         let (mode, own) = self.first_file(digest::SUMS, sums)?;
-        let files: Vec<_> = tree.files.iter().filter(|(path, _)| **path != digest::SUMS).collect();
-        each(&files, |&(&path, &content)| {
+        let put = |&(path, content): &(&str, Content<'_>)| {
             let full = self.root.join(path);
             let old = unchanged.folder.filter(|_| unchanged.files.get(path) == Some(&own));
             // Where it cannot have a second name (file systems without them, too many links), it is written.
@@ -75,7 +65,15 @@ impl<'a> Layer<'a> {
                 return Ok(());
             }
             write(&full, content).and_then(|file| mode.set_open(&file)).map_err(WriteError::io("write", &full))
+        };
+        // Each step has a directory, which takes as long as its files. So the innermost ones are made on all cores too.
+        each_group(&folders, tree.files.len(), |(folder, files)| {
+            if !self.made.contains(OsStr::new(folder)) {
+                self.make_directory(Path::new(folder))?;
+            }
+            files.iter().try_for_each(put)
         })?;
+        self.made.extend(folders.iter().map(|(folder, _)| folder.into()));
         Ok(())
     }
 
@@ -151,6 +149,21 @@ impl Mode {
             Self::MustBeSet => file.set_permissions(Permissions::from_mode(FILE)),
         }
     }
+}
+
+/// The path and the content of each file in one directory.
+type Files<'t> = Vec<(&'t str, Content<'t>)>;
+
+/// Without the list of digests.
+fn by_folder<'t>(tree: &Contents<'t>) -> Result<Vec<(&'t str, Files<'t>)>, WriteError> {
+    let mut folders: BTreeMap<&str, Files<'_>> = BTreeMap::new();
+    for (&path, &content) in tree.files.iter().filter(|(path, _)| **path != digest::SUMS) {
+        if !digest::is_inside(path) {
+            return Err(WriteError::io("write", Path::new(path))(io::Error::other("the path leads out of the plan")));
+        }
+        folders.entry(path.rsplit_once('/').map_or("", |(folder, _)| folder)).or_default().push((path, content));
+    }
+    Ok(folders.into_iter().collect())
 }
 
 fn write(path: &Path, content: Content<'_>) -> io::Result<File> {

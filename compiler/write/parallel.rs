@@ -9,7 +9,16 @@ const MANY: usize = 1024;
 const AT_ONCE: usize = 256;
 
 pub(super) fn each<T: Sync, R: Send, E: Send>(items: &[T], work: impl Fn(&T) -> Result<R, E> + Sync) -> Result<Vec<R>, E> {
-    if items.len() < MANY {
+    each_group(items, items.len(), work)
+}
+
+/// The same for items that have so many `files` together.
+pub(super) fn each_group<T: Sync, R: Send, E: Send>(
+    items: &[T],
+    files: usize,
+    work: impl Fn(&T) -> Result<R, E> + Sync,
+) -> Result<Vec<R>, E> {
+    if files < MANY {
         return items.iter().map(work).collect();
     }
     items.par_iter().with_max_len(AT_ONCE).map(&work).collect::<Vec<_>>().into_iter().collect()

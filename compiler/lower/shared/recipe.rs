@@ -145,8 +145,18 @@ impl Configuration {
     }
 
     pub(crate) fn prepare(&self, moment: &Moment<'_>, machine: &MachineName) -> Sheet {
-        prepare(moment, machine, &left_paths(&self.named.worker, &self.worker))
+        prepare_with_worker_files(moment, machine, &self.named.worker, &self.worker)
     }
+}
+
+/// `Configuration::prepare` without the rest of the configuration, which would be built again for each machine.
+pub(crate) fn prepare_with_worker_files(
+    moment: &Moment<'_>,
+    machine: &MachineName,
+    entries: &BTreeSet<Entry>,
+    directories: &Directories,
+) -> Sheet {
+    prepare(moment, machine, &left_paths(entries, directories))
 }
 
 fn prepare(moment: &Moment<'_>, machine: &MachineName, paths_of_worker: &BTreeSet<&str>) -> Sheet {

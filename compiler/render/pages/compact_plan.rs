@@ -11,11 +11,11 @@ use crate::format::{PlanDocument, StepDocument};
 use crate::render::RenderError;
 use crate::render::packed::Chunk;
 
-/// `head` is the document without its steps.
+/// The fields `templates` and `steps`. `head` is the document without its steps.
 ///
 /// # Errors
 /// Only for a bug of ours.
-pub fn compact_plan(head: &PlanDocument, outlines: &[StepDocument], texts: &[Chunk]) -> Result<String, RenderError> {
+pub fn compact_steps(head: &PlanDocument, outlines: &[StepDocument], texts: &[Chunk]) -> Result<String, RenderError> {
     let said = Said::all(head, outlines, texts);
     let (mut templates, mut template_of) = (Vec::new(), BTreeMap::new());
     for (alike, members) in groups(&said) {
@@ -28,9 +28,17 @@ pub fn compact_plan(head: &PlanDocument, outlines: &[StepDocument], texts: &[Chu
         None => line(&step.whole().ok_or_else(|| RenderError(format!("the step {} cannot be read", step.outline.id)))?),
     };
     let steps = said.iter().map(step).collect::<Result<Vec<_>, _>>()?;
+    Ok(format!("\"templates\": {{{}}},\n\"steps\": [{}]", lines(&templates), lines(&steps)))
+}
+
+/// `steps` is the result of `compact_steps`.
+///
+/// # Errors
+/// Only for a bug of ours.
+pub fn compact_plan(head: &PlanDocument, mut steps: String) -> Result<String, RenderError> {
     let Ok(Value::Object(fields)) = serde_json::to_value(head) else { return Err(RenderError("the plan is no JSON object".into())) };
     let field = |(name, value): (&String, &Value)| match name.as_str() {
-        "steps" => format!("\"templates\": {{{}}},\n\"steps\": [{}]", lines(&templates), lines(&steps)),
+        "steps" => std::mem::take(&mut steps),
         _ => format!("\"{name}\": {value}"),
     };
     Ok(format!("{{{}}}\n", lines(&fields.iter().map(field).collect::<Vec<_>>())))

@@ -21,7 +21,7 @@ use super::{Language, RenderError};
 use crate::format::{PlanDocument, StepDocument};
 use advance::Advance;
 use alike::Said;
-pub use compact_plan::compact_plan;
+pub use compact_plan::{compact_plan, compact_steps};
 pub use gitops::final_objects;
 pub use run::{is_artifact, scripts};
 use sections::Section;

@@ -94,7 +94,9 @@ pub fn render(
         "has_waves": !plan.waves.is_empty(), "api_server": first_api_server(said),
     }));
     let script = |section: &Section| step_script::render(engine, plan, said.get(section.range()).unwrap_or_default(), &head);
-    let scripts = sections.par_iter().map(script).collect::<Result<Vec<_>, RenderError>>()?;
+    let scripts = || sections.par_iter().map(script).collect::<Result<Vec<_>, RenderError>>();
+    let (scripts, lists) = rayon::join(scripts, || machine_lists(engine, plan, advance, &head));
+    let scripts = scripts?;
     let caller = step_script::render_caller(engine, plan, &head)?;
     let all: Vec<&Script> = scripts.iter().chain([&caller]).collect();
     let mut files = if step_script::loads_library(plan) { shared(engine, plan, &all, &head)? } else { BTreeMap::new() };
@@ -112,15 +114,27 @@ pub fn render(
         engine.render("run/index.j2", &Context::new(&json!({ "lines": index(said, sections, &places) })).over(&head))?,
     );
     files.extend(recovery::render(engine, plan, said)?);
-    let advance = Context::new(advance);
-    files.insert(CHECKS.to_owned(), engine.render("run/checks.j2", &advance)?);
-    files.insert(PROGRAMS.to_owned(), engine.render("run/programs.j2", &advance)?);
     if let Some(context) = plan.setting(library::KUBE_CONTEXT) {
         let config = yaml::write(&json!({ "apiVersion": "v1", "kind": "Config", "current-context": context }))?;
         files.insert(KUBE_CONTEXT.to_owned(), engine.render("run/kube-context.yaml.j2", &head)? + &config + NOT_FOR_ARGO_CD);
     }
-    files.insert(INVENTORY.to_owned(), inventory(engine, plan, &head)?);
+    files.extend(lists?.map(|(path, text)| (path.to_owned(), text)));
     Ok(files)
+}
+
+/// The files that have entries for every machine, and do not depend on the scripts.
+fn machine_lists(
+    engine: &Engine,
+    plan: &PlanDocument,
+    advance: &Advance,
+    head: &Context,
+) -> Result<[(&'static str, String); 3], RenderError> {
+    let of_advance = || {
+        let advance = Context::new(advance);
+        ["run/checks.j2", "run/programs.j2"].map(|template| engine.render(template, &advance))
+    };
+    let ([checks, programs], inventory) = rayon::join(of_advance, || inventory(engine, plan, head));
+    Ok([(CHECKS, checks?), (PROGRAMS, programs?), (INVENTORY, inventory?)])
 }
 
 /// The API server of the first step that has one. Hooks may come before it.

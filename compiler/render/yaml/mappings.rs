@@ -20,6 +20,7 @@ fn mapping(text: &mut String, fields: &Map<String, Value>, indentation: &str) ->
         text.extend([indentation, word(key)?, ":"]);
         match value {
             Value::Null => text.push_str(" null\n"),
+            Value::Bool(is_set) => text.push_str(if *is_set { " true\n" } else { " false\n" }),
             Value::Number(number) => text.extend([" ", &number.as_u64()?.to_string(), "\n"]),
             Value::String(lines) if is_block(lines) => {
                 text.push_str(" |\n");
@@ -31,7 +32,7 @@ fn mapping(text: &mut String, fields: &Map<String, Value>, indentation: &str) ->
                 text.push('\n');
                 mapping(text, fields, &inner)?;
             }
-            Value::Bool(_) | Value::Array(_) => return None,
+            Value::Array(_) => return None,
         }
     }
     Some(())
@@ -67,7 +68,12 @@ mod tests {
     }
 
     fn mappings() -> impl Strategy<Value = Value> {
-        let scalar = prop_oneof![Just(Value::Null), any::<u16>().prop_map(Value::from), text().prop_map(Value::from)];
+        let scalar = prop_oneof![
+            Just(Value::Null),
+            any::<bool>().prop_map(Value::from),
+            any::<u16>().prop_map(Value::from),
+            text().prop_map(Value::from)
+        ];
         scalar.prop_recursive(3, 8, 3, |inner| prop::collection::vec((text(), inner), 0..3).prop_map(|fields| fields.into_iter().collect()))
     }
 

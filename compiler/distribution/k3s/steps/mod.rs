@@ -149,7 +149,7 @@ fn prepare_machine(moment: &Moment<'_>, k3s: &K3s, machine: &MachineName) -> She
         context.insert("protects_kernel".into(), json!(recipe::is_on(&config, "protect-kernel-defaults")));
         context.insert("own_files".into(), json!(recipe::own_files(k3s, machine)));
         context.insert("data_dir".into(), json!(k3s.data_dirs.of(migration.becomes_control_plane(machine))));
-        let sheet = Sheet::new("k3s/prepare-machine", context).join(recipe::configuration(k3s).prepare(moment, machine));
+        let sheet = Sheet::new("k3s/prepare-machine", context).join(recipe::prepare(moment, k3s, machine));
         let becomes_member = shared::machine::becomes_external_member(moment, machine);
         let is_client = k3s.datastore == EtcdMode::External && migration.becomes_control_plane(machine) && !becomes_member;
         let sheet = if is_client { sheet.join(shared::etcd::prepare_client(moment, machine)) } else { sheet };

@@ -7,7 +7,9 @@ use serde_json::Value;
 use super::{AGENT_SERVICE, SERVER_SERVICE, node};
 use crate::distribution::k3s::model::{ConfigKeys, DataDirs, K3s};
 use crate::distribution::k3s::releases::HAS_NO_MASTER_LABEL;
-use crate::lower::shared::recipe::{Configuration, Directories, Entry, Recipe};
+use crate::lower::moment::Moment;
+use crate::lower::shared::recipe::{Configuration, Directories, Entry, Recipe, prepare_with_worker_files};
+use crate::lower::sheet::Sheet;
 use crate::model::{MachineName, NodeMetadata};
 
 /// What a server writes itself, in `server` (k3s, `manifests/` and pkg/daemons/control/deps).
@@ -41,6 +43,10 @@ pub(super) fn configuration(k3s: &K3s) -> Configuration {
         worker: directories(k3s, false),
         facts: "k3s",
     }
+}
+
+pub(super) fn prepare(moment: &Moment<'_>, k3s: &K3s, machine: &MachineName) -> Sheet {
+    prepare_with_worker_files(moment, machine, &entries(&k3s.agent_config), &directories(k3s, false))
 }
 
 /// docs.k3s.io/advanced has the templates of containerd and the credential providers. The unit of the install script reads a proxy from /etc/default.
