@@ -241,7 +241,7 @@ fn refuse(impossible: Impossible, nearest: &Nearest, file: &SourceFile, step: &s
         }
         Impossible::NotEditable(NotEditable { place, is_shared }) => {
             let help = if is_shared {
-                "write the lists of `source` and `target` out, without `&` and `*`: a change of a shared value changes the other place as well"
+                "write out this value and each place that shares it, without `&` and `*`: a change of a shared value changes the other place as well"
             } else {
                 "write the value on one line, without comments between its brackets"
             };

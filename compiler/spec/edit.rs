@@ -57,31 +57,36 @@ type Edit = (Range<usize>, String);
 /// # Errors
 /// Where a value cannot be changed where it stands, such as a list to which another place refers.
 pub fn edited(document: &Document, source: &SourceFile, changes: &[Change]) -> Result<String, NotEditable> {
-    let text = source.text();
-    let refused = |place| NotEditable { place, is_shared: text.contains('&') && text.contains('*') };
-    let mut wanted = document.root.to_value();
-    let mut edits: Vec<(usize, Edit)> = Vec::new();
-    let mut places: Vec<Span> = Vec::new();
     // Every edit refers to the original text, so only the last change of a value can apply.
     let last: BTreeMap<&str, usize> = changes.iter().enumerate().map(|(index, change)| (change.pointer.as_str(), index)).collect();
-    for change in
-        changes.iter().enumerate().filter(|(index, change)| last.get(change.pointer.as_str()) == Some(index)).map(|(_, change)| change)
-    {
-        let before = wanted.pointer(&change.pointer);
-        if before == change.value.as_ref() {
+    let indexes: Vec<usize> = last.into_values().collect::<BTreeSet<_>>().into_iter().collect();
+    let up_to =
+        |end: usize| with_changes(document, source, indexes.iter().filter(|index| **index <= end).filter_map(|index| changes.get(*index)));
+    up_to(changes.len()).ok_or_else(|| {
+        // Some edits fail only when the whole text is read again, so a binary search finds the change to report.
+        let failed = indexes.get(indexes.partition_point(|end| up_to(*end).is_some())).and_then(|index| changes.get(*index));
+        let place = failed.map(|change| document.key_place(&change.pointer).span).unwrap_or_default();
+        NotEditable { place, is_shared: source.text().contains('&') && source.text().contains('*') }
+    })
+}
+
+/// `None` unless the new text has exactly these changes.
+fn with_changes<'c>(document: &Document, source: &SourceFile, changes: impl Iterator<Item = &'c Change>) -> Option<String> {
+    let mut wanted = document.root.to_value();
+    let mut edits: Vec<(usize, Edit)> = Vec::new();
+    for change in changes {
+        if wanted.pointer(&change.pointer) == change.value.as_ref() {
             continue;
         }
-        let place = document.key_place(&change.pointer).span;
         let depth = change.pointer.matches('/').count();
-        edits.extend(edits_of(document, text, change).ok_or_else(|| refused(place))?.into_iter().map(|edit| (depth, edit)));
+        edits.extend(edits_of(document, source.text(), change)?.into_iter().map(|edit| (depth, edit)));
         apply(&mut wanted, change);
-        places.push(place);
     }
     // Of what is inserted at one place, the end of an inner map comes before that of the outer one. A stable sort: of equals the order is kept.
     edits.sort_by_key(|(depth, (range, _))| (range.start, !range.is_empty(), Reverse(*depth)));
-    let new = replaced(text, &edits);
-    let says = yaml::read(&SourceFile::new(source.name(), new.as_str())).map(|(root, _)| root.to_value());
-    if says.is_ok_and(|says| says == wanted) { Ok(new) } else { Err(refused(places.first().copied().unwrap_or_default())) }
+    let new = replaced(source.text(), &edits);
+    let (root, _) = yaml::read(&SourceFile::new(source.name(), new.as_str())).ok()?;
+    (root.to_value() == wanted).then_some(new)
 }
 
 fn replaced(text: &str, edits: &[(usize, Edit)]) -> String {
@@ -265,7 +270,9 @@ fn in_brackets(text: &str, extent: Span, parts: &[Part<'_>], wanted: &[Wanted], 
 
 /// One part a line: each keeps its line, with the comment behind it and those above it.
 fn in_lines(text: &str, key: Span, extent: Span, parts: &[Part<'_>], wanted: &[Wanted], nothing: &str) -> Option<Vec<Edit>> {
-    let first = line_start(text, parts.first()?.span.start);
+    // The dash of an item may be on a line of its own. An extent that begins with an anchor begins on the line of the key.
+    let begins_with_dash = text.get(range(extent))?.starts_with('-');
+    let first = line_start(text, if begins_with_dash { extent.start } else { parts.first()?.span.start });
     let end = line_end(text, extent.end);
     if wanted.is_empty() {
         return Some(vec![(after_colon(text, key)?, nothing.to_owned()), (first..end, String::new())]);

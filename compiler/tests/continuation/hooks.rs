@@ -1,6 +1,6 @@
 //! Hooks whose step or machine the rest of a plan does not have.
 
-use replank::continuation::{Interrupted, NotResumed, Resumption};
+use replank::continuation::{Impossible, Interrupted, NotResumed, Resumption};
 use replank::diag::Code;
 use replank::import::Edit;
 use replank::pipeline::{Refusal, judge};
@@ -71,6 +71,21 @@ fn the_hooks_of_a_step_that_is_done_are_removed_and_the_others_keep_their_text()
     assert_eq!(rest.removed_hooks, ["save", "restore"]);
     assert_eq!(rest.continuation.hooks, ["silence"]);
     assert_eq!(hooks_of(&resume(&(save + &restore), REMOVAL, &[]).unwrap()), None);
+}
+
+#[test]
+fn a_dash_on_a_line_of_its_own_is_removed_with_its_hook() {
+    let [save, kept] =
+        [("save", BEFORE_JOIN), ("kept", "before: clean-up")].map(|(id, at)| hook(id, at, "workstation").replace("- id:", "-\n      id:"));
+    assert_eq!(hooks_of(&resume(&(save + &kept), REMOVAL, &[]).unwrap()), Some(kept.as_str()));
+}
+
+#[test]
+fn an_anchor_in_a_removed_hook_is_reported_at_the_hooks() {
+    let save = hook("save", BEFORE_JOIN, "&here workstation");
+    let result = resume(&(save + &hook("kept", "before: clean-up", "*here")), REMOVAL, &[]);
+    let Err(NotResumed::Impossible(Impossible::NotEditable(refusal))) = result else { panic!("{result:?}") };
+    assert_eq!((Some(refusal.place.start), refusal.is_shared), (SPEC.rfind("hooks:"), true));
 }
 
 #[test]

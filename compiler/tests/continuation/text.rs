@@ -86,6 +86,13 @@ fn line_ends_and_a_byte_order_mark_stay() {
 }
 
 #[test]
+fn a_list_of_lines_keeps_its_anchor() {
+    let lines = "etcd: &members\n      - vm-1\n      - vm-2\n      - vm-3";
+    let new = continued(&text().replacen("etcd: [vm-1, vm-2, vm-3]", lines, 1), "30-grow-etcd/phy-1").unwrap();
+    assert!(new.contains(&format!("{lines}\n      - phy-1\n")), "{new}");
+}
+
+#[test]
 fn a_list_that_another_place_refers_to_is_not_changed_behind_its_back() {
     let shared = LISTS.replace("controlPlane: [", "controlPlane: &old [").replace("etcd: [vm-1, vm-2, vm-3]", "etcd: *old");
     let new = continued(&text().replacen(LISTS, &shared, 1), "30-grow-etcd/phy-1").unwrap();
