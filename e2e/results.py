@@ -11,6 +11,7 @@ from typing import Any
 from .lab.machines import Lab
 from .lab.programs import CACHE, REPOSITORY
 from .migration import Figures
+from .scenarios import SCENARIOS
 
 SAVED = CACHE / "figures"
 EVIDENCE = REPOSITORY / "docs/development/evidence.md"
@@ -49,13 +50,16 @@ def save(name: str, lab: Lab, figures: Figures) -> None:
 
 
 def _write_step_times(saved: dict[str, Any]) -> None:
-    """A kind of step that no saved scenario has keeps its line."""
+    """A kind of step that no saved scenario has keeps its line. Until all scenarios are saved, so does one whose line has more samples."""
     samples = defaultdict[str, list[int]](list)
     for key, seconds in (pair for result in saved.values() for pair in result["times"]):
         samples[key].append(max(seconds, 1))
     head, *old = TABLE.read_text().splitlines()
     rows = {"\t".join(line.split("\t")[:3]): line for line in old}
+    is_partial = not SCENARIOS.keys() <= saved.keys()
     for key, values in samples.items():
+        if is_partial and key in rows and int(rows[key].split("\t")[3]) > len(values):
+            continue
         values.sort()
         tenth = len(values) // 10
         rows[key] = f"{key}\t{len(values)}\t{values[tenth]}\t{values[-1 - tenth]}"
