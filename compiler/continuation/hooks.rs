@@ -27,10 +27,9 @@ impl<'a> DoneHooks<'a> {
     /// Removes those on a machine that has failed, or whose address another machine has taken.
     pub fn remove_without_machine(&mut self, document: &Document, original: &Migration, reached: &Reached<'_>) -> Option<Change> {
         let taken: BTreeSet<&MachineName> = reached.readdressed().filter_map(|name| original.predecessor(name)).collect();
-        let has_failed = |name| document.value(&format!("/spec/machines/{name}/state")).is_some_and(|state| state == "failed");
         let lost = original.hooks.iter().filter(|hook| match &hook.on {
             HookPlace::Workstation => false,
-            HookPlace::Machine(name) => taken.contains(name) || has_failed(name.to_string()),
+            HookPlace::Machine(name) => taken.contains(name) || document.is_failed(name.as_str()),
         });
         self.remove(document, lost)
     }

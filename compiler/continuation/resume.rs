@@ -126,11 +126,8 @@ impl Interrupted<'_> {
 
     fn settle(&self, progress: &Progress, edits: &[Edit]) -> Result<Settlement, Impossible> {
         let migration = &self.original.migration;
-        let is_edited_out = |name: &str| {
-            edits.iter().any(|edit| matches!(edit, Edit::Fail(failed) if failed == name))
-                || self.document.value(&format!("/spec/machines/{name}/state")).is_some_and(|state| state == "failed")
-        };
-        let has_failed = |name: &MachineName| !migration.is_failed(name) && is_edited_out(name.as_str());
+        let has_failed =
+            |name: &MachineName| !migration.is_failed(name) && (has_failed(edits, name) || self.document.is_failed(name.as_str()));
         let leaves = |name: &MachineName| {
             let is_dropped = |edit: &Edit| match edit {
                 Edit::Remove(old) | Edit::Fail(old) => old == name.as_str(),

@@ -108,6 +108,11 @@ impl Document {
         self.root.find(pointer).map(|(_, node)| node.to_value())
     }
 
+    /// Whether the machine has `state: failed`.
+    pub(crate) fn is_failed(&self, machine: &str) -> bool {
+        self.value(&format!("/spec/machines/{machine}/state")).is_some_and(|state| state == "failed")
+    }
+
     /// What must not be quoted, as the start of the next room's findings.
     pub fn concealed(&self) -> Findings {
         self.concealed.clone()

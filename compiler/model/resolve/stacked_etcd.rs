@@ -61,8 +61,7 @@ pub fn members(
         one.iter().find(|role| !other.iter().any(|there| there.value == role.value)).cloned()
     };
     let is_removed = |role: &Located<MachineName>| {
-        let state = context.document.value(&format!("/spec/machines/{}/state", role.value));
-        word == "source" && state.is_some_and(|state| state == "failed") && listed.iter().all(|other| other.value != role.value)
+        word == "source" && context.document.is_failed(role.value.as_str()) && listed.iter().all(|other| other.value != role.value)
     };
     let members: Vec<_> = control_plane.iter().filter(|role| listed.is_empty() || !is_removed(role)).cloned().collect();
     if let Some(role) = differs(&listed, &members).or_else(|| differs(&members, &listed).filter(|_| !listed.is_empty())) {
