@@ -37,6 +37,22 @@ fn the_conversion_is_the_first_change_and_its_outage_must_be_accepted() {
 }
 
 #[test]
+fn the_review_shows_the_datastore_before_and_after() {
+    let with_agent = |datastore| Spec::k3s(datastore, "a/v", "a/vw");
+    for (spec, expected) in [
+        (with_agent("sqlite"), ["SQLite", "SQLite"]),
+        (grown().accepting(), ["SQLite", "etcd"]),
+        (with_agent("embedded"), ["etcd", "etcd"]),
+    ] {
+        let plan = spec.plan();
+        let review = plan.file("REVIEW.md");
+        let shown: Vec<_> = review.lines().filter_map(|line| line.strip_prefix("  subgraph etcd[\"")?.strip_suffix("\"]")).collect();
+        assert_eq!(shown, expected);
+        assert_eq!(review.contains("The datastore is SQLite today."), expected.contains(&"SQLite"));
+    }
+}
+
+#[test]
 fn every_change_of_the_server_converts_first() {
     for spec in
         [Spec::k3s("sqlite", "a/w", "b/w"), Spec::k3s("sqlite", "a/w", "a/w").moving("a").with_spare(), Spec::k3s("sqlite", "a/vw", "avw/")]
