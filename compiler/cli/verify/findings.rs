@@ -47,13 +47,7 @@ impl Origin {
 impl Directory<'_> {
     /// Every file that is not as `SHA256SUMS` says.
     pub fn against_sums(&self) -> Vec<Part> {
-        let edited = self.found.in_condition(Condition::Edited).map(|path| {
-            let label = match path {
-                digest::SUMS => "it contains a merge conflict of git",
-                _ => "its SHA-256 is not the one in `SHA256SUMS`",
-            };
-            self.part(path, |_| Diagnostic::new(Code::W101, Span::new(0, 0), label))
-        });
+        let edited = self.found.in_condition(Condition::Edited).map(|path| self.part(path, |text| edited(path, text)));
         let missing = self.found.in_condition(Condition::Missing).map(|path| self.missing(path));
         edited.chain(missing).collect()
     }
@@ -116,6 +110,18 @@ impl Directory<'_> {
                  and `SHA256SUMS` was recreated."
             ),
         }
+    }
+}
+
+fn edited(path: &str, text: &str) -> Diagnostic {
+    let finding = |label| Diagnostic::new(Code::W101, Span::new(0, 0), label);
+    if path == digest::SUMS {
+        finding("it contains a merge conflict of git")
+    } else if text.split_once('\n').is_some_and(|(first, _)| first.ends_with('\r')) {
+        finding("its lines end with CRLF, and its SHA-256 is not the one in `SHA256SUMS`")
+            .help("commit the plan with its `.gitattributes`, and copy it without a conversion of line endings")
+    } else {
+        finding("its SHA-256 is not the one in `SHA256SUMS`")
     }
 }
 

@@ -55,6 +55,20 @@ fn an_edited_and_a_missing_file_are_named_with_what_mends_them() {
 }
 
 #[test]
+fn converted_line_endings_are_named_also_by_run_sh() {
+    let story = Story::new();
+    let shell = |script| std::process::Command::new("sh").args(["-c", script]).current_dir(story.path()).output().unwrap();
+    assert!(shell(r"find plan -type f -exec sed -i 's/$/\r/' {} +").status.success());
+    let started = shell("bash plan/run.sh --help");
+    assert_eq!(started.status.code(), Some(64));
+    assert!(started.stderr.starts_with(b"stop: the lines of run.sh end with CRLF"), "{started:?}");
+    let ran = replank_in(story.path(), &["verify", "plan"]);
+    assert!(ran.exit == 5 && ran.err.contains("its lines end with CRLF"), "{}", ran.err);
+    story.mend(&story.verify(&[]));
+    assert_eq!(story.verify(&[]).exit, 0);
+}
+
+#[test]
 fn a_directory_without_a_plan_is_stale_and_one_that_is_not_there_is_the_machines_fault() {
     let scene = Scene::new();
     fs::create_dir(scene.output()).unwrap();
