@@ -59,7 +59,9 @@ impl fmt::Display for WriteError {
                 "`{}` is a symbolic link: a plan is swapped in by name, which would replace the link; give the directory that it points to",
                 path.display()
             ),
-            Self::NotADirectory(path) => write!(formatter, "`{}` is a file, not a directory", path.display()),
+            Self::NotADirectory(path) => {
+                write!(formatter, "`{}` is a file, not a directory: give the path of a plan directory", path.display())
+            }
             Self::Busy(path) => write!(formatter, "another run of replank is writing `{}`; wait for it and try again", path.display()),
             Self::Changed(path) => {
                 write!(
