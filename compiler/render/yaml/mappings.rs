@@ -7,18 +7,15 @@ use super::is_ambiguous;
 /// The library writes a longer key in another form (libyaml, `yaml_emitter_check_simple_key`).
 const LONGEST_WORD: usize = 100;
 
-/// The deepest indentation.
-const BLANKS: &str = "                ";
-
 /// `None` if the value has anything else.
 pub(super) fn write(value: &Value) -> Option<String> {
     let mut text = String::new();
-    mapping(&mut text, value.as_object().filter(|fields| !fields.is_empty())?, 0)?;
+    mapping(&mut text, value.as_object().filter(|fields| !fields.is_empty())?, "")?;
     Some(text)
 }
 
-fn mapping(text: &mut String, fields: &Map<String, Value>, depth: usize) -> Option<()> {
-    let (indentation, inner) = (BLANKS.get(..2 * depth)?, BLANKS.get(..2 * depth + 2)?);
+fn mapping(text: &mut String, fields: &Map<String, Value>, indentation: &str) -> Option<()> {
+    let inner = format!("{indentation}  ");
     for (key, value) in fields {
         text.extend([indentation, word(key)?, ":"]);
         match value {
@@ -27,13 +24,13 @@ fn mapping(text: &mut String, fields: &Map<String, Value>, depth: usize) -> Opti
             Value::Number(number) => text.extend([" ", &number.as_u64()?.to_string(), "\n"]),
             Value::String(lines) if is_block(lines) => {
                 text.push_str(" |\n");
-                lines.split_inclusive('\n').for_each(|line| text.extend([inner, line]));
+                lines.split_inclusive('\n').for_each(|line| text.extend([inner.as_str(), line]));
             }
             Value::String(own) => text.extend([" ", word(own)?, "\n"]),
             Value::Object(fields) if fields.is_empty() => text.push_str(" {}\n"),
             Value::Object(fields) => {
                 text.push('\n');
-                mapping(text, fields, depth + 1)?;
+                mapping(text, fields, &inner)?;
             }
             Value::Array(_) => return None,
         }
@@ -43,8 +40,7 @@ fn mapping(text: &mut String, fields: &Map<String, Value>, depth: usize) -> Opti
 
 /// A name or an IPv4 address that no reader takes for anything but a string.
 fn word(text: &str) -> Option<&str> {
-    let is_simple =
-        text.len() <= LONGEST_WORD && text.bytes().all(|byte| byte.is_ascii_alphanumeric() || matches!(byte, b'_' | b'.' | b'-'));
+    let is_simple = text.len() <= LONGEST_WORD && text.bytes().all(|byte| byte.is_ascii_alphanumeric() || b"_.-".contains(&byte));
     let is_address = || text.starts_with(|first: char| first.is_ascii_digit()) && text.bytes().filter(|byte| *byte == b'.').count() == 3;
     let is_name = || text.starts_with(|first: char| first.is_ascii_alphabetic()) && (text.len() > "false".len() || !is_ambiguous(text));
     (is_simple && (is_name() || is_address())).then_some(text)
@@ -55,8 +51,7 @@ fn is_block(text: &str) -> bool {
     text.ends_with('\n')
         && !text.starts_with([' ', '\n'])
         && text.bytes().all(|byte| byte == b'\n' || (b' '..=b'~').contains(&byte))
-        && !text.contains("\n\n")
-        && !text.contains(" \n")
+        && text.split_terminator('\n').all(|line| !line.is_empty() && !line.ends_with(' '))
 }
 
 #[cfg(test)]
@@ -90,13 +85,6 @@ mod tests {
             let expected = by_the_library(&value).unwrap();
             prop_assert_eq!(write(&value).unwrap_or_else(|| expected.clone()), expected);
         }
-    }
-
-    #[test]
-    fn a_deep_mapping_is_left_to_the_library() {
-        let nested = |depth| (0..depth).fold(Value::Null, |inner, _| json!({ "key": inner }));
-        assert_eq!(write(&nested(8)), by_the_library(&nested(8)).ok());
-        assert_eq!(write(&nested(9)), None);
     }
 
     #[test]

@@ -67,7 +67,7 @@ pub fn config_map(file: &'static str, name: &str, kubean: &Kubean, entries: Vec<
 
 /// `json!` would copy the hosts once for each level.
 fn hosts<'m>(machines: impl Iterator<Item = &'m Machine>, kubean: &Kubean, inventory: &Inventory) -> Value {
-    let hosts = object(machines.map(|machine| (&machine.name, host(machine))));
+    let hosts = machines.map(|machine| (machine.name.as_str(), host(machine))).collect();
     let children = Value::from_iter([
         ("kube_control_plane", group(&inventory.control_plane)),
         ("kube_node", group(nodes(&kubean.installation, inventory))),
@@ -81,12 +81,11 @@ fn hosts<'m>(machines: impl Iterator<Item = &'m Machine>, kubean: &Kubean, inven
 /// With both addresses said: without them kubespray asks the machine, which fails for one that a limit leaves out.
 fn host(machine: &Machine) -> Value {
     let address = machine.address.to_string();
-    let ssh_address = machine.login_elsewhere().unwrap_or_else(|| address.clone());
     let port = (machine.ssh.port.get() != SSH_PORT).then(|| ("ansible_port", json!(machine.ssh.port)));
     let fields = [
         ("ip", address.clone().into()),
         ("access_ip", address.into()),
-        ("ansible_host", ssh_address.into()),
+        ("ansible_host", machine.ssh.address.to_string().into()),
         ("ansible_connection", json!("ssh")),
         ("ansible_user", json!(machine.ssh.user)),
     ];
@@ -94,12 +93,7 @@ fn host(machine: &Machine) -> Value {
 }
 
 fn group<'n>(names: impl IntoIterator<Item = &'n MachineName>) -> Value {
-    Value::from_iter([("hosts", object(names.into_iter().map(|name| (name, Value::Null))))])
-}
-
-/// With the number of entries known first, the hash table is allocated once.
-fn object<'n>(entries: impl Iterator<Item = (&'n MachineName, Value)>) -> Value {
-    Value::from_iter(entries.map(|(name, value)| (name.as_str(), value)).collect::<Vec<_>>())
+    Value::from_iter([("hosts", names.into_iter().map(|name| (name.as_str(), Value::Null)).collect::<Value>())])
 }
 
 fn variables(kubean: &Kubean) -> Value {
