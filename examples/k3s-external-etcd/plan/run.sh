@@ -6,7 +6,7 @@ ssh_options=''
 jump_host='' ssh_options_of_jump_host=''
 api_server=https://10.20.0.11:10443
 # Carries this plan out, and keeps a record of it. Needs bash 4.2 or later, ssh and coreutils.
-case $migration in *[[:cntrl:]]) echo 'stop: the lines of run.sh end with CRLF: copy the plan without conversion, or compile it again' >&2; exit 64 ;; esac # CR may follow.
+case $migration in *[[:cntrl:]]) echo 'stop: the lines of run.sh end with CRLF: copy the plan without conversion' >&2; exit 64 ;; esac # CR may follow.
 if [ -z "${BASH_VERSION:-}" ]; then echo 'stop: this is not bash: start it with bash run.sh' >&2; exit 64; fi
 set -uo pipefail
 # bash ends every `read` after TMOUT seconds, and hardened systems export it.
