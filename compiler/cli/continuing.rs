@@ -128,7 +128,7 @@ fn read_plan(directory: &Path, output: &Output) -> Result<PlanDocument, Exit> {
     }
     let plan = found.ours.get(PLAN).map(|plan| crate::format::compact::read(&plan.content.bytes()));
     plan.and_then(Result::ok).ok_or_else(|| {
-        output.error(&format!("the `{PLAN}` of `{name}` is not one of format 1 or 2"));
+        output.error(&format!("the `{PLAN}` of `{name}` is not one of format 1 or 2: use the release of replank that compiled it"));
         Exit::Stale
     })
 }

@@ -62,7 +62,9 @@ impl Problem {
         match self {
             Self::Unreadable(error) => return compile::failure(&error, output),
             Self::NoPlan => output.error(&format!("`{argument}` is not a plan directory: it has no `SHA256SUMS` written by replank")),
-            Self::NotComparable(why) => output.error(&format!("`{argument}` has no plan that can be compared: {why}")),
+            Self::NotComparable(why) => {
+                output.error(&format!("`{argument}` has no plan that can be compared: {why}; restore the plan, or give its spec instead"));
+            }
         }
         Exit::Stale
     }

@@ -137,5 +137,5 @@ fn a_side_that_is_none_is_refused_with_its_reason() {
     }
     fs::write(story.path().join("plan/plan.json"), "{}").unwrap();
     let ran = diff(&story, &["plan", "migration.yaml"]);
-    assert!(ran.exit == 5 && ran.err.contains("is not one of format 1"), "{ran:?}");
+    assert!(ran.exit == 5 && ran.err.contains("is not one of format 1") && ran.err.contains("give its spec instead"), "{ran:?}");
 }

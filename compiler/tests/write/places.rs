@@ -137,7 +137,7 @@ fn as_root_nothing_else_in_the_place_of_the_output_or_inside_is_followed_read_or
         r#"
         cd "$scene"
         mkfifo fifo
-        must_fail 'fifo.*is a file, not a directory' fifo
+        must_fail 'fifo.*is a file, not a directory: give the path of a plan directory' fifo
         must_fail 'is a file, not a directory' /dev/null
         : > file
         must_fail 'file.*Not a directory' file/plan
