@@ -6,7 +6,7 @@ use indexmap::{IndexMap, IndexSet};
 use serde::Serialize;
 use serde_json::{Value, json};
 
-use crate::format::{AcceptedRiskDocument, Disruption, StepDocument};
+use crate::format::{AcceptedRiskDocument, DatastoreKind, Disruption, StepDocument};
 use crate::render::timetable::{Timetable, runs, stretches};
 
 /// Steps of which something is true.
@@ -41,6 +41,8 @@ pub fn of(table: &Timetable<'_>) -> Value {
         "safety": safety(table),
         "tolerance": verdict.lowest_etcd_tolerance,
         "lowest": lowest,
+        "has_sqlite": plan.cluster.architecture.is_some_and(|architecture| architecture.datastore == DatastoreKind::Sqlite)
+            || plan.changes.as_ref().is_some_and(|changes| changes.converts_datastore),
         "without_rollback": without_rollback,
         "disruptions": disruptions,
         "with_risk_text": steps(table, |step| step.words.risk.is_some()),

@@ -37,7 +37,7 @@ fn the_conversion_is_the_first_change_and_its_outage_must_be_accepted() {
 }
 
 #[test]
-fn the_review_shows_the_datastore_before_and_after() {
+fn the_review_and_the_page_show_the_datastore_before_and_after() {
     let with_agent = |datastore| Spec::k3s(datastore, "a/v", "a/vw");
     for (spec, expected) in [
         (with_agent("sqlite"), ["SQLite", "SQLite"]),
@@ -48,7 +48,10 @@ fn the_review_shows_the_datastore_before_and_after() {
         let review = plan.file("REVIEW.md");
         let shown: Vec<_> = review.lines().filter_map(|line| line.strip_prefix("  subgraph etcd[\"")?.strip_suffix("\"]")).collect();
         assert_eq!(shown, expected);
-        assert_eq!(review.contains("The datastore is SQLite today."), expected.contains(&"SQLite"));
+        let page = crate::page::html(&serde_json::from_str(plan.file("plan.json")).unwrap(), &[]);
+        for text in [review, &page] {
+            assert_eq!(text.contains("The datastore is SQLite today."), expected.contains(&"SQLite"));
+        }
     }
 }
 

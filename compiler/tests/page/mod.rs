@@ -30,7 +30,7 @@ fn plan(spec: &str) -> PlanDocument {
     compile(&with_inventories("migration.yaml", spec), &[]).unwrap_or_else(|refusal| panic!("{refusal:?}")).tree.document().unwrap()
 }
 
-fn html(plan: &PlanDocument, earlier_runs: &[Record]) -> String {
+pub fn html(plan: &PlanDocument, earlier_runs: &[Record]) -> String {
     page(&Input { plan, plan_id: PLAN_ID, language: Language::English, earlier_runs }).unwrap().html
 }
 
