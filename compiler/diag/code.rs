@@ -270,7 +270,7 @@ codes! {
     V401 Error "joins-unprepared" "a machine would join without having been prepared",
     V402 Error "no-room-for-pods" "there would be no room for the drained pods",
     V403 Error "cleaned-up-at-the-wrong-time" "a machine would be cleaned up too early or not at all",
-    V404 Error "hook-out-of-place" "a hook would not run exactly once at its place",
+    V404 Error "hook-out-of-place" "a hook would not run once, at its place and on its machine",
     V405 Error "step-does-not-apply" "a step does not fit the state of the cluster",
     V406 Error "failed-machine-not-fenced" "a failed machine could start again",
     // Volumes that lie on single machines.
