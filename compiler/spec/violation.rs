@@ -134,6 +134,9 @@ pub(super) fn wrong_form(subject: &Subject<'_>, findings: &mut Findings) {
     let label = format!("{}, found {}", expected_form(subject.schema), found(subject.node, findings));
     let diagnostic = Diagnostic::at(Code::S205, subject.place, label);
     let advice = match &*subject.node.content {
+        Content::Text(text) if has_several_items(subject.place, text) => {
+            Some("if these are several items, write the list as `[a, b]`, with ASCII commas")
+        }
         Content::Text(text) => instead(subject.schema, text.split('-').next().unwrap_or_default()),
         Content::Null | Content::Bool(_) | Content::Number(_) | Content::List(_) | Content::Map(_) => None,
     };
@@ -149,6 +152,13 @@ pub(super) fn wrong_form(subject: &Subject<'_>, findings: &mut Findings) {
     } else {
         advised(diagnostic, subject.schema)
     });
+}
+
+/// Whether one item of a list consists of names or addresses with a wrong separator, such as a comma of a Chinese input method.
+fn has_several_items(place: &Place, text: &str) -> bool {
+    let is_item = place.pointer.rsplit('/').next().is_some_and(|last| last.parse::<usize>().is_ok());
+    let mut words = text.split([' ', ',', ';', '，', '、', '；']).filter(|word| !word.is_empty());
+    is_item && words.clone().count() > 1 && words.all(|word| word.bytes().all(|byte| byte.is_ascii_alphanumeric() || b".-".contains(&byte)))
 }
 
 /// With the reason of a form and what to do about it, where the schema has them.

@@ -64,3 +64,20 @@ fn a_character_that_only_looks_like_a_space_or_a_colon_is_named() {
         assert!(shown.contains("[S101]") && shown.contains(named), "{shown}");
     }
 }
+
+#[test]
+fn a_wrong_separator_in_a_list_gets_advice_about_commas() {
+    let text = include_str!("../../../examples/k3s-replace-one/migration.yaml");
+    for (list, has_advice) in [
+        ("[node-1, node-2 node-4]", true),
+        ("[node-1，node-2，node-4]", true),
+        ("[node-1、node-2、node-4]", true),
+        ("[node-1; node-2; node-4]", true),
+        ("['node-1, node-2, node-4']", true),
+        ("[node-1, node-2, Node_4]", false),
+    ] {
+        let shown = human(&text.replacen("controlPlane: [node-1, node-2, node-4]", &format!("controlPlane: {list}"), 1));
+        assert!(shown.contains("[S205]"), "{shown}");
+        assert_eq!(shown.contains("with ASCII commas"), has_advice, "{shown}");
+    }
+}
