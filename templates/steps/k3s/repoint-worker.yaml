@@ -1,5 +1,5 @@
 # Configures a k3s agent that stays with a join address that stays.
-title: {en: "Point the worker {{ here.name }} at the new address", zh: "将工作节点 {{ here.name }} 指向新地址"}
+title: {en: "Point the worker {{ here.name }} at {{ join_url }}", zh: "将工作节点 {{ here.name }} 指向 {{ join_url }}"}
 why:
   en: "The address at which it joined may belong to a machine that will be removed. A running agent caches the addresses of all servers. If it loses that cache, it connects only to the configured address. From now on, that is {{ join_url }}."
   zh: "它加入时使用的地址可能属于即将下线的机器。运行中的 agent 知道所有 server，但一旦丢失状态，就只能使用配置中的地址。此后该地址为 {{ join_url }}。"

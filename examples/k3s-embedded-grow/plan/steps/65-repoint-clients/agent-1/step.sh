@@ -3,7 +3,7 @@
 # shellcheck disable=SC2016
 commands() {
 step 65-repoint-clients/agent-1
-title 'Point the worker agent-1 at the new address'
+title 'Point the worker agent-1 at https://10.30.0.100:6443'
 setting PLAN_API_SERVER https://10.30.0.11:6443
 
 precondition on=agent-1 within=60 every=5 note='The machine can reach the join address' \

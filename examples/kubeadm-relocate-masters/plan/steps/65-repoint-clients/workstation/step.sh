@@ -3,7 +3,7 @@
 # shellcheck disable=SC2016
 commands() {
 step 65-repoint-clients/workstation
-title 'Point the kubeconfig of the workstation at the new address'
+title 'Point the kubeconfig of the workstation at https://10.200.20.241:443'
 
 precondition on=workstation within=60 every=5 note='The API is available at the new address' \
   -- api_assert_ready https://10.200.20.241:443

@@ -3,7 +3,7 @@
 # shellcheck disable=SC2016
 commands() {
 step 85-settle-control-plane/workstation
-title 'Point the kubeconfig of the workstation at the new address'
+title 'Point the kubeconfig of the workstation at https://10.50.0.11:6443'
 
 precondition on=workstation within=60 every=5 note='The API is available at the new address' \
   -- api_assert_ready https://10.50.0.11:6443

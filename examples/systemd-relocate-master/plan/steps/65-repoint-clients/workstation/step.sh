@@ -3,7 +3,7 @@
 # shellcheck disable=SC2016
 commands() {
 step 65-repoint-clients/workstation
-title 'Point the kubeconfig of the workstation at the new address'
+title 'Point the kubeconfig of the workstation at http://10.17.33.20:8080'
 
 precondition on=workstation within=60 every=5 note='The API is available at the new address' \
   -- api_assert_ready http://10.17.33.20:8080

@@ -3,7 +3,7 @@
 # shellcheck disable=SC2016
 commands() {
 step 75-swap-control-plane/master-1.aside/workstation
-title 'Point the kubeconfig of the workstation at the new address'
+title 'Point the kubeconfig of the workstation at https://10.8.0.13:6443'
 
 precondition on=workstation within=60 every=5 note='The API is available at the new address' \
   -- api_assert_ready https://10.8.0.13:6443
