@@ -23,7 +23,8 @@ mod wave;
 
 use indexmap::IndexMap;
 use schemars::JsonSchema;
-use serde::{Deserialize, Serialize};
+use serde::de::Error;
+use serde::{Deserialize, Deserializer, Serialize};
 
 pub use architecture::{ArchitectureDocument, DatastoreKind, EndpointKind, InstallerKind};
 pub use changes::{AddressChange, ChangeKind, Changes, Component, Effect, EndpointChange, MachineChange, MachineGroup, Role};
@@ -57,11 +58,21 @@ pub use wave::{WaveDocument, WavePlace};
 /// their sizes in the `policy`; 1.19 the `operations` of a wave.
 pub const FORMAT_VERSION: &str = "1.19";
 
+/// In another major version, a field may keep its name and type, and have another meaning.
+fn known_version<'de, D: Deserializer<'de>>(deserializer: D) -> Result<String, D::Error> {
+    let version = String::deserialize(deserializer)?;
+    if version.starts_with("1.") || compact::is_version(&version) {
+        return Ok(version);
+    }
+    Err(D::Error::custom(format!("unknown `formatVersion` {version:?}")))
+}
+
 /// A compiled migration plan.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "camelCase")]
 pub struct PlanDocument {
     /// `1.<minor>`. A consumer accepts every minor version.
+    #[serde(deserialize_with = "known_version")]
     pub format_version: String,
     pub generator: Generator,
     /// The migration's name.

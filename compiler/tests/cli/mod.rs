@@ -3,6 +3,7 @@
 mod continuing;
 mod documents;
 mod explain;
+mod format_versions;
 mod help;
 mod input;
 mod merge;

@@ -35,7 +35,7 @@ impl Story {
     }
 
     /// Writes `SHA256SUMS` for what lies in the plan now, as somebody does who hides an edit.
-    fn sign(&self, further: &[&str]) {
+    pub fn sign(&self, further: &[&str]) {
         let sums = fs::read_to_string(self.path().join("plan/SHA256SUMS")).unwrap();
         let paths = sums.lines().map(|line| line[66..].to_owned()).chain(further.iter().map(|path| (*path).to_owned()));
         let read = |path: String| (path.clone(), fs::read_to_string(self.path().join("plan").join(path)).unwrap());
