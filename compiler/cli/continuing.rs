@@ -7,7 +7,7 @@ use std::path::{Path, PathBuf};
 
 use clap::Args;
 
-use crate::continuation::{self, Continuation, Impossible, Interrupted, Nearest, NotResumed, Progress, Refused, Resumption};
+use crate::continuation::{self, Continuation, Impossible, Interrupted, KeptEndpoint, Nearest, NotResumed, Progress, Refused, Resumption};
 use crate::diag::render::clean;
 use crate::diag::{Code, Diagnostic, Findings};
 use crate::format::PlanDocument;
@@ -200,6 +200,12 @@ fn remark_on_nodes(resumption: &Resumption, output: &Output) {
              NAME.taints: copy those to `machines.NAME.node` in the new spec. If the inventory had variables for them and does not list them \
              now, add their lines again.",
             names(&resumption.returning)
+        ));
+    }
+    if let Some(KeptEndpoint { at, planned, planned_address }) = &resumption.kept_endpoint {
+        output.notice(&format!(
+            "the endpoint of the cluster stays at {at}; the old plan would have moved it to {planned}. To move it there, finish the new \
+             plan, and compile another spec with this under `kubeadm`:\n  target: {{controlPlaneEndpoint: \"{planned_address}\"}}"
         ));
     }
 }

@@ -5,6 +5,7 @@
 
 mod changes;
 mod edits;
+mod endpoint;
 mod hooks;
 mod original;
 mod progress;
@@ -26,6 +27,7 @@ use crate::source::SourceFile;
 use crate::spec::{self, Change, Document, NotEditable};
 use crate::verify::{self, Obstacle};
 
+pub use endpoint::KeptEndpoint;
 use hooks::DoneHooks;
 use original::Original;
 pub use progress::Progress;

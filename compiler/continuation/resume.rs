@@ -5,8 +5,9 @@ use std::collections::BTreeSet;
 use super::changes::is_in_target;
 use super::progress::Progress;
 use super::unfinished::{self, Settlement};
-use super::{Continuation, Impossible, Interrupted, edits, hooks};
+use super::{Continuation, Impossible, Interrupted, KeptEndpoint, edits, endpoint, hooks};
 use crate::diag::{Findings, Severity};
+use crate::distribution;
 use crate::import::Edit;
 use crate::model::MachineName;
 use crate::pipeline::{self, Refusal};
@@ -33,6 +34,8 @@ pub struct Resumption {
     pub returning: Vec<MachineName>,
     /// Hooks that have run, and that the new spec omits because its plan lacks their step or their machine.
     pub removed_hooks: Vec<String>,
+    /// The new plan leaves the endpoint at another control plane than the old one.
+    pub kept_endpoint: Option<KeptEndpoint>,
 }
 
 /// Why there is no new spec.
@@ -100,8 +103,11 @@ impl Interrupted<'_> {
         continuation.clean_up.retain(|step| !of_failed.contains(step));
         let ids = |indexes: &[usize]| indexes.iter().filter_map(|index| Some(self.plan.steps.get(*index)?.id.clone())).collect();
         let (roll_back, finish, partial_joins) = (ids(&settlement.roll_back), ids(&settlement.finish), ids(&settlement.partial_joins));
+        let document = spec::read(&continuation.spec).ok();
+        let resolved = document.as_ref().and_then(|new| distribution::resolve(new).ok());
         Resumption {
-            removed_hooks: spec::read(&continuation.spec).map(|new| hooks::removed(&self.document, &new)).unwrap_or_default(),
+            removed_hooks: document.map(|new| hooks::removed(&self.document, &new)).unwrap_or_default(),
+            kept_endpoint: resolved.and_then(|(new, ..)| endpoint::kept(&self.original.migration, &new)),
             continuation,
             roll_back,
             finish,

@@ -3,9 +3,10 @@
 use std::collections::BTreeSet;
 
 use rayon::prelude::*;
-use replank::continuation::{Continuation, Impossible, Interrupted};
+use replank::continuation::{Continuation, Impossible, Interrupted, Progress};
 use replank::format::FrameDocument;
 use replank::ir::Frame;
+use replank::model::MachineName;
 use replank::pipeline;
 
 use super::Example;
@@ -162,7 +163,7 @@ pub fn is_sayable(example: &Example, interrupted: &Interrupted<'_>, step: usize)
     let id = &example.plan.steps[step].id;
     match interrupted.after(step) {
         Ok(continuation) => {
-            is_true(example, &continuation, step);
+            is_true(example, interrupted, &continuation, step);
             true
         }
         Err(Impossible::Unsayable(obstacles)) => {
@@ -178,8 +179,9 @@ pub fn is_sayable(example: &Example, interrupted: &Interrupted<'_>, step: usize)
     }
 }
 
-/// It compiles; its plan begins where the old one was left, and ends where that one would have ended.
-fn is_true(example: &Example, continuation: &Continuation, step: usize) {
+/// It compiles; its plan begins where the old one was left, and ends where that one would have ended, but for an endpoint that
+/// `continue` reports.
+fn is_true(example: &Example, interrupted: &Interrupted<'_>, continuation: &Continuation, step: usize) {
     let at = format!("{} after {}:\n{}", example.name, example.plan.steps[step].id, continuation.spec.text());
     let judged = pipeline::judge(&continuation.spec).unwrap_or_else(|refusal| panic!("{refusal:?}\n{at}"));
     let rows = &judged.ledger.rows;
@@ -189,14 +191,20 @@ fn is_true(example: &Example, continuation: &Continuation, step: usize) {
     let claims = |frame: &Frame| frame.storage.iter().map(|storage| storage.there.len()).collect::<Vec<_>>();
     let end = &rows.last().unwrap().after;
     assert_eq!(claims(end), after.storage.iter().map(|storage| storage.there.len()).collect::<Vec<_>>(), "{at}");
-    agree(&Frame { storage: Vec::new(), ..end.clone() }, &FrameDocument { storage: Vec::new(), ..after.clone() }, &at);
+    let mut end = Frame { storage: Vec::new(), ..end.clone() };
+    if !end.fatal_hosts.iter().map(MachineName::as_str).eq(&after.fatal_hosts) {
+        let resumed = interrupted.resume(&Progress::after(&example.plan, step, &BTreeSet::new()), &[]).unwrap();
+        let kept = resumed.kept_endpoint.unwrap_or_else(|| panic!("{:?} must not fail in the end: {at}", end.fatal_hosts));
+        end.fatal_hosts = end.fatal_hosts.iter().map(|name| if *name == kept.at { &kept.planned } else { name }).cloned().collect();
+    }
+    agree(&end, &FrameDocument { storage: Vec::new(), ..after.clone() }, &at);
     assert_eq!(rows.first().unwrap().after.schedulable_nodes, before.schedulable_nodes + continuation.cordoned.len(), "{at}");
     assert_eq!(rows.last().unwrap().after.schedulable_nodes, after.schedulable_nodes, "{at}");
 }
 
 fn agree(new: &Frame, old: &FrameDocument, at: &str) {
     let set = |names: Vec<String>| names.into_iter().collect::<BTreeSet<_>>();
-    let names = |machines: &[replank::model::MachineName]| set(machines.iter().map(ToString::to_string).collect());
+    let names = |machines: &[MachineName]| set(machines.iter().map(ToString::to_string).collect());
     assert_eq!(names(&new.etcd_voters), set(old.etcd.voters.clone()), "{at}");
     assert_eq!((new.etcd_started, new.etcd_tolerance), (old.etcd.started, old.etcd.tolerance), "{at}");
     assert_eq!(names(&new.api_servers), set(old.api_servers.clone()), "{at}");

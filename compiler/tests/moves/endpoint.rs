@@ -3,6 +3,7 @@
 use serde_json::json;
 
 use super::{Spec, ids};
+use crate::cli::replank_in;
 
 fn replaced() -> Spec {
     Spec::kubeadm(None, "a/w", "b/wx")
@@ -61,6 +62,28 @@ fn the_verifier_misses_every_step_of_a_move() {
             assert_ne!(spec.codes_after(|steps| steps.retain(|step| step.id.as_str() != id)), [""; 0], "{id}");
         }
     }
+}
+
+#[test]
+fn continue_reports_an_endpoint_that_does_not_return() {
+    let cluster = |endpoint| Spec::kubeadm(Some(endpoint), "abc/w", "abc/w");
+    let folder = tempfile::tempdir().unwrap();
+    std::fs::write(folder.path().join("spec.yaml"), cluster("10.40.0.11:6443").moving("a").accepting().text()).unwrap();
+    assert_eq!(replank_in(folder.path(), &["compile", "spec.yaml", "-o", "plan"]).exit, 0);
+    let advice = ["stays at m-c; the old plan would have moved it to m-a", "target: {controlPlaneEndpoint: \"10.41.0.11:6443\"}"];
+    for (step, is_reported) in [
+        ("20-back-up/etcd", false),
+        ("68-rebuild-control-plane/m-a.aside/workstation", true),
+        ("68-rebuild-control-plane/m-a/add", true),
+        ("85-settle-control-plane/cluster.endpoint/workstation", false),
+    ] {
+        let ran = replank_in(folder.path(), &["continue", "spec.yaml", "--plan", "plan", "--after", step]);
+        assert_eq!((ran.exit, advice.map(|text| ran.err.contains(text))), (0, [is_reported; 2]), "{step}: {}", ran.err);
+    }
+    let advised = cluster("10.40.0.13:6443")
+        .with("machines/m-a/address", json!("10.41.0.11"))
+        .with("cluster/distribution/kubeadm/target/controlPlaneEndpoint", json!("10.41.0.11:6443"));
+    assert!(advised.plan().file("REVIEW.md").contains("10.40.0.13:6443 → 10.41.0.11:6443"));
 }
 
 #[test]
