@@ -189,6 +189,8 @@ impl Moment<'_> {
 
     /// kubectl with its server, and never waiting for ever: old ones know no limit of their own (`--request-timeout` came with v1.5).
     pub fn kubectl(&self, url: &str) -> String {
+        // The brackets of an IPv6 address are a pattern to a shell.
+        let url = if url.contains('[') { format!("'{url}'") } else { url.to_owned() };
         if self.migration.architecture().supports_current_kubectl() {
             format!("kubectl --server={url} --request-timeout=20s")
         } else {
