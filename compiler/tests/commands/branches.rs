@@ -35,7 +35,7 @@ const WRAPPERS: [&str; 6] = ["kube", "kube_at", "kubean_kubectl", "onecloud_kube
 const WHOLE: [&str; 4] = ["kubean_find_attempt", "volume_delete_workload", "cluster_assert_identity", "node_assert_identity"];
 
 /// Functions that `before.sh` defines in its own way.
-const REPLACED: [&str; 5] = ["strict_mode", "fail", "wait_until", "assert_host", "into_machine"];
+const REPLACED: [&str; 6] = ["strict_mode", "fail", "wait_until", "in_turn", "assert_host", "into_machine"];
 
 /// The library functions that call one of the programs, directly or through others.
 static CALLERS: std::sync::LazyLock<BTreeSet<&str>> = std::sync::LazyLock::new(|| {

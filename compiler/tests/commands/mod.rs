@@ -35,7 +35,7 @@ fn as_root_kubectl_takes_every_call_of_every_plan() {
 
 /// For releases of replank: all that lie in `target/kubectl`. `cargo test --locked -- --ignored every_kubectl`
 #[test]
-#[ignore = "some 20 seconds for each release: ./test release"]
+#[ignore = "a minute for each release: ./test release"]
 fn every_kubectl_takes_every_call_of_every_plan() {
     let mut releases: Vec<String> =
         fs::read_dir(programs()).into_iter().flatten().map(|entry| entry.unwrap().file_name().into_string().unwrap()).collect();

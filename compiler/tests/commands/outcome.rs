@@ -148,5 +148,6 @@ pub fn calls_kubectl(shell: &str) -> bool {
 fn starts_kubectl(text: &str) -> bool {
     // A team's own commands are given a kubectl that knows whom to ask.
     let names = ["echo ", "fail ", "printf ", "#", "command kubectl"].iter().any(|word| text.trim_start().starts_with(word));
-    !names && super::templates::starts_kubectl(text)
+    let is_array = text.split_whitespace().next().is_some_and(|word| word.contains("=("));
+    !names && !is_array && super::templates::starts_kubectl(text)
 }

@@ -47,6 +47,7 @@ KINDS = (
     Kind("StatefulSet", "statefulsets", "apps", short=("sts",)),
     Kind("ReplicaSet", "replicasets", "apps", short=("rs",)),
     Kind("Job", "jobs", "batch"),
+    Kind("CronJob", "cronjobs", "batch", short=("cj",)),
     Kind("CertificateSigningRequest", "certificatesigningrequests", "certificates.k8s.io", short=("csr",), is_namespaced=False),
     Kind("CustomResourceDefinition", "customresourcedefinitions", "apiextensions.k8s.io", short=("crd", "crds"), is_namespaced=False),
     Kind("Lease", "leases", "coordination.k8s.io"),
@@ -54,6 +55,7 @@ KINDS = (
     Kind("ValidatingWebhookConfiguration", "validatingwebhookconfigurations", "admissionregistration.k8s.io", is_namespaced=False),
     Kind("MutatingWebhookConfiguration", "mutatingwebhookconfigurations", "admissionregistration.k8s.io", is_namespaced=False),
     Kind("Volume", "volumes", "longhorn.io", "v1beta2"),
+    Kind("Node", "nodes", "longhorn.io", "v1beta2"),
     Kind("Replica", "replicas", "longhorn.io", "v1beta2"),
     Kind("CephCluster", "cephclusters", "ceph.rook.io"),
     Kind("Cluster", "clusters", "kubean.io", "v1alpha1", is_namespaced=False),
@@ -76,5 +78,5 @@ def served(extensions: Iterable[str]) -> tuple[Kind, ...]:
 
 
 def of(name: str) -> Kind:
-    """A kind by the name that objects have."""
-    return next(kind for kind in KINDS if kind.name == name)
+    """A kind by the name that objects have; with its group, as in `Node.longhorn.io`, if an earlier kind has that name."""
+    return next(kind for kind in KINDS if name in (kind.name, f"{kind.name}.{kind.group}"))

@@ -117,9 +117,9 @@ class Memory:
         self._changed.notify_all()
 
     def restore(self, values: dict[str, Object]) -> None:
-        """Exactly these values, and no memory of others."""
+        """Exactly these values, and no memory of others. They have the same revision each time, so one that was read earlier can be replaced."""
         with self._changed:
             self._revision += 1
-            self._values = {key: Stored(copy.deepcopy(value), self._revision) for key, value in values.items()}
+            self._values = {key: Stored(copy.deepcopy(value), 1) for key, value in values.items()}
             self._history = []
             self._changed.notify_all()

@@ -37,15 +37,15 @@ COREFILE = ".:53 {\n    errors\n    forward . /etc/resolv.conf\n}\n"
 
 
 def objects() -> dict[str, Object]:
-    return dict([*nodes(), *pods(), *configuration(), *workloads(), *volumes(), *of_the_dns(), *of_kubean(), *of_onecloud()])
+    return dict([*nodes(), *pods(), *configuration(), *workloads(), *volumes(), *of_longhorn(), *of_the_dns(), *of_kubean(), *of_onecloud()])
 
 
 def nodes() -> list[Entry]:
     keys = [f"node-role.kubernetes.io/{role}" for role in ("control-plane", "master")]
     taints = [{"key": key, "effect": "NoSchedule"} for key in keys] + [{"key": "dedicated", "value": "db", "effect": "NoExecute"}]
     shown = [
-        node(1, ROLES | OF_ONECLOUD | {"tier": "one", "node.kubernetes.io/exclude-from-external-load-balancers": ""}, taints),
-        node(2, ROLES, []),
+        node(1, ROLES | OF_ONECLOUD | {"tier": "one"}, taints),
+        node(2, ROLES | {"node.kubernetes.io/exclude-from-external-load-balancers": ""}, []),
         node(3, {}, [], closed=True),
         *(node(number, {}, []) for number in range(4, 13)),
     ]
@@ -115,6 +115,12 @@ def volumes() -> list[Entry]:
     sets = [workload("StatefulSet", namespace, name.partition("-")[2], replicas=4) for namespace, name in kept.items() if namespace != "onecloud"]
     healed: Object = {"lines": ["started", "Healing disk 1 complete"]}
     return [*entries, *sets, (f"{LOGS}onecloud-minio/minio-1", healed), (f"{LOGS}onecloud-monitoring/monitor-minio-1", healed)]
+
+
+def of_longhorn() -> list[Entry]:
+    disks = {"default": {"conditions": [{"type": "Ready", "status": "True", "reason": ""}]}}
+    fields = {"spec": {"allowScheduling": True}, "status": {"diskStatus": disks}}
+    return [made("Node.longhorn.io", "longhorn-system", f"node-{number}", **fields) for number in range(1, 13)]
 
 
 def of_the_dns() -> list[Entry]:

@@ -14,7 +14,7 @@ def made(kind: str, namespace: Optional[str], name: str, **fields: Any) -> tuple
     """The key of an object, and the object."""
     own, metadata = kinds.of(kind), dict(fields.pop("metadata", {}))
     metadata |= {"name": name, "uid": f"{kind.lower()}-{name}", "creationTimestamp": MOMENT} | ({"namespace": namespace} if namespace else {})
-    return own.key(namespace, name), {"apiVersion": own.api_version, "kind": kind, "metadata": metadata} | fields
+    return own.key(namespace, name), {"apiVersion": own.api_version, "kind": own.name, "metadata": metadata} | fields
 
 
 def node(number: int, labels: dict[str, str], taints: list[dict[str, str]], *, closed: bool = False) -> tuple[str, Object]:
@@ -39,6 +39,7 @@ def pod(namespace: str, name: str, owner: str, on: Optional[int], phase: str = "
         {"name": "data", "persistentVolumeClaim": {"claimName": claim}} for claim in more.get("claims", [])
     ]
     spec = {"containers": [container], "volumes": volumes} | ({"nodeName": f"node-{on}"} if on else {})
+    spec |= {"hostNetwork": True} if owner == "DaemonSet" else {}
     status = {"phase": phase, "conditions": [{"type": "Ready", "status": "True" if phase == "Running" else "False"}]}
     metadata = {"labels": more.get("labels", {}), "ownerReferences": [belongs]}
     if owner == "Node":
@@ -64,6 +65,7 @@ def volume(name: str, namespace: str, claim: str, on: int) -> list[tuple[str, Ob
     expression = {"key": "kubernetes.io/hostname", "operator": "In", "values": [f"node-{on}"]}
     affinity = {"required": {"nodeSelectorTerms": [{"matchExpressions": [expression]}]}}
     spec = {"claimRef": {"namespace": namespace, "name": claim}, "persistentVolumeReclaimPolicy": "Delete", "nodeAffinity": affinity}
+    spec["local"] = {"path": f"/srv/{name}"}
     return [
         made("PersistentVolume", None, name, spec=spec, status={"phase": "Bound"}),
         made("PersistentVolumeClaim", namespace, claim, spec={"volumeName": name}, status={"phase": "Bound"}),
