@@ -6,11 +6,13 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::process::Command;
 
+use replank::format::StepDocument;
 use replank::pipeline::Compiled;
 use replank::render::is_artifact;
 use replank::render::library::{defined_name, functions};
 use serde_json::Value;
 
+use super::Untouched;
 use super::payloads::Form;
 use super::shell::{Piece, pieces};
 
@@ -73,11 +75,10 @@ impl Edit<'_> {
 }
 
 /// What is not as it was. `words` collects what a real shell shall read.
-pub fn complaints(before: &Compiled, after: &Compiled, edit: Edit<'_>, words: &mut Words) -> Vec<String> {
+pub fn complaints(base: &Untouched, after: &Compiled, edit: Edit<'_>, words: &mut Words) -> Vec<String> {
     let mut found: Vec<String> =
         after.tree.files.keys().filter(|path| !is_inside(path)).map(|path| format!("a file lies at {path:?}")).collect();
-    let (old, new) = (plan(before), plan(after));
-    let (old, new) = (commands(&old), commands(&new));
+    let (before, old, new) = (&base.compiled, &base.commands, commands(after));
     if old.len() != new.len() || before.tree.files.len() != after.tree.files.len() {
         // Who plays which role is another question; that needs a name, and a name is plain.
         if !edit.is_plain() {
@@ -100,15 +101,10 @@ fn is_inside(path: &str) -> bool {
     path.split('/').all(|part| !part.is_empty() && part.bytes().all(plain) && !part.starts_with(['.', '-']))
 }
 
-fn plan(compiled: &Compiled) -> Value {
-    serde_json::to_value(compiled.tree.document().unwrap()).unwrap()
-}
-
 /// The shell of every command of the plan.
-pub fn commands(plan: &Value) -> Vec<&str> {
-    let steps = plan["steps"].as_array().into_iter().flatten();
-    let lists = steps.flat_map(|step| ["preconditions", "run", "verify", "rollback"].map(|list| step[list].as_array()));
-    lists.flatten().flatten().filter_map(|command| command["shell"].as_str()).collect()
+pub fn commands(compiled: &Compiled) -> Vec<String> {
+    let plan = compiled.tree.document().unwrap();
+    plan.steps.iter().flat_map(StepDocument::commands).map(|command| command.shell.clone()).collect()
 }
 
 /// The settings and the call of a command. A definition is left out only if it is that of the library, byte for byte.

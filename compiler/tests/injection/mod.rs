@@ -59,6 +59,7 @@ impl Driven {
 /// A base as it compiles without anything in it.
 struct Untouched {
     compiled: Compiled,
+    commands: Vec<String>,
     pages: Structure,
 }
 
@@ -68,7 +69,7 @@ fn driven(share: u64, wanted: impl Fn(&Field) -> bool) -> Driven {
     fields.retain(wanted);
     let untouched = |base: &'static specs::Base| {
         let compiled = drive::base(base);
-        (base.path.as_str(), Untouched { pages: pages::structure(&compiled), compiled })
+        (base.path.as_str(), Untouched { commands: compared::commands(&compiled), pages: pages::structure(&compiled), compiled })
     };
     let bases: BTreeMap<&str, Untouched> = specs::BASES.iter().map(untouched).collect();
     let part = |part: usize| {
@@ -106,11 +107,8 @@ fn one(field: &Field, case: &drive::Case, base: &Untouched, driven: &mut Driven)
         Outcome::Accepted(compiled) => {
             driven.accepted += 1;
             driven.gallery.add(field, case.class, edit);
-            let mut found = if accepted::acts(&field.pattern) {
-                Vec::new()
-            } else {
-                compared::complaints(&base.compiled, &compiled, edit, &mut driven.words)
-            };
+            let mut found =
+                if accepted::acts(&field.pattern) { Vec::new() } else { compared::complaints(base, &compiled, edit, &mut driven.words) };
             if !edit.is_plain() {
                 found.extend(pages::complaints(&base.pages, &pages::structure(&compiled)));
             }
@@ -155,10 +153,12 @@ const GALLERY: &str = include_str!("../../../snapshots/injection/accepted.txt");
 /// One of so many cases is driven by the shorter test; `every_case_is_refused_or_inert` drives all.
 const SHARE: u64 = 960;
 
-/// Fails with the first complaints.
+/// Fails with the first complaint of each field: one cause gives hundreds.
 #[track_caller]
 fn assert_inert(driven: &Driven) {
-    let shown: Vec<String> = driven.complaints.iter().take(40).map(|complaint| complaint.chars().take(900).collect()).collect();
+    let mut fields = BTreeSet::new();
+    let firsts = driven.complaints.iter().filter(|complaint| fields.insert(complaint.split("), ").next()));
+    let shown: Vec<String> = firsts.take(40).map(|complaint| complaint.chars().take(900).collect()).collect();
     assert!(driven.complaints.is_empty(), "{} complaints:\n{}", driven.complaints.len(), shown.join("\n"));
 }
 

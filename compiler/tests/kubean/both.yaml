@@ -14,8 +14,9 @@ spec:
         managementKubeconfig: /root/.kube/management.yaml
         operationsLimit: 50
         variables:
-          container_manager: containerd
+          # The injection tests write into the first variable, so the plan must not depend on it.
           containerd_registries_mirrors: [{prefix: quay.io, mirrors: [{host: "http://10.0.0.5:5000"}]}]
+          container_manager: containerd
   machines:
     a: {address: 192.0.2.11}
     b: {address: 192.0.2.12}
