@@ -51,7 +51,8 @@ fn the_number_of_a_step_is_its_position_in_plan_json() {
     let (review, runbook, html) = (&tree.files["REVIEW.md"], &tree.files["RUNBOOK.md"], html(&plan));
     let number = |id: &str| plan.steps.iter().position(|step| step.id == id).unwrap() + 1;
     for step in plan.steps.iter().filter(|step| step.phase.as_str() > "60-add-workers") {
-        let (id, number, title) = (&step.id, number(&step.id), &step.title.en);
+        // Markdown would make a link of a URL.
+        let (id, number, title) = (&step.id, number(&step.id), step.title.en.replace("://", "\\://"));
         assert_contains(review, &[&format!("| {number} | [`{id}`](steps/{id}/step.sh) | {title} |")]);
         assert_contains(runbook, &[&format!("| ☐ | {number} | [`{id}`]"), &format!("## {id}\n\n**Step {number}: {title}**")]);
         let row =
