@@ -236,7 +236,7 @@ impl<'a> Reader<'a> {
                 found.depends_on_arguments |= is_argument;
             }
         }
-        programs::looked_for(function).for_each(|program| found.here.remove_program(program));
+        programs::looked_for(function).chain(programs::not_needed(name, self.plan)).for_each(|program| found.here.remove_program(program));
         // A variable for a machine holds one of those in the arguments.
         let is_machine = |word: &&str| *word == LISTED || self.plan.machines.contains_key(*word);
         for (names, _) in found.elsewhere.iter_mut().filter(|(names, _)| names.contains('$')) {

@@ -72,6 +72,8 @@ const CONDITIONS: &[(&str, &str, Option<&str>)] = &[
     ("k3s_remove_leftovers", "docker", None),
     ("k3s_unzip", "unzip", Some("PLAN_K3S_SNAPSHOT_IS_ZIP")),
     ("network_check_packet_size", "ping", None),
+    // Only on the workstation, which needs kubectl in every plan.
+    ("onecloud_kube", "kubectl", None),
     ("runtime_assert_responds", "crictl", Some("PLAN_ETCD_MANIFEST")),
 ];
 
@@ -98,6 +100,11 @@ pub fn is_needed(function: &str, program: &str, plan: &PlanDocument) -> bool {
     }
     let condition = CONDITIONS.iter().find(|(own, name, _)| *own == function && *name == program);
     condition.is_none_or(|(_, _, setting)| setting.and_then(|name| plan.settings.get(name)).is_some_and(|value| !value.is_empty()))
+}
+
+/// The programs of `CONDITIONS` that neither the function nor those that it calls need in this plan.
+pub(super) fn not_needed<'a>(function: &'a str, plan: &'a PlanDocument) -> impl Iterator<Item = &'a str> {
+    CONDITIONS.iter().filter(move |(own, program, _)| *own == function && !is_needed(own, program, plan)).map(|(_, program, _)| *program)
 }
 
 /// Whether the machine gets the programs of Kubernetes from an installer.

@@ -105,6 +105,13 @@ fn programs_of_other_settings_are_not_required() {
 }
 
 #[test]
+fn servers_of_ocboot_need_no_kubectl_beside_that_of_k3s() {
+    let tree = example("k3s-replace-dead-server", &[]);
+    assert!(has(&tree, "workstation", "kubectl"));
+    assert!(!has(&tree, "cloud-node-2", "kubectl") && !has(&tree, "cloud-node-3", "kubectl"));
+}
+
+#[test]
 fn ports_files_and_sudo_are_in_the_table_of_runbook_and_review() {
     let tree = example("kubeadm-stacked-replace", &[("{address: 10.40.0.14}", "{address: 10.40.0.14, ssh: {user: ops}}")]);
     let new = of(&tree, "control-4");
