@@ -32,7 +32,7 @@ configuration_describe() {
 # configuration_facts NAME ROLE: the same, with the labels and taints of the node.
 # shellcheck disable=SC2016 # a template of kubectl
 configuration_facts() {
-  on_machine "$1" configuration_describe "$2"
+  on_machine "$1" configuration_describe "$2" || exit
   kube get node "$1" --ignore-not-found -o go-template='{{range $key, $value := .metadata.labels}}label {{$key}}={{$value}}{{"\n"}}{{end}}
     {{- range .spec.taints}}taint {{.key}}={{or .value ""}}:{{.effect}}{{"\n"}}{{end}}'
 }

@@ -141,7 +141,8 @@ keepalived_assert_no_fault() {
   local state
   keepalived_assert_runs
   if [ "$PLAN_KEEPALIVED_RUNNER" = service ]; then
-    state=$(journalctl --no-pager -q -u keepalived -n 200 -o cat | sed -n 's/.*Entering \([A-Z]*\) STATE.*/\1/p' | tail -n 1)
+    state=$(journalctl --no-pager -q -u keepalived -n 200 -o cat | sed -n 's/.*Entering \([A-Z]*\) STATE.*/\1/p' | tail -n 1) ||
+      fail 'the log of keepalived' 'an error of journalctl'
     [[ $state != *FAULT* ]] || fail 'keepalived to pass its health check' 'the state FAULT' 'see journalctl -u keepalived'
   elif made_by_plan /etc/keepalived/check_apiserver.sh; then
     "${PLAN_KEEPALIVED_RUNNER}_run" keepalived /etc/keepalived/check_apiserver.sh || fail 'the health check to pass in the pod of keepalived' 'a failure'

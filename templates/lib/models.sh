@@ -20,9 +20,6 @@ models_unfinished_save() {
   done | sed -n '$p'
 }
 
-# model_facts_now NAME ROLE: in the background, strict mode holds in any caller.
-model_facts_now() { configuration_facts "$1" "$2" & wait "$!"; }
-
 # model_select NAME ROLE SERVER: sets MODEL, its MODEL_FACTS, and MODEL_ARCHIVE if it has been reset. The first worker of a cluster gets from SERVER only
 # what the settings of workers name, and the registry configuration.
 model_select() {
@@ -41,7 +38,7 @@ model_select() {
     MODEL_FACTS=$(cat "$saved") MODEL_ARCHIVE=${saved%facts}tar.gz
   else
     models_add_row "$MODEL"
-    MODEL_FACTS=$(remembered 120 "$PLAN_STEP.$MODEL.$role" model_facts_now "$MODEL" "$role") MODEL_ARCHIVE=''
+    MODEL_FACTS=$(remembered 120 "$PLAN_STEP.$MODEL.$role" configuration_facts "$MODEL" "$role") MODEL_ARCHIVE=''
   fi
   grep -qx "role $role" <<< "$MODEL_FACTS" || fail "the configuration of $MODEL, the model of $1" 'a machine that has been reset, and no archive of it' \
     "copy the directory $(record_directory)/configuration from the workstation that has run the earlier steps"

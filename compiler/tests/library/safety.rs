@@ -100,6 +100,12 @@ fn programs_with_one_status_for_no_and_error_are_called_through_query_sh() {
 }
 
 #[test]
+fn a_wait_for_keepalived_does_not_end_because_its_log_cannot_be_read() {
+    let shell = super::Shell::new("PLAN_KEEPALIVED_RUNNER=service\nkeepalived_assert_runs() { true; }\njournalctl() { return 1; }");
+    shell.run("wait_until 0 1 keepalived_assert_no_fault").says(97, &["expected the log of keepalived"]);
+}
+
+#[test]
 fn only_deletion_sh_deletes_directories() {
     let deletes = |line: &str| {
         let is_recursive = |option: &str| option.starts_with('-') && option.contains(['r', 'R']) && option != "--recursive";

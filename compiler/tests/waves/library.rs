@@ -171,6 +171,15 @@ fn a_result_is_remembered_for_its_time_and_a_failure_not_at_all() {
 }
 
 #[test]
+fn a_model_whose_description_breaks_off_is_neither_used_nor_remembered() {
+    let model = "models_entry() { echo a; }\nmodels_add_row() { true; }\nrecord_plan() { echo plan; }\nkube() { true; }";
+    let shell = Shell::new(&format!("{IN_A_WAVE}\n{model}\non_machine() {{ echo 'role worker'; cat files || return 97; }}"));
+    let select = "model_select a worker b; model_fact file";
+    shell.run(select).says(97, &["files"]);
+    assert_eq!(shell.run(&format!("echo 'file /etc/a' > files; {select}")).out, "/etc/a\n");
+}
+
+#[test]
 fn pods_are_listed_in_pages_and_a_page_that_is_missing_is_an_error() {
     let pages = r#"kube() { case $* in *continue=two) cat two ;; *) printf 'a\n\nPodList=two' ;; esac; }
         kubectl() { sed 's/^{.*"page"://; s/}$//'; }"#;

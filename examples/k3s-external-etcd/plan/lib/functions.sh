@@ -397,7 +397,7 @@ configuration_describe() {
 }
 
 configuration_facts() {
-  on_machine "$1" configuration_describe "$2"
+  on_machine "$1" configuration_describe "$2" || exit
   kube get node "$1" --ignore-not-found -o go-template='{{range $key, $value := .metadata.labels}}label {{$key}}={{$value}}{{"\n"}}{{end}}
     {{- range .spec.taints}}taint {{.key}}={{or .value ""}}:{{.effect}}{{"\n"}}{{end}}'
 }
@@ -2282,7 +2282,8 @@ keepalived_assert_no_fault() {
   local state
   keepalived_assert_runs
   if [ "$PLAN_KEEPALIVED_RUNNER" = service ]; then
-    state=$(journalctl --no-pager -q -u keepalived -n 200 -o cat | sed -n 's/.*Entering \([A-Z]*\) STATE.*/\1/p' | tail -n 1)
+    state=$(journalctl --no-pager -q -u keepalived -n 200 -o cat | sed -n 's/.*Entering \([A-Z]*\) STATE.*/\1/p' | tail -n 1) ||
+      fail 'the log of keepalived' 'an error of journalctl'
     [[ $state != *FAULT* ]] || fail 'keepalived to pass its health check' 'the state FAULT' 'see journalctl -u keepalived'
   elif made_by_plan /etc/keepalived/check_apiserver.sh; then
     "${PLAN_KEEPALIVED_RUNNER}_run" keepalived /etc/keepalived/check_apiserver.sh || fail 'the health check to pass in the pod of keepalived' 'a failure'
@@ -3004,8 +3005,6 @@ model_apply_metadata() {
 
 model_fact() { sed -n "s/^$1 //p" <<< "$MODEL_FACTS"; }
 
-model_facts_now() { configuration_facts "$1" "$2" & wait "$!"; }
-
 model_missing_metadata() {
   local own
   own=$(kube get node "$2" -o go-template='{{range $key, $_ := .metadata.labels}}label {{$key}}{{"\n"}}{{end}}
@@ -3041,7 +3040,7 @@ model_select() {
     MODEL_FACTS=$(cat "$saved") MODEL_ARCHIVE=${saved%facts}tar.gz
   else
     models_add_row "$MODEL"
-    MODEL_FACTS=$(remembered 120 "$PLAN_STEP.$MODEL.$role" model_facts_now "$MODEL" "$role") MODEL_ARCHIVE=''
+    MODEL_FACTS=$(remembered 120 "$PLAN_STEP.$MODEL.$role" configuration_facts "$MODEL" "$role") MODEL_ARCHIVE=''
   fi
   grep -qx "role $role" <<< "$MODEL_FACTS" || fail "the configuration of $MODEL, the model of $1" 'a machine that has been reset, and no archive of it' \
     "copy the directory $(record_directory)/configuration from the workstation that has run the earlier steps"
