@@ -20,6 +20,7 @@ echo x | tee $one/var/lib/etcd/member/snap/db $one/etc/kubernetes/{manifests/etc
   /m/control-[12]/etc/kubernetes/pki/ca.crt /m/control-{1,2}/etc/kubernetes/pki/{ca.key,sa.key,sa.pub,front-proxy-ca.{crt,key}} \
   "$record/etcd-latest.db" "$one/var/backups/replank/$PLAN_MIGRATION/etcd-latest.db" > /dev/null
 /bin/sleep 9999 3< $one/var/lib/etcd/member/snap/db & echo "LISTEN users:((\"etcd\",pid=$!,fd=3))" > $one/run/port-2379
+echo 'LISTEN 0 0 0.0.0.0:8443 *' > $one/run/port-8443
 unit control-1 etcd 'etcd --initial-cluster-state existing'; echo $! > $one/run/active/etcd; unit control-1 keepalived keepalived; unit control-1 haproxy haproxy
 unit control-2 k3s '/usr/local/bin/k3s server'; unit control-2 k3s-backup /bin/true; rm /m/control-2/run/*/k3s-backup
 echo 'Requires=k3s.service' >> /m/control-2/etc/systemd/system/k3s-backup.service

@@ -102,7 +102,7 @@ def answer(method, path, query, body, wants_table):
     if method == "POST":
         item = dict(json.loads(body), status={"phase": "Running", "podIP": "192.0.2.9"})
         item["metadata"]["namespace"] = namespace
-        save(objects + [item])
+        save([o for o in objects if (o["kind"], o["metadata"]) != (kind, item["metadata"])] + [item])
         return item
     items = [
         o
