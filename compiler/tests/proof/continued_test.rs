@@ -43,8 +43,10 @@ fn rest(night: &Night, first: &Plan) -> Plan {
 /// Whoever comes back to the old directory is told so, and nothing is done.
 fn old_plan_is_over(first: &Plan, last: &str) -> Told {
     let next = first.document.steps.iter().skip_while(|step| step.id != last).nth(1).unwrap();
+    // The old plan looks for its record on the dead machine as well. In the new plan, that connection would be a finding.
     let shell = format!(
-        "cd {EARLIER_PLAN}\nif bash run.sh next || bash run.sh {} --yes; then exit 1; fi 2>&1\nbash run.sh | grep 'Another plan of this migration was begun'",
+        "touch /run/unreached\ntrap \"truncate -s $(wc -c < /run/unreached) /run/unreached\" EXIT\n\
+         cd {EARLIER_PLAN}\nif bash run.sh next || bash run.sh {} --yes; then exit 1; fi 2>&1\nbash run.sh | grep 'Another plan of this migration was begun'",
         next.id
     );
     let expect = Some(format!("10-prepare/workstation comes before {}, and is not done", next.id));

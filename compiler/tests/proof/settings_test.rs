@@ -21,17 +21,20 @@ struct Change<'a> {
 
 impl Change<'_> {
     fn ask(&self, plan: &mut Plan) {
-        let preconditions = &mut plan.step(self.step).preconditions;
+        let step = plan.step(self.step);
+        let preconditions = &step.preconditions;
         let note = |at: usize| preconditions[at].note.as_ref().map_or("", |note| note.en.as_str());
         let at = (0..preconditions.len()).find(|at| note(*at).contains(self.compared)).unwrap_or_else(|| panic!("no {}", self.compared));
         let mut question = preconditions[at].clone();
         question.in_advance = false;
+        let unchanged = question.clone();
         question.shell = format!(
             "said=$(\n(\n{}\n) 2>&1\n) && {{ echo \"not noticed: $said\" >&2; exit 1; }}\n\
              grep -qF -- '{}' <<< \"$said\" || {{ echo \"not named: $said\" >&2; exit 1; }}",
             question.shell, self.named
         );
-        preconditions.splice(at..at, [told(self.on, self.made), question, told(self.on, self.undone)]);
+        // Not among the preconditions: `run.sh check` runs those of the first phase in parallel.
+        step.run.splice(..0, [told(self.on, self.made), question, told(self.on, self.undone), unchanged]);
     }
 }
 
