@@ -79,6 +79,8 @@ impl Chore {
     pub fn done(&self, stage: &Stage<'_>) -> Result<()> {
         std::thread::sleep(A_MOMENT);
         match self {
+            // A step that is repeated finds the new system, and does not wait.
+            Self::Reinstall { machine, .. } if stage.is_reinstalled(machine) => Ok(()),
             Self::Reinstall { machine, system } => reinstall(stage, machine, system),
             Self::Confirm { machine } => confirm(stage, machine),
             Self::Route { servers } | Self::Reroute { after: servers, .. } => balancer::route_to(stage, servers),

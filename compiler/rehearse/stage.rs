@@ -36,8 +36,8 @@ pub struct Stage<'a> {
     pub through: Through,
     /// How Ansible reaches the machines, once a way is open.
     pub login: Option<Login>,
-    /// Machines that had failed, and were installed anew since.
-    repaired: Mutex<BTreeSet<String>>,
+    /// Machines that have got a new operating system.
+    reinstalled: Mutex<BTreeSet<String>>,
 }
 
 impl<'a> Stage<'a> {
@@ -77,14 +77,14 @@ impl<'a> Stage<'a> {
             addresses,
             through: Through::RunSh,
             login: None,
-            repaired: Mutex::default(),
+            reinstalled: Mutex::default(),
         })
     }
 
     /// The same hosts with another plan for them.
     pub fn with<'b>(self, plan: &'b PlanDocument) -> Stage<'b> {
         let Self { world, directory, addresses, through, login, .. } = self;
-        Stage { world, plan, directory, addresses, through, login, repaired: Mutex::default() }
+        Stage { world, plan, directory, addresses, through, login, reinstalled: Mutex::default() }
     }
 
     pub fn cluster(&self) -> &ClusterDocument {
@@ -147,12 +147,16 @@ impl<'a> Stage<'a> {
     /// Whether a machine does not answer, from before the first step until somebody installs it anew.
     pub fn has_failed(&self, machine: &str) -> bool {
         let failed = self.plan.machines.get(machine).is_some_and(|machine| matches!(machine.state, StateDocument::Failed));
-        failed && !self.repaired.lock().unwrap_or_else(PoisonError::into_inner).contains(machine)
+        failed && !self.is_reinstalled(machine)
     }
 
-    /// Somebody has installed a machine anew: it answers.
+    pub(super) fn is_reinstalled(&self, machine: &str) -> bool {
+        self.reinstalled.lock().unwrap_or_else(PoisonError::into_inner).contains(machine)
+    }
+
+    /// A machine that had failed responds again from now on.
     pub fn is_repaired(&self, machine: &str) {
-        self.repaired.lock().unwrap_or_else(PoisonError::into_inner).insert(machine.to_owned());
+        self.reinstalled.lock().unwrap_or_else(PoisonError::into_inner).insert(machine.to_owned());
     }
 
     /// Whether something of an older k3s lies on a machine, which the plan is to remove: on one that joins. Elsewhere plans refuse what they find.
