@@ -24,8 +24,8 @@ const PATIENCE: Duration = Duration::from_secs(20);
 
 /// An API server that was away for longer than this may have failed its health check, and so may the next one.
 const DISTURBING_SECONDS: f64 = 0.5;
-/// keepalived lets go after two checks that failed, 2 s apart, each with a second to answer.
-const HEALTH_CHECK: Duration = Duration::from_secs(5);
+/// keepalived releases the address after two failed checks, each with a timeout of 6 s (`templates/files/keepalived.conf.j2`).
+const HEALTH_CHECK: Duration = Duration::from_secs(13);
 
 const A_WHILE: Duration = Duration::from_secs(30);
 
@@ -117,7 +117,7 @@ fn published(stage: &Stage<'_>, row: &FrameDocument, host: &str) -> Result<BTree
 pub fn bring_the_address_home(stage: &Stage<'_>, row: &FrameDocument) -> Result<()> {
     let Some(virtual_ip) = row.virtual_ip.as_ref().filter(|virtual_ip| !virtual_ip.possible_holders.is_empty()) else { return Ok(()) };
     let is_home = |holder: &String| virtual_ip.possible_holders.contains(holder);
-    let deadline = Instant::now() + Duration::from_secs(15);
+    let deadline = Instant::now() + A_WHILE;
     let (stop, start) = stop_and_start_of_keepalived(stage);
     let mut stopped = Vec::new();
     while !matches!(&holders(stage)?[..], [one] if is_home(one)) && Instant::now() < deadline {
