@@ -175,7 +175,7 @@ fn what_is_written_into_a_field_is_refused_or_inert() {
 /// REPLANK_UPDATE=1 writes the gallery, which is of all. REPLANK_INJECTION_FIELD=ssh/address drives the fields alone that have this in their name,
 /// and REPLANK_UPDATE=1 adds them to the gallery: for a new key of the spec.
 #[test]
-#[ignore = "many minutes: ./test release"]
+#[ignore = "some hours: ./test release"]
 fn every_case_is_refused_or_inert() {
     let share = std::env::var("REPLANK_INJECTION_SHARE").ok().and_then(|share| share.parse().ok()).unwrap_or(1);
     let field = std::env::var("REPLANK_INJECTION_FIELD").unwrap_or_default();
